@@ -61,23 +61,23 @@ final class BlockArchive {
     private final Content content;
     private final ErrorHandler errors;
 
-    /** Why, by file. */
+    /** The error message for each file that cannot be read. */
     private final Map<Path, String> unreadable = new ConcurrentHashMap<>();
 
     private volatile @Nullable String unwritable;
 
     /** What the archive stores: full blocks, or AuxPoW proofs for a merge-mined chain. */
     enum Content {
-        /** Megabytes each, so the journal's small record gets a head start of several fsync times. */
+        /** Blocks are megabytes each, so the journal's small record gets a head start of several fsync times. */
         BLOCKS(5, ClaimReserve.FILES, 8_192),
 
-        /** They fit the reserve, also with the largest coinbase. */
+        /** Proofs fit into the reserved files, even with the largest coinbase. */
         PROOFS(0, ClaimReserve.MAX_FILES, 32_768);
 
         private final long journalFirstMs;
         private final int reservedFiles;
 
-        /** Of each; more than a claim has without its payees. */
+        /** The size of each reserved file; larger than a claim without its payees. */
         private final int reservedBytes;
 
         Content(long journalFirstMs, int reservedFiles, int reservedBytes) {
@@ -87,21 +87,19 @@ final class BlockArchive {
         }
     }
 
-    /**
-     * @param directory where to, or null to keep nothing
-     */
+    /** @param directory the archive directory, or null to save nothing */
     BlockArchive(@Nullable Path directory, Content content, ErrorHandler errors) {
         this.directory = directory;
         this.content = content;
         this.errors = errors;
     }
 
-    /** Whether blocks are kept at all. */
+    /** Returns whether blocks are saved at all. */
     boolean isKeeping() {
         return directory != null;
     }
 
-    /** Head start of the journal before a block is saved. */
+    /** Returns the head start that the journal gets before a block is saved. */
     long journalFirstNs() {
         return TimeUnit.MILLISECONDS.toNanos(content.journalFirstMs);
     }
@@ -110,7 +108,10 @@ final class BlockArchive {
         void makeIn(Path directory) throws IOException;
     }
 
-    /** Returns whether it was made. A disk that fails is reported; it never stops the submission. */
+    /**
+     * Applies a change to the directory and returns whether it succeeded. A disk error is reported, but never stops the
+     * submission.
+     */
     private boolean make(Change change) {
         if (directory == null) {
             return false;
@@ -133,15 +134,15 @@ final class BlockArchive {
     /**
      * Saves a block.
      *
-     * @param rawBlock null: its claim alone
-     * @return true when it survives kill and power loss now
+     * @param rawBlock null to save only the claim
+     * @return true if it now survives a kill or power loss
      */
     boolean save(BlockClaim claim, byte @Nullable [] rawBlock) {
         String name = name(claim.block().height(), claim.block().hash());
         return make(place -> {
             WholeFile.makeDirectory(place);
             if (saveClaim(place.resolve(name + CLAIM), claim)) {
-                WholeFile.forceNames(place); // there may be no room for the block
+                WholeFile.forceNames(place); // Make the claim durable now, because there may be no room for the block.
             }
             if (rawBlock != null && content == Content.PROOFS) {
                 ClaimReserve.write(place.resolve(name), rawBlock);
@@ -152,7 +153,10 @@ final class BlockArchive {
         });
     }
 
-    /** Returns whether the disk is full. Then a claim with many payees may not fit the room that is reserved. */
+    /**
+     * Saves a claim and returns whether the disk is full. In that case a claim with many payees may not fit the
+     * reserved space, and is saved without them.
+     */
     private static boolean saveClaim(Path file, BlockClaim claim) throws IOException {
         try {
             return ClaimReserve.write(file, claim.toText().getBytes(StandardCharsets.UTF_8));
@@ -164,7 +168,7 @@ final class BlockArchive {
         }
     }
 
-    /** Makes room for claims, on a disk that may be full when a block is found. */
+    /** Preallocates space for claims, because the disk may be full when a block is found. */
     void reserve() {
         make(this::fillReserve);
     }
@@ -174,7 +178,7 @@ final class BlockArchive {
     }
 
     /**
-     * Marks a block as done, so that the next start skips it; unless its claim was unreadable and thus never journaled.
+     * Marks a block as done, so that the next start skips it, unless its claim was unreadable and thus never journaled.
      */
     void settle(int height, Hash256 hash) {
         String name = name(height, hash);
@@ -197,13 +201,13 @@ final class BlockArchive {
         }
     }
 
-    /** By its name; -1 for what somebody else has put there. */
+    /** Returns the height in a file's name, or -1 for a file that the archive did not write. */
     private static int height(Path file) {
         Matcher name = DONE_NAME.matcher(file.getFileName().toString());
         return name.matches() ? Integer.parseInt(name.group(1)) : -1;
     }
 
-    /** What an earlier start could not hand over, the oldest first. */
+    /** Returns the blocks that a previous run could not deliver, oldest first. */
     List<StoredBlock> pending() {
         List<StoredBlock> blocks = new ArrayList<>();
         for (Path file : list("*.block")) {
@@ -247,7 +251,7 @@ final class BlockArchive {
         return blocks;
     }
 
-    /** One that cannot be read does not hide the others. */
+    /** Reads one block. A file that cannot be read is reported and does not hide the others. */
     private void read(Path file, Matcher name, List<StoredBlock> blocks) {
         try {
             blocks.add(new StoredBlock(
@@ -261,8 +265,8 @@ final class BlockArchive {
     }
 
     /**
-     * Claims whose block is not here: the process died between the two files, or while it cleaned up. The chain may have the
-     * block all the same. What it left half-written goes.
+     * Returns the claims that have no block file, because the process died between writing the two files or during
+     * cleanup. The block may still be in the chain. Also deletes partially written files.
      */
     List<BlockClaim> claimsAlone() {
         List<BlockClaim> claims = new ArrayList<>();
@@ -287,7 +291,7 @@ final class BlockArchive {
         }
     }
 
-    /** The journal has what it says. */
+    /** Deletes a claim once it has been journaled. */
     void forget(BlockClaim claim) {
         make(place -> Files.deleteIfExists(
                 place.resolve(name(claim.block().height(), claim.block().hash()) + CLAIM)));
@@ -327,7 +331,7 @@ final class BlockArchive {
         }
     }
 
-    /** One that cannot be read does not keep its block from the nodes. */
+    /** Reads a block's claim. Returns null if it is missing or unreadable, so that the block is still submitted. */
     private @Nullable BlockClaim claim(Path block) {
         Path file = block.resolveSibling(block.getFileName() + CLAIM);
         if (!Files.exists(file)) {
@@ -350,7 +354,7 @@ final class BlockArchive {
      *
      * @param claim the data needed to journal it; null if that file is missing or unreadable
      */
-    @SuppressWarnings("ArrayRecordComponent") // compared by hash
+    @SuppressWarnings("ArrayRecordComponent") // Blocks are compared by hash.
     record StoredBlock(
             int height,
             Hash256 hash,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * lost.
  */
 final class BlockAssembler {
-    /** With their pauses at least ten seconds. */
+    /** The maximum number of attempts; with their pauses they take at least ten seconds. */
     private static final int TRIES = 50;
 
     private static final long PAUSE_MS = 200;
@@ -28,11 +28,12 @@ final class BlockAssembler {
     private final AtomicReference<@Nullable Unsolved> ready = new AtomicReference<>();
 
     /** The serialised block of the newest job, with a placeholder for its header and coinbase. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Unsolved(List<TemplateTransaction> transactions, int frontBytes, byte[] block) {
         boolean isOf(@Nullable BlockTemplate template) {
             return template != null
-                    && template.transactions() == transactions; // equal lists would take long to compare
+                    && template.transactions()
+                            == transactions; // Compare by identity, because comparing the lists would be slow.
         }
     }
 
@@ -40,15 +41,13 @@ final class BlockAssembler {
         this(FoundBlock::toBytes, errors);
     }
 
-    /**
-     * @param format makes the bytes
-     */
+    /** @param format serialises a block */
     BlockAssembler(Function<FoundBlock, byte[]> format, ErrorHandler errors) {
         this.format = format;
         this.errors = errors;
     }
 
-    /** The whole block, or only header and coinbase when the job has no template. */
+    /** Assembles the full block, or only the header and coinbase if the job has no template. */
     static FoundBlock assemble(Solution solution) {
         BlockTemplate template = solution.job().template();
         byte[] mweb = template == null ? null : template.mweb();
@@ -63,9 +62,9 @@ final class BlockAssembler {
     }
 
     /**
-     * Makes all but the beginning of the next block.
+     * Serialises everything after the header and coinbase of the next block in advance.
      *
-     * @param unsolved as long as that will be
+     * @param unsolved a placeholder block of the same length as the real one
      */
     void prepare(FoundBlock unsolved, BlockTemplate template) {
         Unsolved known = ready.get();
@@ -75,10 +74,10 @@ final class BlockAssembler {
     }
 
     /**
-     * Waits while there is too little memory; tells it once.
+     * Serialises a block. If memory is short, reports that once and retries.
      *
-     * @param template of the block; null: it has no transactions
-     * @throws OutOfMemoryError when that does not end, or the thread is interrupted
+     * @param template the block's template; null if it has no transactions
+     * @throws OutOfMemoryError if memory stays short, or the thread is interrupted
      */
     byte[] of(FoundBlock block, @Nullable BlockTemplate template) {
         for (int tries = 1; ; tries++) {
@@ -98,7 +97,8 @@ final class BlockAssembler {
     }
 
     private byte[] made(FoundBlock block, @Nullable BlockTemplate template) {
-        Unsolved prepared = ready.getAndSet(null); // for one block: whoever submits or saves it may still read it
+        // The buffer serves only one block, because the threads that submit or save it may still be reading it.
+        Unsolved prepared = ready.getAndSet(null);
         byte[] front = block.front();
         if (prepared == null || !prepared.isOf(template) || prepared.frontBytes != front.length) {
             return format.apply(block);

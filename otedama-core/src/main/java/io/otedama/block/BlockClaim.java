@@ -33,7 +33,7 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
     private static final String SEQUENCE = "sequence";
     private static final String PAYEE = "payee.";
 
-    /** The comment that a file of properties begins with. */
+    /** The format of the date comment at the top of a properties file. */
     private static final String DATE = "'#'EEE MMM dd HH:mm:ss zzz yyyy";
 
     /**
@@ -140,8 +140,13 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
                 payees);
     }
 
-    /** Claims of older versions have their time only there, to the second; 0 without it. */
-    @SuppressWarnings("JavaUtilDate") // it wrote that line, and takes a name that several zones have for this machine's
+    /**
+     * Parses the date comment, which is the only timestamp in claims of older versions. It is accurate to the second; 0
+     * if absent.
+     */
+    @SuppressWarnings(
+            "JavaUtilDate") // java.util.Date wrote that line, and its parser resolves an ambiguous zone name to this
+                            // host's zone.
     private static long date(String text) {
         try {
             return new SimpleDateFormat(DATE, Locale.US).parse(text).getTime();

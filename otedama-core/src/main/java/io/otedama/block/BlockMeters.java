@@ -57,7 +57,7 @@ public final class BlockMeters {
                                 "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
     }
 
-    /** A hash met the network target, now. */
+    /** Records that a hash has just met the network target, and starts timing the block. */
     Timing found(Solution solution) {
         found.increment();
         return new Timing(solution, clock.nanoTime());
@@ -81,14 +81,17 @@ public final class BlockMeters {
             return solution;
         }
 
-        /** Some node has answered. */
+        /** Records that a node has responded. */
         void answered() {
             if (answered.compareAndSet(false, true)) {
                 firstAnswer.record(clock.nanoTime() - foundNs);
             }
         }
 
-        /** Every node has answered or was given up. Only the first time counts: a block may go out again. */
+        /**
+         * Records that every node has responded or timed out. Only the first call counts, because a block may be
+         * resubmitted.
+         */
         void end(SubmissionReport report) {
             if (!ended.compareAndSet(false, true)) {
                 return;

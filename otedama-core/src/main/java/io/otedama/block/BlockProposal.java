@@ -28,12 +28,13 @@ public final class BlockProposal {
      * Returns the serialised block.
      *
      * @param poolScript the script that receives the remainder of the reward
-     * @throws IllegalArgumentException when no legal block can be made of the template
+     * @throws IllegalArgumentException if no valid block can be built from the template
      */
     public static byte[] of(BlockTemplate template, byte[] poolScript, CoinbaseSplit split) {
         Job job = new JobFactory(ExtranonceLayout.DEFAULT, poolScript, "", (v, c, b) -> split, s -> {}, 0)
                 .make(template, Purpose.NEW_BLOCK, template.curTime());
-        JobVariant variant = job.variant(ClientClass.STANDARD); // smaller ones may have no room for the split
+        // Smaller client classes may have no room for the split.
+        JobVariant variant = job.variant(ClientClass.STANDARD);
         byte[] extranonce = new byte[ExtranonceLayout.DEFAULT.totalSize()];
         byte[] coinbase = ByteArrays.concat(variant.coinbasePrefix(), extranonce, variant.coinbaseSuffix());
         Hash256 root = MerkleTree.fold(Sha256d.of(coinbase), job.merkleBranch());

@@ -40,7 +40,7 @@ public final class BlockSender implements AutoCloseable {
     /** An fsync takes a few milliseconds. A block delayed this long loses a race once in 24,000 times. */
     private static final long MAX_WAIT_MS = 25;
 
-    /** What is under way at the end has so long. */
+    /** How long closing waits for submissions in progress. */
     private static final long CLOSE_WAIT_MS = 3_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockSender.class);
@@ -59,10 +59,10 @@ public final class BlockSender implements AutoCloseable {
 
         int height();
 
-        /** What a node gets: the block, or on a merged chain its proof. */
+        /** Returns the bytes to submit: the block, or its AuxPoW proof on a merge-mined chain. */
         byte[] bytes();
 
-        /** What the archive keeps beside it. */
+        /** Returns the claim that is archived next to the block. */
         BlockClaim claim();
 
         /** Journals the block; may block. The result completes when the record is durable. */
@@ -82,7 +82,8 @@ public final class BlockSender implements AutoCloseable {
     }
 
     /**
-     * @param undecided gets each block that some node may still take after all were given up, and what sends it again
+     * @param undecided receives each block that a node may still accept after all nodes have responded or timed out,
+     *     together with a task that resubmits it
      */
     BlockSender(
             List<NodeSubmitter> nodes,
@@ -95,13 +96,13 @@ public final class BlockSender implements AutoCloseable {
         this.undecided = undecided;
     }
 
-    /** For a merged chain. Keeps proofs in {@code directory}, unless that is null. */
+    /** Creates a sender for a merge-mined chain. Proofs are archived in {@code directory}, unless that is null. */
     public static BlockSender ofProofs(BlockSubmitter node, @Nullable Path directory, ErrorHandler errors) {
         BlockArchive archive = new BlockArchive(directory, BlockArchive.Content.PROOFS, errors);
         return new BlockSender(List.of(new NodeSubmitter(node)), archive, errors, (proof, again) -> {});
     }
 
-    /** Wakes the nodes' threads before it does anything else, and returns at once. */
+    /** Submits a block. Wakes the nodes' threads before doing anything else, and returns immediately. */
     public void send(Found block) {
         Keeping keeping = new Keeping();
         handToAll(block.hash(), block::bytes, keeping::await, block::onAnswer, report -> {
@@ -119,7 +120,7 @@ public final class BlockSender implements AutoCloseable {
             block.onSent();
         };
         if (!Threads.offer(afterwards, () -> errors.guard("block " + block.hash(), rest))) {
-            rest.run(); // the block is out already
+            rest.run(); // Running it here is safe, because the block has already been handed to the nodes.
         }
     }
 
@@ -136,7 +137,7 @@ public final class BlockSender implements AutoCloseable {
         });
     }
 
-    /** Sends a block that is neither kept nor recorded. */
+    /** Submits a block without archiving or journaling it. */
     void forward(Hash256 hash, Supplier<byte[]> bytes) {
         handToAll(hash, bytes, () -> {}, answer -> {}, report -> {});
     }
@@ -179,10 +180,10 @@ public final class BlockSender implements AutoCloseable {
     }
 
     /**
-     * Sends a block of an earlier start.
+     * Resubmits a block from a previous run.
      *
-     * @param recorded completes when the journal has it
-     * @param settled run when nodes and journal have it
+     * @param recorded completes when the block is journaled
+     * @param settled runs once the block has reached both the nodes and the journal
      */
     public void resend(Hash256 hash, byte[] bytes, CompletableFuture<?> recorded, Runnable settled) {
         LOG.warn("Resubmitting block {}, which a previous run left unfinished", hash);
@@ -197,22 +198,22 @@ public final class BlockSender implements AutoCloseable {
         archive.notRead(file, why);
     }
 
-    /** The next start has nothing to do with a block that nodes and journal have. */
+    /** Marks a block as done once it has reached both the nodes and the journal, so that the next start skips it. */
     private void settle(SubmissionReport report, CompletableFuture<?> recorded, Runnable settled) {
         if (report.isSettled()) {
-            afterRecord(recorded, settled); // behind the saving of the same block
+            afterRecord(recorded, settled); // This is queued behind the saving of the same block.
         }
     }
 
     private void afterRecord(CompletableFuture<?> recorded, Runnable task) {
         var unused = recorded.thenRun(() -> {
-            if (!disk.isShutdown()) { // else the next start finds out that there is nothing to do
+            if (!disk.isShutdown()) { // If it is shut down, the next start discovers that there is nothing to do.
                 onDisk(task);
             }
         });
     }
 
-    /** On the archive's thread, which no new block waits for. */
+    /** Runs a task on the archive's thread, which never delays a new block. */
     void onDisk(Runnable task) {
         try {
             disk.execute(() -> errors.guard("block archive", task));
@@ -230,7 +231,9 @@ public final class BlockSender implements AutoCloseable {
     }
 
     /**
-     * @param awaitSafe returns when a node may have the whole block
+     * Queues a block for every node.
+     *
+     * @param awaitSafe blocks until the complete block may be sent to a node
      */
     private void handToAll(
             Hash256 hash,
@@ -312,7 +315,7 @@ public final class BlockSender implements AutoCloseable {
 
         private final CompletableFuture<Object> recorded = new CompletableFuture<>();
 
-        /** It is recorded, or the archive has it. */
+        /** Completes when the block is journaled or archived. */
         private final CompletableFuture<Object> safe = recorded.copy();
 
         private void await() {

@@ -30,7 +30,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 @Internal
 public final class BlockSubmission implements SolutionSink, AutoCloseable {
-    /** A repeat of one of this many last block hashes does nothing more. */
+    /** The number of recent block hashes remembered in order to ignore duplicates. */
     public static final int REMEMBERED_HASHES = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockSubmission.class);
@@ -48,7 +48,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     private final Set<Hash256> recent = RecentMap.sharedSet(REMEMBERED_HASHES);
     private final Set<Hash256> forwarded = RecentMap.sharedSet(REMEMBERED_HASHES);
 
-    /** Keeps raw blocks in {@code directory}, unless that is null. */
+    /** Creates an instance that archives raw blocks in {@code directory}, unless that is null. */
     public BlockSubmission(
             List<BlockSubmitter> submitters,
             @Nullable Path directory,
@@ -78,7 +78,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         this.bytes = bytes;
     }
 
-    /** The whole blocks in a directory that an earlier start found, and that no node has taken. */
+    /** Returns the complete blocks in a directory that a previous run found and that no node has accepted. */
     public static List<FoundBlock> leftIn(@Nullable Path directory, ErrorHandler errors) {
         return new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors).pendingWhole();
     }
@@ -103,7 +103,8 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             return;
         }
         BlockMeters.Timing timing = meters.found(solution);
-        // what a miner's own node sends may be in the chain whatever is sent from here: the books have to know of each
+        // A block that the miner's own node submits may enter the chain regardless of what the pool submits, so the
+        // ledger must record each one.
         if (solution.job().isSelectedByMiner() || siblings.mayGo(timing)) {
             queue(timing);
         }
@@ -148,7 +149,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         sender.forward(hash, block::toBytes);
     }
 
-    /** A node gives work on this block now. Thread-safe. */
+    /** Reports that a node now serves templates on top of this block. Thread-safe. */
     public void onTip(Hash256 previousBlock) {
         siblings.onTip(previousBlock);
         if (!sender.isClosed()) {
@@ -192,7 +193,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         private final BlockMeters.Timing timing;
         private final Solution solution;
 
-        /** Null for a coin family's block, which the solution holds whole. */
+        /** Null for a coin family's block, which the solution holds in full. */
         private final @Nullable FoundBlock block;
 
         private byte @Nullable [] rawBlock;
@@ -213,7 +214,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             return solution.job().height();
         }
 
-        /** Made by whoever asks first, once. */
+        /** Returns the serialised block, which is computed once, by the first caller. */
         @Override
         public synchronized byte[] bytes() {
             if (rawBlock == null) {

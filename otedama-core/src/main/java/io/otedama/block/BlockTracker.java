@@ -38,13 +38,18 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class BlockTracker implements AutoCloseable {
-    /** A block outside the chain is called orphaned when the tip is this much higher than it. */
+    /** A block outside the best chain is considered orphaned once the tip is this many blocks higher. */
     public static final int ORPHAN_DEPTH = 2;
 
-    /** An orphaned or mature block is forgotten when the tip is this much higher: no reorg is that deep. */
+    /**
+     * An orphaned or mature block is no longer tracked once the tip is this many blocks higher; no reorg is that deep.
+     */
     public static final int FORGET_DEPTH = 1_000;
 
-    /** Blocks asked for in one round; the others wait for the next: new ones go first, then those that have waited longest. */
+    /**
+     * The maximum number of blocks queried per round; the rest wait for the next round. New blocks go first, then those
+     * that have waited longest.
+     */
     static final int MAX_CHECKS_PER_ROUND = 256;
 
     static final int RECHECK_ROUNDS = 30;
@@ -63,16 +68,12 @@ public final class BlockTracker implements AutoCloseable {
     private final AtomicBoolean recheckAll = new AtomicBoolean();
     private int probedTip;
 
-    /**
-     * @param maturity confirmations from which on a coinbase counts as spendable
-     */
+    /** @param maturity the number of confirmations at which a coinbase becomes spendable */
     public BlockTracker(ChainView chain, BlockListener listener, ErrorHandler errors, int maturity) {
         this(chain, (BlockStatusListener) listener, errors, maturity);
     }
 
-    /**
-     * @param maturity confirmations from which on a coinbase counts as spendable
-     */
+    /** @param maturity the number of confirmations at which a coinbase becomes spendable */
     public BlockTracker(ChainView chain, BlockStatusListener listener, ErrorHandler errors, int maturity) {
         this.chain = chain;
         this.listener = listener;
@@ -95,7 +96,7 @@ public final class BlockTracker implements AutoCloseable {
         if (reorg) {
             recheckAll.set(true);
         }
-        if (first) { // a pool that restarts often must not forget to look
+        if (first) { // Check immediately, so that a pool that restarts often still checks its blocks.
             Threads.offer(thread, this::guardedRound);
         }
     }
@@ -104,13 +105,15 @@ public final class BlockTracker implements AutoCloseable {
         errors.guard("block tracker", this::round);
     }
 
-    /** One pass over the blocks that are due. */
+    /** Checks the blocks that are due. */
     void round() {
         RuntimeException failed = null;
         for (Watched w : due(recheckAll.getAndSet(false))) {
             try {
                 w.roundsSince = isDecided(w) ? 0 : RECHECK_ROUNDS;
-            } catch (RuntimeException e) { // a host's chain view may throw what it likes: the others go on
+            } catch (
+                    RuntimeException
+                            e) { // An application's chain view may throw anything; continue with the other blocks.
                 failed = e;
             }
         }
@@ -119,7 +122,10 @@ public final class BlockTracker implements AutoCloseable {
         }
     }
 
-    /** One that no node can judge yet stays due and holds up no other. Nodes that are away soon refuse at once, which costs no time. */
+    /**
+     * Checks one block and returns whether its status could be determined. If not, it stays due and does not delay the
+     * others: requests to unreachable nodes soon fail fast.
+     */
     private boolean isDecided(Watched w) {
         try {
             return w.status == Status.MATURE ? checkMature(w) : check(w);
@@ -151,7 +157,10 @@ public final class BlockTracker implements AutoCloseable {
         }
     }
 
-    /** Returns false for a block that has just left the chain: the next one brings it back or orphans it. */
+    /**
+     * Checks an immature block. Returns false if it has just left the chain, because the next block will bring it back
+     * or orphan it.
+     */
     private boolean check(Watched w) {
         BlockPosition position = chain.find(w.block.hash());
         Status now = w.status;
@@ -194,13 +203,13 @@ public final class BlockTracker implements AutoCloseable {
         return true;
     }
 
-    /** Degraded while mature blocks are missing in the chain. */
+    /** Returns a degraded status while mature blocks are missing from the chain. */
     public ComponentHealth health() {
         return health(block -> false);
     }
 
     /**
-     * As {@link #health()}, without the lost blocks that the operator has dealt with.
+     * Like {@link #health()}, but ignores the lost blocks that the operator has resolved.
      *
      * @param isDecided called only for lost blocks
      */
@@ -234,9 +243,10 @@ public final class BlockTracker implements AutoCloseable {
         private final TrackedBlock block;
         private Status status;
         private volatile boolean isLost;
-        private int roundsSince = RECHECK_ROUNDS; // whatever was known of it is of an earlier start
+        // Due immediately, because any known status dates from a previous run.
+        private int roundsSince = RECHECK_ROUNDS;
 
-        /** Whether its next check stands for all mature blocks. */
+        /** Whether this block's next check represents all mature blocks. */
         private boolean isProbe;
 
         private Watched(TrackedBlock block, Status status) {
@@ -245,7 +255,7 @@ public final class BlockTracker implements AutoCloseable {
             this.status = isLost ? Status.MATURE : status;
         }
 
-        /** Only a reorg changes the status of such a block. */
+        /** Returns whether the block is mature and in the chain, so that only a reorg can change its status. */
         private boolean isSettled() {
             return status == Status.MATURE && !isLost;
         }

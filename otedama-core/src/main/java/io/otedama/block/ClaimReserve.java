@@ -15,10 +15,10 @@ import java.nio.file.StandardOpenOption;
  */
 @Internal
 public final class ClaimReserve {
-    /** Blocks that may be found on a full disk. */
+    /** The number of blocks whose claims can be saved while the disk is full. */
     static final int FILES = 16;
 
-    /** For a claim and a proof of each. */
+    /** Enough files for a claim and a proof for each of those blocks. */
     static final int MAX_FILES = 2 * FILES;
 
     private static final String NAME = "reserve";
@@ -26,9 +26,9 @@ public final class ClaimReserve {
     private ClaimReserve() {}
 
     /**
-     * Makes what is missing.
+     * Creates the reserved files that are missing.
      *
-     * @param bytes that one file has room for
+     * @param bytes the size of each file
      */
     public static void fill(Path directory, int bytes) throws IOException {
         fill(directory, FILES, bytes);

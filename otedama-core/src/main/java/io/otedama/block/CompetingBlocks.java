@@ -18,15 +18,20 @@ import org.jspecify.annotations.Nullable;
  * reorg makes that parent the tip again, the process starts over.
  */
 final class CompetingBlocks {
-    /** Solutions that wait for what becomes of the first; the oldest leave. */
+    /**
+     * The maximum number of siblings held back while the first solution is being submitted; the oldest are dropped
+     * first.
+     */
     static final int MAX_HELD = 8;
 
-    /** Previous blocks that are remembered; of older ones a solution goes out as if it were the first. */
+    /** The number of parent blocks remembered. A solution on an older parent is submitted as if it were the first. */
     static final int MAX_PARENTS = 16;
 
     private final Map<Hash256, Family> families = RecentMap.byAge(MAX_PARENTS);
 
-    /** Whether it is to be sent now. If not, it may be given back by {@link #next}. */
+    /**
+     * Returns whether to submit this solution now. Otherwise it is held back, and {@link #next} may return it later.
+     */
     synchronized boolean mayGo(BlockMeters.Timing timing) {
         Solution solution = timing.solution();
         Family family = families.get(solution.job().previousBlock());
@@ -38,7 +43,7 @@ final class CompetingBlocks {
         return false;
     }
 
-    /** A node has this block, in its chain or beside it. */
+    /** Records that a node has accepted this block, in its best chain or on a side branch. */
     synchronized void taken(Solution solution) {
         Family family = families.get(solution.job().previousBlock());
         if (family != null) {
@@ -47,7 +52,10 @@ final class CompetingBlocks {
         }
     }
 
-    /** A node has refused this block, or none will answer: who goes in its place, once for each block. */
+    /**
+     * Returns the sibling to submit in place of a block that was rejected or got no response, or null. Each failed
+     * block is replaced at most once.
+     */
     synchronized BlockMeters.@Nullable Timing next(Solution failed) {
         Hash256 parent = failed.job().previousBlock();
         Family family = families.get(parent);
@@ -63,7 +71,10 @@ final class CompetingBlocks {
         return next;
     }
 
-    /** A node gives work on this block: if one on it was taken before, the chain has gone back. */
+    /**
+     * Records that a node serves templates on this parent. If a child of it was accepted earlier, the chain has been
+     * reorganised.
+     */
     synchronized void onTip(Hash256 parent) {
         Family family = families.get(parent);
         if (family != null && family.taken) {

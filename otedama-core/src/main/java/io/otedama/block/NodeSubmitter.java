@@ -23,7 +23,7 @@ import org.slf4j.event.Level;
  */
 @Internal
 public final class NodeSubmitter {
-    /** Blocks that may wait for one node; more than any chain has in an hour. */
+    /** The maximum number of blocks queued for one node; more than any chain produces in an hour. */
     static final int MAX_WAITING = 4096;
 
     /** How long an unresponsive node is retried. */
@@ -37,20 +37,21 @@ public final class NodeSubmitter {
     private final BlockSubmitter node;
     private final long giveUpNs;
     private final ThreadPoolExecutor thread;
-    private String told = ""; // why not, last time; that thread's
+    private String told = ""; // The last error that was logged. Accessed only by the submitter thread.
 
     public NodeSubmitter(BlockSubmitter node) {
         this(node, GIVE_UP_NS, MAX_WAITING);
     }
 
     /**
-     * @param giveUpNs how long a silent node is tried
-     * @param maxWaiting blocks that may wait for it
+     * @param giveUpNs how long an unresponsive node is retried
+     * @param maxWaiting the maximum number of queued blocks
      */
     public NodeSubmitter(BlockSubmitter node, long giveUpNs, int maxWaiting) {
         this.node = node;
         this.giveUpNs = giveUpNs;
-        this.thread = Threads.ready("otedama-submit", maxWaiting); // no address: recordings of threads are handed on
+        // The name omits the node's address, because thread dumps and recordings get shared.
+        this.thread = Threads.ready("otedama-submit", maxWaiting);
     }
 
     String name() {
@@ -61,7 +62,7 @@ public final class NodeSubmitter {
      * Queues a block for this node alone.
      *
      * @param answer receives the node's response, if there is one
-     * @throws RejectedExecutionException when {@value #MAX_WAITING} blocks wait already
+     * @throws RejectedExecutionException if {@value #MAX_WAITING} blocks are already queued
      */
     public void submit(Hash256 hash, byte[] rawBlock, Consumer<SubmitResult> answer) {
         submit(hash, submitter -> submitter.submit(rawBlock, hash), answer, why -> {});
@@ -72,7 +73,7 @@ public final class NodeSubmitter {
      *
      * @param attempt submits it to the node; retried while it throws
      * @param gaveUp receives the error message of the last attempt
-     * @throws RejectedExecutionException when too many blocks wait already
+     * @throws RejectedExecutionException if the queue is full
      */
     public <T> void submit(
             Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> answered, Consumer<String> gaveUp) {
@@ -121,13 +122,16 @@ public final class NodeSubmitter {
             }
             try {
                 answered.accept(answer);
-            } catch (RuntimeException | Error e) { // the node has the block all the same
+            } catch (RuntimeException | Error e) { // The node has the block regardless.
                 LOG.error("Failed to process the response of {} to block {}", node.name(), hash, e);
             }
             return true;
         }
 
-        /** Null without an answer, whatever was thrown: a block is worth another try even after an {@link Error}. */
+        /**
+         * Makes one attempt. Returns null if there is no response, whatever was thrown: a block is worth another
+         * attempt even after an {@link Error}.
+         */
         private @Nullable T ask() {
             try {
                 return attempt.apply(node);
@@ -143,13 +147,16 @@ public final class NodeSubmitter {
             return null;
         }
 
-        /** Lets those behind it try first; false when there are none, or none may line up any more. */
+        /**
+         * Moves this block to the back of the queue. Returns false if no other block is waiting or the queue accepts no
+         * more.
+         */
         private boolean linesUpAgain() {
             return !thread.getQueue().isEmpty() && Threads.offer(thread, this);
         }
     }
 
-    /** Takes no more. */
+    /** Stops accepting blocks. */
     public void shutdown() {
         thread.shutdown();
     }

@@ -33,16 +33,19 @@ public final class ProposedBlocks implements DeclaredBlocks {
         return nodes.isEmpty() ? null : new ProposedBlocks(nodes, submission, algorithm);
     }
 
-    /** Ignores "inconclusive" responses, which only mean that the node is on a different tip. */
+    /**
+     * Returns the reason why the nodes reject a block, if any. Ignores "inconclusive" responses, which only mean that
+     * the node is on a different tip.
+     */
     @Override
     public Optional<String> refusalOf(FoundBlock block) {
         return refusalOf(nodes, block.toBytes()).filter(word -> !word.startsWith("inconclusive"));
     }
 
     /**
-     * What is wrong with a block without work, in the words of the first node that answers.
+     * Validates an unmined block and returns the rejection reason of the first node that responds, if any.
      *
-     * @throws NodeException when none does
+     * @throws NodeException if no node responds
      */
     static Optional<String> refusalOf(List<BlockSubmitter> nodes, byte[] rawBlock) {
         NodeException silence = new NodeException("no node is configured");

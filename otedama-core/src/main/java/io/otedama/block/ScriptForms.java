@@ -29,7 +29,10 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("removal")
 @Internal
 public final class ScriptForms {
-    /** A job waits no longer for an answer; accounts of that form are owed their part of it. */
+    /**
+     * How long a job waits for the result. After that, accounts with this script type are credited instead of being
+     * paid in that job's coinbase.
+     */
     private static final long WAIT_MS = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptForms.class);
@@ -42,8 +45,8 @@ public final class ScriptForms {
     private volatile @Nullable BlockTemplate template;
 
     /**
-     * @param nodes the first node that responds decides
-     * @param poolScript what every coinbase pays
+     * @param nodes the nodes to query; the first response decides
+     * @param poolScript the pool's output script, which every coinbase pays
      */
     public ScriptForms(List<BlockSubmitter> nodes, byte[] poolScript) {
         this(nodes, poolScript, WAIT_MS);
@@ -61,15 +64,15 @@ public final class ScriptForms {
         UNKNOWN
     }
 
-    /** What the next blocks are made of. Thread-safe. */
+    /** Sets the template from which proposals are built. Thread-safe. */
     public void onTemplate(BlockTemplate newest) {
         template = newest;
     }
 
-    /** Whether coinbases may pay such a script. Job thread only. */
+    /** Returns whether coinbases may pay this type of script. Call only on the job thread. */
     public boolean isPayable(byte[] script) {
         if (script.length < 2) {
-            return false; // too short to require a key
+            return false; // A script this short cannot require a key.
         }
         int form = script.length << Short.SIZE | (script[0] & 0xff) << Byte.SIZE | (script[1] & 0xff);
         CompletableFuture<Verdict> asked = verdicts.computeIfAbsent(form, f -> ask(script));
@@ -96,7 +99,7 @@ public final class ScriptForms {
                 return Verdict.TAKEN;
             }
             if (ProposedBlocks.refusalOf(nodes, block(now, poolScript)).isPresent()) {
-                return Verdict.UNKNOWN; // it is not the script: the chain may have moved on
+                return Verdict.UNKNOWN; // The script is not the cause; the tip may have changed.
             }
             LOG.warn(
                     "The node rejects blocks whose coinbase pays a script like {}: {}. Such accounts are "

@@ -12,7 +12,7 @@ import java.util.Set;
  * the block can still win and is resubmitted. Thread-safe.
  */
 final class UndecidedBlocks {
-    /** Blocks that are kept, with all their bytes; the oldest leave. */
+    /** The maximum number of blocks held, each with all its bytes; the oldest are evicted first. */
     private static final int MAX_KEPT = 16;
 
     private final Set<Kept> blocks = RecentMap.set(MAX_KEPT);
@@ -21,9 +21,7 @@ final class UndecidedBlocks {
 
     private record Kept(Hash256 parent, Runnable sending) {}
 
-    /**
-     * @param sending gives it to the nodes again
-     */
+    /** @param sending resubmits the block to the nodes */
     synchronized void keep(byte[] rawBlock, Runnable sending) {
         // A block that was damaged on disk has no parent, and is dropped.
         family.parentOf(rawBlock).ifPresent(parent -> blocks.add(new Kept(parent, sending)));
@@ -33,7 +31,7 @@ final class UndecidedBlocks {
         family = FamilyTraits.of(chain);
     }
 
-    /** How to send those that follow this block; they are forgotten here. */
+    /** Removes the blocks built on this parent and returns the tasks that resubmit them. */
     synchronized List<Runnable> take(Hash256 parent) {
         List<Kept> found =
                 blocks.stream().filter(block -> block.parent().equals(parent)).toList();

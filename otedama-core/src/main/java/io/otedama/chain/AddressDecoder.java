@@ -49,7 +49,10 @@ final class AddressDecoder {
         this.network = network;
     }
 
-    /** Of base58 texts with one version byte the first two characters move within narrow bounds. */
+    /**
+     * Returns whether the text looks like a Base58 address with this version byte, whose first two characters fall
+     * within a narrow range.
+     */
     private boolean beginsWith(int version) {
         String least = base58(version, 0);
         String most = base58(version, 0xff);
@@ -73,7 +76,7 @@ final class AddressDecoder {
             throw new Rejection("is a Litecoin MWEB address, which a coinbase cannot pay");
         }
         try {
-            if (isBase58()) { // its beginning can look like a prefix
+            if (isBase58()) { // Check Base58 first, because such an address can start with what looks like a prefix.
                 return base58Script();
             }
             if (hasPrefixOf(network)) {
@@ -182,7 +185,10 @@ final class AddressDecoder {
         return Network.known().stream().filter(condition).toList();
     }
 
-    /** Many chains share Bitcoin's version bytes, so this names the networks of the pool's own coin if any fits. */
+    /**
+     * Creates the error for an address of another network. Many chains share Bitcoin's version bytes, so this names the
+     * networks of the pool's own coin if any matches.
+     */
     private Rejection foreign(List<Network> others) {
         List<Network> sameCoin = others.stream()
                 .filter(other -> coin(other).equals(coin(network)))
@@ -195,7 +201,7 @@ final class AddressDecoder {
         return of.name().replaceFirst("-(?:regtest|signet|testnet\\d*)$", "");
     }
 
-    /** The address of a hash whose bytes are all the same. */
+    /** Returns the address of a hash whose bytes all have the same value. */
     private static String base58(int version, int each) {
         byte[] payload = new byte[1 + Address.HASH_BYTES];
         Arrays.fill(payload, (byte) each);

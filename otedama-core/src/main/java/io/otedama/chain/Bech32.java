@@ -12,7 +12,7 @@ import java.util.Locale;
  * only in one constant of the checksum.
  */
 final class Bech32 {
-    /** Longest text that the checksum protects. */
+    /** The maximum length that the checksum protects. */
     static final int MAX_CHARS = 90;
 
     static final String CHARSET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
@@ -35,17 +35,17 @@ final class Bech32 {
     }
 
     /**
-     * A text whose checksum is right.
+     * A decoded text with a valid checksum.
      *
-     * @param digits values 0 to 31 between separator and checksum
+     * @param digits the 5-bit values between the separator and the checksum
      */
-    @SuppressWarnings("ArrayRecordComponent") // short-lived, never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are short-lived and never compared.
     record Decoded(String prefix, byte[] digits, Variant variant) {}
 
     /**
-     * Decodes and checks one printable ASCII text.
+     * Decodes and verifies a printable ASCII text.
      *
-     * @throws IllegalArgumentException saying what is wrong, as the end of a sentence about the text
+     * @throws IllegalArgumentException with the reason, phrased to complete a sentence about the text
      */
     static Decoded decode(String text) {
         require(text.length() <= MAX_CHARS, "it has more than " + MAX_CHARS + " characters");
@@ -66,7 +66,9 @@ final class Bech32 {
     }
 
     /**
-     * @throws IllegalArgumentException when the text has letters of both cases
+     * Converts the text to lower case.
+     *
+     * @throws IllegalArgumentException if it mixes upper and lower case
      */
     static String lowerCase(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
@@ -74,14 +76,14 @@ final class Bech32 {
         return lower;
     }
 
-    /** The text of these digits and their checksum. */
+    /** Encodes the digits with the prefix and a checksum. */
     static String encode(String prefix, byte[] digits, Variant variant) {
         byte[] padded = Arrays.copyOf(digits, digits.length + CHECKSUM_DIGITS);
         int checksum = polymod(prefix, padded) ^ variant.constant;
         return prefix + '1' + text(digits, checksum, CHECKSUM_DIGITS);
     }
 
-    /** Digits of five bits, and behind them a checksum of so many more. */
+    /** Encodes 5-bit digits as characters, followed by a checksum of {@code checksumDigits} digits. */
     static String text(byte[] digits, long checksum, int checksumDigits) {
         StringBuilder text = new StringBuilder();
         for (byte digit : digits) {
@@ -94,9 +96,9 @@ final class Bech32 {
     }
 
     /**
-     * Digits of five bits as bytes; a rest of at most four bits is padding and must be zero.
+     * Converts 5-bit digits to bytes. Up to four leftover bits are padding and must be zero.
      *
-     * @throws IllegalArgumentException when the padding is wrong
+     * @throws IllegalArgumentException if the padding is invalid
      */
     static byte[] toBytes(byte[] digits, int from) {
         byte[] out = new byte[(digits.length - from) * 5 / 8];
@@ -117,7 +119,7 @@ final class Bech32 {
         return out;
     }
 
-    /** Bytes as digits of five bits, the last one filled up with zeros: the way back of {@link #toBytes}. */
+    /** Converts bytes to 5-bit digits, padding the last with zeros; the inverse of {@link #toBytes}. */
     static byte[] toDigits(byte[] bytes) {
         byte[] out = new byte[(bytes.length * 8 + 4) / 5];
         for (int i = 0; i < out.length; i++) {
@@ -129,16 +131,16 @@ final class Bech32 {
         return out;
     }
 
-    /** The checksum's remainder over prefix and digits, those of the checksum included. */
+    /** Computes the checksum polynomial's remainder over the prefix and all digits, including the checksum digits. */
     static int polymod(String prefix, byte[] digits) {
-        byte[] upper = new byte[prefix.length() + 1]; // and a zero
+        byte[] upper = new byte[prefix.length() + 1]; // The extra byte is the zero separator.
         for (int i = 0; i < prefix.length(); i++) {
             upper[i] = (byte) (prefix.charAt(i) >>> 5);
         }
         return (int) remainder(ByteArrays.concat(upper, lowerBits(prefix), digits), GENERATOR, CHECKSUM_DIGITS);
     }
 
-    /** The lower five bits of each character. */
+    /** Returns the low five bits of each character. */
     static byte[] lowerBits(String prefix) {
         byte[] lower = new byte[prefix.length()];
         for (int i = 0; i < lower.length; i++) {
@@ -147,7 +149,7 @@ final class Bech32 {
         return lower;
     }
 
-    /** Of digits, by the code with this generator whose checksums have so many digits. */
+    /** Computes the BCH remainder of the digits for the given generator and checksum length. */
     static long remainder(byte[] digits, long[] generator, int checksumDigits) {
         int shift = 5 * (checksumDigits - 1);
         long remainder = 1;
@@ -162,9 +164,9 @@ final class Bech32 {
     }
 
     /**
-     * The characters from there on as digits of five bits.
+     * Decodes the characters from index {@code from} into 5-bit digits.
      *
-     * @throws IllegalArgumentException naming the first that is none
+     * @throws IllegalArgumentException naming the first invalid character
      */
     static byte[] digits(String lower, int from) {
         byte[] out = new byte[lower.length() - from];

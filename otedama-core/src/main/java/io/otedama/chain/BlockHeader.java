@@ -23,22 +23,22 @@ import java.nio.ByteOrder;
  * @param bits compact form of the network target
  */
 public record BlockHeader(int version, Hash256 previousBlock, Hash256 merkleRoot, int time, int bits, int nonce) {
-    /** Size of a header. */
+    /** The size of a serialised header. */
     public static final int BYTES = 80;
 
-    /** Where the previous block's hash starts. */
+    /** The offset of the previous block's hash. */
     public static final int PREVIOUS_OFFSET = 4;
 
-    /** Where the merkle root starts. */
+    /** The offset of the merkle root. */
     public static final int MERKLE_OFFSET = 36;
 
-    /** Where the time starts. */
+    /** The offset of the timestamp. */
     public static final int TIME_OFFSET = 68;
 
-    /** Where the compact bits start. */
+    /** The offset of the compact target. */
     public static final int BITS_OFFSET = 72;
 
-    /** Where the nonce starts. */
+    /** The offset of the nonce. */
     public static final int NONCE_OFFSET = 76;
 
     /**
@@ -60,7 +60,7 @@ public record BlockHeader(int version, Hash256 previousBlock, Hash256 merkleRoot
                 in.getInt(offset + NONCE_OFFSET));
     }
 
-    /** The 80 bytes. */
+    /** Serialises the header to 80 bytes. */
     public byte[] toBytes() {
         byte[] out = new byte[BYTES];
         ByteBuffer buffer = ByteBuffer.wrap(out).order(ByteOrder.LITTLE_ENDIAN);

@@ -24,7 +24,7 @@ public final class BlockTemplate {
      * @param value base units, greater than 0
      * @param script not to be modified
      */
-    @SuppressWarnings("ArrayRecordComponent") // written into coinbases, never compared
+    @SuppressWarnings("ArrayRecordComponent") // Payments are written into coinbases and never compared.
     public record Payment(long value, byte[] script) {}
 
     private BlockTemplate(Values values) {
@@ -38,27 +38,27 @@ public final class BlockTemplate {
         }
     }
 
-    /** A builder with an empty block's defaults: no transactions, no commitment, 4,000,000 weight units. */
+    /** Returns a builder with an empty block's defaults: no transactions, no commitment, 4,000,000 weight units. */
     public static Builder builder() {
         return new Builder(new Values());
     }
 
-    /** The node's suggestion for the header's version. */
+    /** Returns the header version that the node suggests. */
     public int version() {
         return values.version;
     }
 
-    /** The block to build on. */
+    /** Returns the hash of the block to build on. */
     public Hash256 previousBlock() {
         return previousBlock;
     }
 
-    /** Height of the block to build. */
+    /** Returns the height of the block to build. */
     public int height() {
         return values.height;
     }
 
-    /** Compact form of the network target, as it goes into the header. */
+    /** Returns the network target in the compact form of the header. */
     public int bits() {
         return values.bits;
     }
@@ -73,17 +73,19 @@ public final class BlockTemplate {
         return target;
     }
 
-    /** Earliest legal header time, seconds since 1970. */
+    /** Returns the earliest valid header time, in seconds since 1970. */
     public long minTime() {
         return values.minTime;
     }
 
-    /** The node's time when it made the template, seconds since 1970. */
+    /** Returns the node's time when it built the template, in seconds since 1970. */
     public long curTime() {
         return values.curTime;
     }
 
-    /** Subsidy and fees in base units, without {@link #requiredPayments}: what the pool can pay out. */
+    /**
+     * Returns the amount that the pool can pay out, in base units: subsidy and fees, without {@link #requiredPayments}.
+     */
     public long coinbaseValue() {
         return values.coinbaseValue;
     }
@@ -120,17 +122,17 @@ public final class BlockTemplate {
         return values.weightLimit;
     }
 
-    /** All transactions but the coinbase, in order. */
+    /** Returns all transactions except the coinbase, in order. */
     public List<TemplateTransaction> transactions() {
         return values.transactions;
     }
 
-    /** Bytes the node wants in the coinbase script; often empty. Shared, not to be modified. */
+    /** Returns the bytes that the node requests in the coinbase script; often empty. Do not modify them. */
     public byte[] coinbaseAux() {
         return values.coinbaseAux;
     }
 
-    /** Full output script of the node's witness commitment, or null without one. Shared, not to be modified. */
+    /** Returns the full output script of the node's witness commitment, or null if there is none. Do not modify it. */
     public byte @Nullable [] witnessCommitment() {
         return values.witnessCommitment;
     }
@@ -140,7 +142,7 @@ public final class BlockTemplate {
         return values.requiredOutputs;
     }
 
-    /** Litecoin's extension block that follows the transactions, or null. Shared, not to be modified. */
+    /** Returns Litecoin's extension block, which follows the transactions, or null. Do not modify it. */
     public byte @Nullable [] mweb() {
         return values.mweb;
     }
@@ -170,7 +172,7 @@ public final class BlockTemplate {
         return values.transactions.stream().mapToLong(TemplateTransaction::fee).sum();
     }
 
-    /** Weight of all transactions but the coinbase. */
+    /** Returns the total weight of all transactions except the coinbase. */
     public long transactionWeight() {
         return values.transactions.stream()
                 .mapToLong(TemplateTransaction::weight)

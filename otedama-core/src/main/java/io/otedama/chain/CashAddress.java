@@ -14,20 +14,20 @@ final class CashAddress {
     private static final int HASH_BYTES = 20;
     private static final int CHECKSUM_DIGITS = 8;
 
-    /** What the form allows, of which only hashes of 20 bytes are paid here. */
+    /** The maximum that the format allows. Only 20-byte hashes are supported here. */
     private static final int MAX_DIGITS = 112;
 
     private static final int TYPE_SHIFT = 3;
     private static final int SIZE_BITS = 7;
 
-    /** Of those who want to receive tokens too; the script is the same. */
+    /** The type offset of token-aware addresses, which have the same script as plain ones. */
     private static final int TOKEN_AWARE = 2;
 
     private static final long[] GENERATOR = {0x98f2bc8e61L, 0x79b76d99e2L, 0xf33e5fb3c4L, 0xae2eabe2a8L, 0x1e4f43e470L};
 
     private CashAddress() {}
 
-    /** Whether a text is meant to be an address of that network in this form, right or wrong. */
+    /** Returns whether a text looks like a CashAddr address of that network, valid or not. */
     static boolean looksLikeOne(String lower, Network network) {
         String prefix = network.rules().cashaddrPrefix();
         return !prefix.isEmpty() && (lower.indexOf(':') >= 0 || lower.matches("[qpzr][" + Bech32.CHARSET + "]{41}"));
@@ -43,9 +43,9 @@ final class CashAddress {
     }
 
     /**
-     * The hash behind one byte: 0 for that of a key, 1 for that of a script.
+     * Decodes an address to a type byte (0 for a key hash, 1 for a script hash) followed by the hash.
      *
-     * @throws IllegalArgumentException saying what is wrong, as the end of a sentence about the text
+     * @throws IllegalArgumentException with the reason, phrased to complete a sentence about the text
      */
     static byte[] decode(String text, String prefix) {
         String lower = Bech32.lowerCase(text);
@@ -68,14 +68,17 @@ final class CashAddress {
         return payload;
     }
 
-    /** The address without its prefix, as miners use it for a name. */
+    /** Encodes an address without its prefix, as miners use it in a worker name. */
     static String encode(String prefix, boolean ofScript, byte[] hash) {
         byte[] payload = ByteArrays.concat(new byte[] {(byte) (ofScript ? 1 << TYPE_SHIFT : 0)}, hash);
         byte[] data = Bech32.toDigits(payload);
         return Bech32.text(data, checksum(prefix, Arrays.copyOf(data, data.length + CHECKSUM_DIGITS)), CHECKSUM_DIGITS);
     }
 
-    /** 0 when the last digits are the right ones; those, when they are zeros. */
+    /**
+     * Computes the checksum polynomial: 0 if the digits end in a valid checksum, or the checksum itself if they end in
+     * zeros.
+     */
     private static long checksum(String prefix, byte[] digits) {
         byte[] covered = ByteArrays.concat(Bech32.lowerBits(prefix), new byte[1], digits);
         return Bech32.remainder(covered, GENERATOR, CHECKSUM_DIGITS) ^ 1;

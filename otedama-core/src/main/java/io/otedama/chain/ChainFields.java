@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ChainFields {
     static final String NAME = "name";
 
-    /** In the order in which they are explained. */
+    /** The known keys, in the order in which they are documented. */
     static final List<String> KEYS = List.of(
             NAME,
             "ticker",
@@ -54,12 +54,12 @@ final class ChainFields {
             "retarget",
             "test");
 
-    /** What the BIPs leave to miners at most (323). A chain that is mined together with others has its number there. */
+    /** The widest version mask that miners may roll (BIP 323). A merge-mined chain keeps its chain id in those bits. */
     private static final int WIDEST_MASK = 0x1fffffe0;
 
     private static final int MAX_NUMBER = 100_000_000;
 
-    /** Of a template; a dot leads into an object. */
+    /** The pattern of a template field name; a dot selects a nested field. */
     private static final String FIELD = "[A-Za-z0-9_.]{1,60}";
 
     private final Map<String, String> values;
@@ -193,7 +193,8 @@ final class ChainFields {
         if (landmark != null) {
             return landmark.hash();
         }
-        boolean regtest = Network.isRegtest(name); // which its daemons say of themselves
+        // Daemons report whether they run regtest, which tells the two apart.
+        boolean regtest = Network.isRegtest(name);
         if (twins.stream()
                 .filter(twin -> twin.isRegtest() == regtest)
                 .anyMatch(twin -> hasAddressesOf(twin, bech32, cashaddr))) {
@@ -213,7 +214,10 @@ final class ChainFields {
         return words;
     }
 
-    /** A daemon that takes the one form takes the other, too. */
+    /**
+     * Returns whether the twin's address prefixes match, so that a daemon that accepts one chain's addresses accepts
+     * the other's too.
+     */
     private static boolean hasAddressesOf(Network twin, String bech32, String cashaddr) {
         boolean none = bech32.isEmpty() && cashaddr.isEmpty();
         return none
@@ -271,7 +275,7 @@ final class ChainFields {
         return hash == null ? null : new ChainRules.Landmark(height, hash);
     }
 
-    /** Base units. */
+    /** Parses an amount in coins and returns it in base units. */
     private long coins(String key, long usual) {
         String coins = value(key);
         try {
@@ -284,7 +288,7 @@ final class ChainFields {
                 return units;
             }
         } catch (ArithmeticException | NumberFormatException e) {
-            // said below
+            // Reported below.
         }
         wrong(key, coins, "Write an amount in coins above 0, with at most 8 decimals");
         return usual;
@@ -320,7 +324,7 @@ final class ChainFields {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below
+            // Reported below.
         }
         wrong(key, text, "Write a number from " + min + " to " + max);
         return min;
@@ -367,7 +371,7 @@ final class ChainFields {
                 : Stream.of(text.split(",", -1)).map(String::strip).toList();
     }
 
-    /** Empty when it is left out, or {@code -}. */
+    /** Returns a key's value; empty if it is omitted or is {@code -}. */
     private String value(String key) {
         String value = values.getOrDefault(key, "");
         return value.equals("-") ? "" : value;

@@ -54,15 +54,15 @@ final class ChainFile {
     private final List<Network> read = new ArrayList<>();
 
     /**
-     * @param file for messages
-     * @param known chains whose names are taken
+     * @param file the file name, for error messages
+     * @param known the chains whose names are already taken
      */
     ChainFile(String file, List<Network> known) {
         this.file = file;
         this.known = new ArrayList<>(known);
     }
 
-    /** The chains described in the resources beside this class. */
+    /** Loads the built-in chains from the resources next to this class. */
     static List<Network> builtIn() {
         List<Network> all = new ArrayList<>();
         for (String coin : COINS) {
@@ -77,14 +77,15 @@ final class ChainFile {
     }
 
     /**
-     * Reads all chains of a text.
+     * Parses all chains in a text.
      *
-     * @throws ConfigurationException naming each line that cannot be understood
+     * @throws ConfigurationException naming each invalid line
      */
     List<Network> read(String text) {
         Map<String, String> values = new HashMap<>();
-        Map<String, Integer> lines = new HashMap<>(); // where each value was set; a chain inherits from the one before
-        Set<String> told = new HashSet<>(); // the keys of the current chain
+        // The line on which each value was set; a chain inherits values from the previous one.
+        Map<String, Integer> lines = new HashMap<>();
+        Set<String> told = new HashSet<>(); // The keys set for the current chain.
         int begin = 0;
         int number = 0;
         for (String line : UNSEEN.matcher(text).replaceAll("").lines().toList()) {
@@ -146,7 +147,7 @@ final class ChainFile {
         return ODD_BLANK.matcher(text).replaceAll(" ").strip();
     }
 
-    /** Hex digits may be capitals. */
+    /** Normalises a value: hex digits may be upper case. */
     private static String value(String key, String text) {
         return key.equals("versionMask") || key.equals("forbiddenParentBits") ? text.toLowerCase(Locale.ROOT) : text;
     }

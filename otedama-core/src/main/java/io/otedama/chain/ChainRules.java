@@ -60,7 +60,7 @@ public record ChainRules(
     /** The block hash algorithm of nearly all chains, whatever their proof of work. */
     static final String USUAL_NAMES = "sha256d";
 
-    /** Of Bitcoin's amounts, and of nearly all others. */
+    /** The number of decimals in the amounts of Bitcoin and nearly all other chains. */
     static final int USUAL_DECIMALS = 8;
 
     /** A checkpoint: the hash of the best chain's block at a given height. */
@@ -77,7 +77,10 @@ public record ChainRules(
      * @param dust the smallest output that nodes relay at the usual fee
      */
     public record Fees(long maxFee, long dust) {
-        /** A tenth of a coin, and Litecoin's limit for a pay-to-public-key-hash output, which is above Bitcoin's. */
+        /**
+         * The defaults: a maximum fee of 0.1 coins, and Litecoin's dust limit for a P2PKH output, which is above
+         * Bitcoin's.
+         */
         public static final Fees USUAL = new Fees(10_000_000, 5_460);
     }
 
@@ -251,7 +254,7 @@ public record ChainRules(
                 USUAL_NAMES);
     }
 
-    /** Whether blocks can have witnesses, and then commit to them. */
+    /** Returns whether blocks can have witnesses and a witness commitment. */
     public boolean segwit() {
         return templateRules.contains("segwit");
     }

@@ -67,7 +67,10 @@ public final class Chains {
         return read;
     }
 
-    /** Registers networks that were built in code, as a coin family's are. Each replaces a known one of its name. */
+    /**
+     * Registers networks that were built in code, as a coin family's are. Each replaces a known network with the same
+     * name.
+     */
     public static synchronized void add(List<Network> networks) {
         added = joined(added, networks);
     }

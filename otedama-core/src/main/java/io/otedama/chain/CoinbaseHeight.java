@@ -12,7 +12,7 @@ public final class CoinbaseHeight {
     /** Returned by {@link #read} if the script does not start with a height. */
     public static final int NONE = -1;
 
-    private static final int SMALL = 0x50; // OP_1 is 1 more
+    private static final int SMALL = 0x50; // OP_1 is this value plus 1.
     private static final int MOST_SMALL = 16;
     private static final int MAX_BYTES = 4;
 
@@ -23,7 +23,7 @@ public final class CoinbaseHeight {
         if (height <= MOST_SMALL) {
             return new byte[] {(byte) (SMALL + height)};
         }
-        int bytes = (Integer.SIZE - Integer.numberOfLeadingZeros(height)) / 8 + 1; // one bit stays free for the sign
+        int bytes = (Integer.SIZE - Integer.numberOfLeadingZeros(height)) / 8 + 1; // One bit is left free for the sign.
         byte[] push = new byte[bytes + 1];
         push[0] = (byte) bytes;
         for (int i = 0; i < bytes; i++) {
@@ -32,7 +32,7 @@ public final class CoinbaseHeight {
         return push;
     }
 
-    /** The height that a script begins with, or {@link #NONE}. */
+    /** Returns the height at the start of a script, or {@link #NONE}. */
     public static int read(byte[] script) {
         int first = script.length == 0 ? 0 : script[0] & 0xff;
         if (first > SMALL && first <= SMALL + MOST_SMALL) {

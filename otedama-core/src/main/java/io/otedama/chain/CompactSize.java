@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 public final class CompactSize {
     private CompactSize() {}
 
-    /** Bytes that {@code value} takes. */
+    /** Returns the encoded size of {@code value}, in bytes. */
     public static int size(long value) {
         if (Long.compareUnsigned(value, 0xfdL) < 0) {
             return 1;
@@ -33,9 +33,9 @@ public final class CompactSize {
     /**
      * Reads one value and moves the buffer's position past it.
      *
-     * @param in little-endian
-     * @throws java.nio.BufferUnderflowException when the bytes end too early
-     * @throws IllegalArgumentException when it is not in its shortest form: nodes accept no other
+     * @param in a little-endian buffer
+     * @throws java.nio.BufferUnderflowException if the input is truncated
+     * @throws IllegalArgumentException if the value is not in its shortest form, the only one that nodes accept
      */
     public static long read(ByteBuffer in) {
         int start = in.position();

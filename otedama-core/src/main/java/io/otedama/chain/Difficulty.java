@@ -16,16 +16,16 @@ import java.util.stream.IntStream;
  * (1 for sha256d, 65536 for scrypt).
  */
 public final class Difficulty implements Comparable<Difficulty> {
-    /** Significant digits of a difficulty that is computed from a target or a ratio. */
+    /** The number of significant digits of a difficulty computed from a target or a ratio. */
     public static final int CHOSEN_DIGITS = 3;
 
-    /** Significant digits that are kept of a difficulty that a person or a client wrote. */
+    /** The number of significant digits kept of a difficulty that an operator or a client supplied. */
     public static final int MAX_DIGITS = 15;
 
-    /** Smallest difficulty; far below what any target of 256 bits can express. */
+    /** The minimum difficulty, far below what a 256-bit target can express. */
     public static final Difficulty MIN = new Difficulty(new BigDecimal("1E-18"));
 
-    /** Largest difficulty. */
+    /** The maximum difficulty. */
     public static final Difficulty MAX = new Difficulty(new BigDecimal("1E+24"));
 
     /** Difficulty 1. */
@@ -37,7 +37,7 @@ public final class Difficulty implements Comparable<Difficulty> {
     private static final BigInteger D1 = Target.DIFFICULTY_1.toBigInteger();
     private static final BigInteger MAX_TARGET = Target.MAX.toBigInteger();
 
-    /** All that a difficulty can be, rising; the first is {@link #MIN}. */
+    /** All powers of two that a difficulty can be, in ascending order; the first is clamped to {@link #MIN}. */
     private static final Difficulty[] POWERS_OF_TWO = IntStream.range(-60, 80)
             .mapToObj(exponent -> of(BigDecimal.valueOf(2).pow(exponent, MathContext.DECIMAL128)))
             .toArray(Difficulty[]::new);
@@ -64,9 +64,10 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * Kept as written, cut to {@value #MAX_DIGITS} digits and clamped to [{@link #MIN}, {@link #MAX}].
+     * Creates a difficulty with the given value, truncated to {@value #MAX_DIGITS} digits and clamped to [{@link #MIN},
+     * {@link #MAX}].
      *
-     * @throws IllegalArgumentException when zero or negative
+     * @throws IllegalArgumentException if it is zero or negative
      */
     public static Difficulty of(BigDecimal decimal) {
         if (decimal.signum() <= 0) {
@@ -79,17 +80,17 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * A whole number, kept as {@link #of(BigDecimal)} keeps it.
+     * Creates a difficulty from a whole number, with the limits of {@link #of(BigDecimal)}.
      *
-     * @throws IllegalArgumentException when zero or negative
+     * @throws IllegalArgumentException if it is zero or negative
      */
     public static Difficulty of(long whole) {
         return of(BigDecimal.valueOf(whole));
     }
 
     /**
-     * The greatest difficulty of {@value #CHOSEN_DIGITS} digits whose target still includes {@code target}; never above
-     * {@link #MAX}. A target of zero counts as one.
+     * Returns the greatest difficulty of {@value #CHOSEN_DIGITS} digits whose target still includes {@code target};
+     * never above {@link #MAX}. A target of zero counts as one.
      *
      * @throws IllegalArgumentException when {@code multiplier} is not positive
      */
@@ -98,7 +99,8 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * The greatest {@linkplain #toPowerOfTwo power of two} whose target still includes {@code target}. A target of zero counts as one.
+     * Returns the greatest {@linkplain #toPowerOfTwo power of two} whose target still includes {@code target}. A target
+     * of zero counts as one.
      *
      * @throws IllegalArgumentException when {@code multiplier} is not positive
      */
@@ -108,25 +110,25 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * The least difficulty of {@value #CHOSEN_DIGITS} digits whose target does not go beyond {@code target}, or the power of two
-     * that has this very target; never above {@link #MAX}. A target of zero counts as one.
+     * Returns the lowest difficulty of {@value #CHOSEN_DIGITS} digits whose target does not exceed {@code target}, or
+     * the power of two that has exactly this target; never above {@link #MAX}. A target of zero counts as one.
      *
-     * @throws IllegalArgumentException when {@code multiplier} is not positive
+     * @throws IllegalArgumentException if {@code multiplier} is not positive
      */
     public static Difficulty notEasierThan(Target target, long multiplier) {
         Difficulty below = ofTarget(target, multiplier).max(powerOfTwoFor(target, multiplier));
         if (below.toTarget(multiplier).compareTo(target) <= 0) {
-            return below; // such a target was made of a difficulty, and cut
+            return below; // Such a target was itself derived from a difficulty and rounded down.
         }
         BigDecimal divisor = new BigDecimal(target.toBigInteger().max(BigInteger.ONE));
         return of(unit(multiplier).divide(divisor, ROUNDED_UP));
     }
 
     /**
-     * D1 * M / target cut to 12 digits, for display: what block explorers call the difficulty of compact bits. A target
-     * of zero counts as one.
+     * Returns D1 * M / target, truncated to 12 digits, for display. This is the difficulty that block explorers show
+     * for compact bits. A target of zero counts as one.
      *
-     * @throws IllegalArgumentException when {@code multiplier} is not positive
+     * @throws IllegalArgumentException if {@code multiplier} is not positive
      */
     public static BigDecimal exactly(Target target, long multiplier) {
         BigInteger divisor = target.toBigInteger().max(BigInteger.ONE);
@@ -134,7 +136,7 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * This times {@code ratio}, rounded down to {@value #CHOSEN_DIGITS} digits.
+     * Returns this difficulty times {@code ratio}, rounded down to {@value #CHOSEN_DIGITS} digits.
      *
      * @throws IllegalArgumentException when {@code ratio} is not positive
      */
@@ -153,7 +155,7 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * The target that this difficulty means: floor(D1 * M / d), at most 2^256 - 1.
+     * Returns the target of this difficulty: floor(D1 * M / d), at most 2^256 - 1.
      *
      * @param multiplier M, the coin's share multiplier
      * @throws IllegalArgumentException when {@code multiplier} is not positive
@@ -163,7 +165,7 @@ public final class Difficulty implements Comparable<Difficulty> {
         return Target.of(target.min(MAX_TARGET));
     }
 
-    /** D1 * M, the target of difficulty 1. */
+    /** Returns D1 * M, the target of difficulty 1. */
     private static BigDecimal unit(long multiplier) {
         if (multiplier <= 0) {
             throw new IllegalArgumentException("a share multiplier must be greater than 0, found " + multiplier);
@@ -171,32 +173,32 @@ public final class Difficulty implements Comparable<Difficulty> {
         return new BigDecimal(D1.multiply(BigInteger.valueOf(multiplier)));
     }
 
-    /** The digits of the number: value = unscaled * 10^-scale. Fits 64 bits. */
+    /** Returns the unscaled digits, where value = unscaled * 10^-scale. They always fit 64 bits. */
     public long unscaled() {
         return unscaled;
     }
 
-    /** The decimal scale; may be negative. */
+    /** Returns the decimal scale, which may be negative. */
     public int scale() {
         return value.scale();
     }
 
-    /** The exact number; no trailing zeros. */
+    /** Returns the exact value, without trailing zeros. */
     public BigDecimal toBigDecimal() {
         return value;
     }
 
-    /** The smaller of the two. */
+    /** Returns the smaller of the two difficulties. */
     public Difficulty min(Difficulty other) {
         return compareTo(other) <= 0 ? this : other;
     }
 
-    /** The greater of the two. */
+    /** Returns the greater of the two difficulties. */
     public Difficulty max(Difficulty other) {
         return compareTo(other) >= 0 ? this : other;
     }
 
-    /** Plain decimal text without exponent: a JSON number that every miner's parser reads. */
+    /** Returns plain decimal text without an exponent, a JSON number that every miner can parse. */
     @Override
     public String toString() {
         return value.toPlainString();

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * display order (reversed), as every Bitcoin tool does.
  */
 public final class Hash256 implements Comparable<Hash256> {
-    /** Size of every hash. */
+    /** The size of a hash, in bytes. */
     public static final int BYTES = 32;
 
     /** Thirty-two zero bytes: parent of a genesis block, wtxid of a coinbase. */
@@ -20,9 +20,9 @@ public final class Hash256 implements Comparable<Hash256> {
     }
 
     /**
-     * From exactly 32 bytes in internal order; copies.
+     * Creates a hash from a copy of exactly 32 bytes in internal order.
      *
-     * @throws IllegalArgumentException when there are more or fewer
+     * @throws IllegalArgumentException if the length is not 32
      */
     public static Hash256 ofInternal(byte[] internal) {
         if (internal.length != BYTES) {
@@ -32,9 +32,9 @@ public final class Hash256 implements Comparable<Hash256> {
     }
 
     /**
-     * From the 32 bytes at {@code offset}, internal order; copies.
+     * Creates a hash from a copy of the 32 bytes at {@code offset}, in internal order.
      *
-     * @throws IllegalArgumentException when fewer than 32 bytes follow {@code offset}
+     * @throws IllegalArgumentException if fewer than 32 bytes follow {@code offset}
      */
     public static Hash256 ofInternal(byte[] internal, int offset) {
         if (offset < 0 || internal.length - offset < BYTES) {
@@ -44,7 +44,7 @@ public final class Hash256 implements Comparable<Hash256> {
     }
 
     /**
-     * From 64 hex digits in display order (the reverse of internal), as RPC writes hashes.
+     * Parses 64 hex digits in display order (the reverse of internal), as RPC writes hashes.
      *
      * @throws IllegalArgumentException when it is not 64 hex digits
      */
@@ -55,32 +55,32 @@ public final class Hash256 implements Comparable<Hash256> {
         return new Hash256(Hex.reversed(Hex.decode(hex)));
     }
 
-    /** A copy of the 32 bytes, internal order. */
+    /** Returns a copy of the 32 bytes, in internal order. */
     public byte[] toBytes() {
         return bytes.clone();
     }
 
-    /** The 32 bytes themselves, internal order; for readers inside this package that do not modify them. */
+    /** Returns the backing array, in internal order. Callers must not modify it. */
     byte[] shared() {
         return bytes;
     }
 
-    /** Writes the 32 bytes, internal order. */
+    /** Writes the 32 bytes in internal order. */
     public void writeTo(byte[] target, int offset) {
         System.arraycopy(bytes, 0, target, offset, BYTES);
     }
 
-    /** True when {@code other} holds the same 32 bytes, internal order, at {@code offset}. */
+    /** Returns whether {@code other} holds the same 32 bytes, in internal order, at {@code offset}. */
     public boolean matches(byte[] other, int offset) {
         return Arrays.equals(bytes, 0, BYTES, other, offset, offset + BYTES);
     }
 
-    /** 64 hex digits in internal order, as merkle branches are sent to miners. */
+    /** Returns 64 hex digits in internal order, as merkle branches are sent to miners. */
     public String toInternalHex() {
         return Hex.encode(bytes);
     }
 
-    /** 64 hex digits in display order. */
+    /** Returns 64 hex digits in display order. */
     @Override
     public String toString() {
         return Hex.encode(Hex.reversed(bytes));
@@ -96,7 +96,7 @@ public final class Hash256 implements Comparable<Hash256> {
         return (bytes[0] & 0xff) | (bytes[1] & 0xff) << 8 | (bytes[2] & 0xff) << 16 | bytes[3] << 24;
     }
 
-    /** Order of the 256-bit little-endian numbers, that is, of the display text. */
+    /** Compares hashes as 256-bit little-endian numbers, which is also the order of their display text. */
     @Override
     public int compareTo(Hash256 other) {
         for (int i = BYTES - 1; i >= 0; i--) {

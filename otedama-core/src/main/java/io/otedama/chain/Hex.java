@@ -8,31 +8,34 @@ public final class Hex {
 
     private Hex() {}
 
-    /** Two lower-case digits per byte. */
+    /** Encodes bytes as two lower-case digits each. */
     public static String encode(byte[] bytes) {
         return FORMAT.formatHex(bytes);
     }
 
-    /** A part of {@code bytes}, from {@code from} to before {@code to}. */
+    /** Encodes the bytes from index {@code from}, inclusive, to {@code to}, exclusive. */
     public static String encode(byte[] bytes, int from, int to) {
         return FORMAT.formatHex(bytes, from, to);
     }
 
-    /** Eight lower-case digits, left-padded, big-endian: how Stratum V1 writes version, nbits, ntime and nonce. */
+    /**
+     * Encodes a value as eight lower-case digits, zero-padded and big-endian, as Stratum V1 writes version, nbits,
+     * ntime and nonce.
+     */
     public static String encode8(int value) {
         return FORMAT.toHexDigits(value);
     }
 
     /**
-     * Bytes from two digits each, either case.
+     * Decodes hex digits in either case.
      *
-     * @throws IllegalArgumentException when the text has an odd length or a character that is no hex digit
+     * @throws IllegalArgumentException if the text has an odd length or a character that is not a hex digit
      */
     public static byte[] decode(CharSequence hex) {
         return FORMAT.parseHex(hex);
     }
 
-    /** A copy of {@code bytes} in opposite order. */
+    /** Returns a copy of {@code bytes} in reverse order. */
     public static byte[] reversed(byte[] bytes) {
         byte[] out = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {

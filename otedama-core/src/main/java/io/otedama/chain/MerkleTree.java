@@ -8,9 +8,9 @@ public final class MerkleTree {
     private MerkleTree() {}
 
     /**
-     * Root over all leaves.
+     * Computes the merkle root of the leaves.
      *
-     * @throws IllegalArgumentException when there is no leaf
+     * @throws IllegalArgumentException if there are no leaves
      */
     public static Hash256 root(List<Hash256> leaves) {
         if (leaves.isEmpty()) {
@@ -20,14 +20,14 @@ public final class MerkleTree {
     }
 
     /**
-     * The branch of leaf 0 when only the other leaves are known: what Stratum V1 calls {@code merkle_branch}. Length is
-     * ceil(log2(others + 1)); empty when there are no others.
+     * Computes the branch of leaf 0 from the other leaves; Stratum V1 calls it {@code merkle_branch}. Its length is
+     * ceil(log2(others + 1)), so it is empty if there are no other leaves.
      */
     public static List<Hash256> coinbaseBranch(List<Hash256> others) {
         Sha256d sha = new Sha256d();
         List<Hash256> branch = new ArrayList<>();
         List<Hash256> level = new ArrayList<>();
-        level.add(Hash256.ZERO); // stands for the coinbase; never read into the branch
+        level.add(Hash256.ZERO); // A placeholder for the coinbase; it never affects the branch.
         level.addAll(others);
         while (level.size() > 1) {
             branch.add(level.get(1));

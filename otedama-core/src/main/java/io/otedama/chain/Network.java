@@ -88,12 +88,12 @@ public record Network(
         return family.rules.ofAnotherChain(algorithm, genesis.equals(family.genesis));
     }
 
-    /** Every network that is built in, and those that were {@linkplain Chains#add added}. */
+    /** Returns all built-in networks and those that were {@linkplain Chains#add added}. */
     public static List<Network> known() {
         return Chains.with(BUILT_IN);
     }
 
-    /** The built-in or added network of this name, if there is one. */
+    /** Returns the built-in or added network with this name, if there is one. */
     public static Optional<Network> named(String name) {
         return known().stream().filter(n -> n.name.equals(name)).findFirst();
     }

@@ -23,7 +23,8 @@ public final class RawTransaction {
     private static final int VALUE_BYTES = 8;
     private static final int WITNESS_FLAG = 1;
     private static final int EXTENSION_FLAG = 8;
-    private static final int STRIPPED_WEIGHT = 3; // beside the 1 that every byte weighs
+    // The extra weight of a non-witness byte, on top of the 1 that every byte weighs.
+    private static final int STRIPPED_WEIGHT = 3;
 
     private final byte[] bytes;
     private final int start;
@@ -67,7 +68,7 @@ public final class RawTransaction {
         }
         in.position(bodyAt);
         long inputs = CompactSize.read(in);
-        for (long i = 0; i != inputs; i++) { // a count that is a lie ends with the bytes
+        for (long i = 0; i != inputs; i++) { // A false count fails when the bytes run out.
             skip(in, OUTPOINT_BYTES);
             skip(in, CompactSize.read(in));
             skip(in, SEQUENCE_BYTES);
@@ -101,7 +102,7 @@ public final class RawTransaction {
                 skip(in, CompactSize.read(in));
             }
         }
-        if (in.position() - start == inputs) { // an empty stack takes one byte
+        if (in.position() - start == inputs) { // An empty witness stack takes one byte.
             throw new IllegalArgumentException("the transaction has the witness flag, but no input has a witness");
         }
     }
@@ -113,27 +114,27 @@ public final class RawTransaction {
         in.position(in.position() + (int) count);
     }
 
-    /** Bytes with witness. */
+    /** Returns the size in bytes, including the witness. */
     public int length() {
         return end - start;
     }
 
-    /** A copy, with witness. */
+    /** Returns a copy of the bytes, including the witness. */
     public byte[] toBytes() {
         return Arrays.copyOfRange(bytes, start, end);
     }
 
-    /** True when it is serialised with its witness. */
+    /** Returns whether the transaction is serialised with a witness. */
     public boolean hasWitness() {
         return flag == WITNESS_FLAG;
     }
 
-    /** The serialised inputs and outputs, little-endian. Their counts and lengths have been validated. */
+    /** Returns the serialised inputs and outputs, little-endian. Their counts and lengths have been validated. */
     public ByteBuffer body() {
         return ByteBuffer.wrap(bytes, bodyAt, bodyEnd - bodyAt).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The serialisation without witness, which the txid hashes. */
+    /** Returns the serialisation without witness, which the txid hashes. */
     public byte[] withoutWitness() {
         byte[] out = new byte[VERSION_BYTES + (bodyEnd - bodyAt) + LOCK_TIME_BYTES];
         System.arraycopy(bytes, start, out, 0, VERSION_BYTES);
@@ -142,7 +143,7 @@ public final class RawTransaction {
         return out;
     }
 
-    /** Hash without witness. */
+    /** Computes the txid, the hash without the witness. */
     public Hash256 txid(Sha256d sha) {
         sha.update(bytes, start, VERSION_BYTES);
         sha.update(bytes, bodyAt, bodyEnd - bodyAt);

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  */
 @Internal
 public final class SavedText {
-    /** The longest line of a chain or firmware file, comments aside. */
+    /** The maximum line length in a chain or firmware file, excluding comments. */
     public static final int MAX_LINE_CHARS = 2_000;
 
     /** A reader stops after this many errors: it was probably given the wrong file. */
@@ -23,7 +23,7 @@ public final class SavedText {
     /** Returns the text without its byte order mark. Text in another encoding yields U+FFFD or NUL characters. */
     public static String decode(byte[] bytes) {
         Charset charset = StandardCharsets.UTF_8;
-        if (begins(bytes, 0xff, 0xfe)) { // what Windows calls Unicode
+        if (begins(bytes, 0xff, 0xfe)) { // Windows calls this encoding "Unicode".
             charset = StandardCharsets.UTF_16LE;
         } else if (begins(bytes, 0xfe, 0xff)) {
             charset = StandardCharsets.UTF_16BE;

@@ -18,7 +18,7 @@ public final class Sha256d {
         digest = Sha256.digest();
     }
 
-    /** Adds bytes to the message whose hash the next {@link #finish} gives. */
+    /** Appends bytes to the message that the next {@link #finish} hashes. */
     public void update(byte[] bytes, int offset, int length) {
         digest.update(bytes, offset, length);
     }

@@ -30,7 +30,7 @@ public final class Target implements Comparable<Target> {
     }
 
     /**
-     * A target from its value.
+     * Creates a target from its value.
      *
      * @throws IllegalArgumentException when negative or wider than 256 bits
      */
@@ -50,7 +50,7 @@ public final class Target implements Comparable<Target> {
      * Returns the target that is met about once in the given number of hashes: floor((2^256 - 1 - h) / (h + 1)), the
      * formula of the Stratum V2 reference implementation ({@code hash_rate_to_target}).
      *
-     * @param hashes not negative; what is wider than 255 bits counts as 2^255
+     * @param hashes must not be negative; values above 2^255 are clamped to it
      */
     public static Target ofExpectedHashes(BigInteger hashes) {
         BigInteger most = BigInteger.ONE.shiftLeft(255);
@@ -59,7 +59,7 @@ public final class Target implements Comparable<Target> {
     }
 
     /**
-     * From 64 hex digits, most significant first, as {@code getblocktemplate} writes {@code target}.
+     * Parses 64 hex digits, most significant first, as {@code getblocktemplate} writes {@code target}.
      *
      * @throws IllegalArgumentException when it is not 64 hex digits
      */
@@ -71,7 +71,7 @@ public final class Target implements Comparable<Target> {
     }
 
     /**
-     * From compact bits: {@code mantissa * 256^(exponent - 3)} (Bitcoin Core, arith_uint256::SetCompact).
+     * Decodes compact bits: {@code mantissa * 256^(exponent - 3)} (Bitcoin Core, arith_uint256::SetCompact).
      *
      * @throws IllegalArgumentException when the sign bit is set, the value is zero, or it does not fit 256 bits
      */
@@ -86,7 +86,7 @@ public final class Target implements Comparable<Target> {
         return of(value);
     }
 
-    /** Compact form, rounded down as Bitcoin Core's GetCompact does. */
+    /** Returns the compact form, rounded down as Bitcoin Core's GetCompact does. */
     public int toCompact() {
         BigInteger value = toBigInteger();
         int size = (value.bitLength() + 7) / 8;
@@ -101,7 +101,7 @@ public final class Target implements Comparable<Target> {
     }
 
     /**
-     * From the 32 bytes at {@code offset}, little endian, as Stratum V2 sends targets.
+     * Reads the 32 bytes at {@code offset}, little endian, as Stratum V2 sends targets.
      *
      * @throws IllegalArgumentException when fewer than 32 bytes follow {@code offset}
      */
@@ -124,7 +124,7 @@ public final class Target implements Comparable<Target> {
         LittleEndian.LONGS.set(out, offset, w0);
     }
 
-    /** True when the 32-byte hash at {@code offset} (internal order) is not greater than this target. */
+    /** Returns whether the 32-byte hash at {@code offset} (internal order) is not greater than this target. */
     public boolean isMetBy(byte[] hash, int offset) {
         long h = (long) LittleEndian.LONGS.get(hash, offset + 24);
         if (h != w3) {
@@ -141,17 +141,17 @@ public final class Target implements Comparable<Target> {
         return Long.compareUnsigned((long) LittleEndian.LONGS.get(hash, offset), w0) <= 0;
     }
 
-    /** True when {@code hash}, read as a number, is not greater than this target. */
+    /** Returns whether {@code hash}, read as a number, is not greater than this target. */
     public boolean isMetBy(Hash256 hash) {
         return isMetBy(hash.shared(), 0);
     }
 
-    /** The value; never negative. */
+    /** Returns the value, which is never negative. */
     public BigInteger toBigInteger() {
         return new BigInteger(1, bigEndian());
     }
 
-    /** Hashes that are expected until one meets this target: floor(2^256 / (target + 1)). */
+    /** Returns the expected number of hashes needed to meet this target: floor(2^256 / (target + 1)). */
     BigInteger expectedHashes() {
         return TWO_256.divide(toBigInteger().add(BigInteger.ONE));
     }
@@ -165,7 +165,7 @@ public final class Target implements Comparable<Target> {
                 .array();
     }
 
-    /** 64 hex digits, most significant first. */
+    /** Returns 64 hex digits, most significant first. */
     @Override
     public String toString() {
         return Hex.encode(bigEndian());

@@ -16,7 +16,7 @@ public record Work(long hi, long lo) implements Comparable<Work> {
     public static final Work ZERO = new Work(0, 0);
 
     /**
-     * The work that one hash meeting {@code target} proves.
+     * Returns the work that one hash meeting {@code target} proves.
      *
      * @throws ArithmeticException when the target is so small that the work needs more than 128 bits
      */
@@ -25,7 +25,7 @@ public record Work(long hi, long lo) implements Comparable<Work> {
     }
 
     /**
-     * A number of expected hashes.
+     * Creates an amount of work from a number of expected hashes.
      *
      * @throws ArithmeticException when negative or wider than 128 bits
      */
@@ -37,7 +37,7 @@ public record Work(long hi, long lo) implements Comparable<Work> {
     }
 
     /**
-     * The sum.
+     * Returns the sum.
      *
      * @throws ArithmeticException on overflow of 128 bits
      */
@@ -48,9 +48,9 @@ public record Work(long hi, long lo) implements Comparable<Work> {
     }
 
     /**
-     * Upper words added with a carry of 0 or 1; the building block of sums that do not allocate.
+     * Adds two upper words and a carry of 0 or 1; the building block of allocation-free sums.
      *
-     * @throws ArithmeticException on overflow of the unsigned 64 bits
+     * @throws ArithmeticException on unsigned 64-bit overflow
      */
     public static long addHigh(long a, long b, long carry) {
         long sum = a + b;
@@ -60,7 +60,7 @@ public record Work(long hi, long lo) implements Comparable<Work> {
         return sum + carry;
     }
 
-    /** The value; never negative. */
+    /** Returns the value, which is never negative. */
     public BigInteger toBigInteger() {
         if (hi == 0 && lo >= 0) {
             return BigInteger.valueOf(lo);
@@ -75,7 +75,7 @@ public record Work(long hi, long lo) implements Comparable<Work> {
         return order != 0 ? order : Long.compareUnsigned(lo, other.lo);
     }
 
-    /** Decimal digits. */
+    /** Returns the value in decimal. */
     @Override
     public String toString() {
         return toBigInteger().toString();

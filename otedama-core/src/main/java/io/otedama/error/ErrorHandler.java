@@ -10,8 +10,8 @@ public interface ErrorHandler {
      * Called once per failure.
      *
      * @param where the component that failed, for example {@code pipeline} or {@code listener}
-     * @param error what it threw
-     * @param fatal true when the pool stops because of it
+     * @param error the exception that it threw
+     * @param fatal true if the pool stops because of it
      */
     void onError(String where, Throwable error, boolean fatal);
 

@@ -25,7 +25,7 @@ public final class MemoryShortage {
     /**
      * Counts an error.
      *
-     * @param nowNs as {@code System.nanoTime()} gives it
+     * @param nowNs the current {@code System.nanoTime()}
      * @return true if memory has run out too often for the shortage to be temporary
      */
     public synchronized boolean isLasting(Throwable error, long nowNs) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class NearestKey {
     private NearestKey() {}
 
-    /** The likeliest of {@code known}, or empty when none is near. */
+    /** Returns the closest of the {@code known} keys, or empty if none is close. */
     public static Optional<String> of(String written, Collection<String> known) {
         String lower = written.toLowerCase(Locale.ROOT);
         int tolerance = Math.max(1, written.length() / 3);
@@ -24,7 +24,7 @@ public final class NearestKey {
                 .min(Comparator.comparingInt(key -> distance(lower, key.toLowerCase(Locale.ROOT))));
     }
 
-    /** Edit distance in which two swapped neighbours count once. */
+    /** Computes the edit distance, counting a swap of two adjacent characters as one edit. */
     static int distance(String a, String b) {
         int[][] cost = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
@@ -38,7 +38,7 @@ public final class NearestKey {
     private static int cheapest(int[][] cost, String a, String b, int i, int j) {
         int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
         int best = Math.min(
-                Math.min(cost[i - 1][j] + 1, cost[i][j - 1] + 1), // left out, added
+                Math.min(cost[i - 1][j] + 1, cost[i][j - 1] + 1), // Deletion or insertion.
                 cost[i - 1][j - 1] + change);
         boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
         return swapped ? Math.min(best, cost[i - 2][j - 2] + 1) : best;

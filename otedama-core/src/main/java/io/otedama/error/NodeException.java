@@ -41,7 +41,7 @@ public class NodeException extends PoolException {
         return problem;
     }
 
-    /** What an operator can do about it. */
+    /** Returns what an operator can do about the problem. */
     public String remedy() {
         return remedy;
     }

@@ -1,8 +1,8 @@
 package io.otedama.error;
 
 /**
- * The fee of a payment would exceed a limit of its plan or of the daemon. No payee is at fault, and splitting the payment would
- * only cost more in total, so the pool retries it unchanged until fees fall or the limit is raised.
+ * Thrown if the fee of a payment would exceed a limit of its plan or of the daemon. No payee is at fault, and splitting
+ * the payment would only cost more in total, so the pool retries it unchanged until fees fall or the limit is raised.
  */
 public class PaymentTooDearException extends PaymentRefusedException {
     private static final long serialVersionUID = 1L;

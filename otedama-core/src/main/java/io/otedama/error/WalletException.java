@@ -8,7 +8,9 @@ public class WalletException extends PoolException {
 
     /** The cause of a wallet failure, and what it implies for the caller. */
     public enum Reason {
-        /** Not enough confirmed, mature, unlocked coins. Nothing has changed; later there may be more. */
+        /**
+         * The wallet has too few confirmed, mature, unlocked funds. Nothing has changed; a later attempt may succeed.
+         */
         INSUFFICIENT_FUNDS,
         /**
          * The wallet is encrypted and the passphrase is missing or wrong. Nothing has changed; the operator must act.

@@ -32,7 +32,7 @@ public final class EventBus implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How often {@link #close} looks for progress within its timeout. */
+    /** How many times {@link #close} checks for progress within its timeout. */
     private static final int CLOSE_STEPS = 30;
 
     private static final long LINGER_NS = 10_000_000;
@@ -82,8 +82,8 @@ public final class EventBus implements AutoCloseable {
     }
 
     /**
-     * Logins come in waves. Waking this thread for each would cost the event loops a system call and a context switch
-     * per login, so it pauses and then delivers those that have gathered.
+     * Pauses briefly after a login or disconnect, so that those that follow are delivered in a batch. Logins come in
+     * waves, and waking this thread for each would cost the event loops a system call and a context switch per login.
      */
     private void lingerAfter(PoolEvent event) {
         if (event instanceof PoolEvent.MinerEvent && thread.getQueue().isEmpty()) {
@@ -91,7 +91,10 @@ public final class EventBus implements AutoCloseable {
         }
     }
 
-    /** Logins come by the thousand, so their loss is reported once until the listeners have caught up. */
+    /**
+     * Reports a dropped event. Logins come by the thousand, so their loss is reported only once until the listeners
+     * have caught up.
+     */
     private void reportDropped(PoolEvent event) {
         boolean ofMiner = event instanceof PoolEvent.MinerEvent;
         if (!ofMiner || minerDropReported.compareAndSet(false, true)) {
@@ -120,7 +123,7 @@ public final class EventBus implements AutoCloseable {
     public void close() {
         thread.shutdown();
         if (Thread.currentThread().equals(delivering)) {
-            return; // the rest follows once this listener returns
+            return; // The remaining events are delivered once this listener returns.
         }
         List<Runnable> dropped = new ArrayList<>();
         long stepMs = closeTimeout.toMillis() / CLOSE_STEPS;
@@ -140,7 +143,10 @@ public final class EventBus implements AutoCloseable {
         }
     }
 
-    /** Leaves the remaining time to blocks, payments and the pool's last state. */
+    /**
+     * Removes the queued logins and disconnects, which leaves the remaining time for blocks, payments and the pool's
+     * final state.
+     */
     private void takeMinerEvents(List<Runnable> taken) {
         for (Runnable task : thread.getQueue()) {
             if (((Delivery) task).event instanceof PoolEvent.MinerEvent && thread.remove(task)) {
@@ -160,7 +166,7 @@ public final class EventBus implements AutoCloseable {
                 false);
     }
 
-    /** One queued event, which holds a permit of its capacity until its turn. */
+    /** One queued event, which holds a permit of its queue capacity until it is delivered. */
     private final class Delivery implements Runnable {
         private final PoolEvent event;
         private final Semaphore capacity;

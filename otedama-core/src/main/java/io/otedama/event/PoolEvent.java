@@ -70,7 +70,7 @@ public sealed interface PoolEvent {
      * A share solved a block on an upstream pool's job and was forwarded. The block pays that pool, and does not enter
      * the ledger.
      *
-     * @param height as the upstream's coinbase states it, or 0
+     * @param height the height in the upstream's coinbase, or 0
      */
     record UpstreamBlock(long epochMillis, String source, int height, Hash256 hash) implements PoolEvent {}
 
@@ -146,7 +146,7 @@ public sealed interface PoolEvent {
      * PaymentCreated}, {@link PaymentBroadcast} and {@link PaymentConfirmed}.
      */
     sealed interface PaymentEvent extends PoolEvent {
-        /** Returns the name of the chain, which tells the primary coin from merge-mined ones. */
+        /** Returns the name of the chain, which distinguishes the primary coin from merge-mined ones. */
         String chain();
 
         /** Returns the payment's number, which is unique per chain and stays the same when the fee is bumped. */

@@ -4,7 +4,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Receives events, one at a time, on the pool's event thread. What it throws goes to the pool's error handler.
+ * Receives events, one at a time, on the pool's event thread. Exceptions that it throws are passed to the pool's
+ * error handler.
  *
  * <pre>{@code
  * Pool.builder()

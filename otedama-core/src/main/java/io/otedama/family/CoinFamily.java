@@ -40,7 +40,7 @@ public interface CoinFamily extends ChainFamily {
      * Creates the wallet adapter without connecting. The pool closes it if it is {@link AutoCloseable}.
      *
      * @param wallet the wallet's RPC URL, with credentials if any
-     * @param daemons as for {@link #node}, for wallets that must ask a daemon about their transactions
+     * @param daemons as for {@link #node}, for wallets that must query a daemon about their transactions
      * @throws ConfigurationException unless overridden: without a wallet the pool keeps a ledger but sends no payments
      */
     default Wallet wallet(URI wallet, List<URI> daemons, Network network, PluginParameters parameters) {

@@ -28,13 +28,15 @@ final class BlockRows {
     private final Accounting books;
     private final BlockRecord record = new BlockRecord();
 
-    /** In the chain and explained by the ledger: about as many as the maturity is deep. */
+    /** The blocks in the chain whose credits the ledger still holds; about as many as the coinbase maturity. */
     private final Set<Hash256> open = new LinkedHashSet<>();
 
-    /** What the last credits of those were made of. */
+    /** The reward division from which each open block's last credits row was built. */
     private final Map<Hash256, BlockShares> known = new LinkedHashMap<>();
 
-    /** Accounts that had been joined at the last record; a state does not say what the store knew of them. */
+    /**
+     * The number of account merges as of the last record. A snapshot does not record which of them the store has seen.
+     */
     private int joins;
 
     private final Map<Hash256, StoredBlock> blocks = new LinkedHashMap<>();
@@ -44,7 +46,7 @@ final class BlockRows {
         this.books = books;
     }
 
-    /** Takes up books that were restored: their blocks are known. */
+    /** Initialises the open blocks from a restored ledger. */
     void resume() {
         for (BlockBook.Entry entry : books.blocks().list()) {
             BlockShares shares = books.shares(entry.hash());
@@ -84,9 +86,9 @@ final class BlockRows {
     }
 
     /**
-     * True when nothing changes before the next record of that block.
+     * Updates a block's credits row, and returns true if nothing can change before that block's next record.
      *
-     * @param isJoined whether accounts were joined since the last call
+     * @param isJoined whether accounts were merged since the last call
      */
     private boolean refresh(Hash256 hash, boolean isJoined) {
         BlockShares now = books.shares(hash);
@@ -125,7 +127,7 @@ final class BlockRows {
         return new StoredCredits(hash, list);
     }
 
-    /** Accounts may have been joined since the block was found. */
+    /** Sums amounts by owning account, because accounts may have been merged since the block was found. */
     private Map<Integer, Long> byOwner(AccountAmounts amounts) {
         TreeMap<Integer, Long> owners = new TreeMap<>();
         amounts.forEach((account, amount) -> owners.merge(books.ledger().owner(account), amount, Math::addExact));
@@ -140,7 +142,7 @@ final class BlockRows {
         return List.copyOf(credits.values());
     }
 
-    /** Forgets the rows, not what they are compared with. */
+    /** Discards the collected rows, but keeps the state that later changes are compared with. */
     void clear() {
         blocks.clear();
         credits.clear();

@@ -33,7 +33,7 @@ public final class PaymentRows {
         if (record.type() == RecordType.PAYMENT_INTENT) {
             books.apply(record);
             if (books.isRefused(record.sequence())) {
-                return; // it was never sent
+                return; // A rejected payment was never sent.
             }
             intent.wrap(record);
             Payment payment = Objects.requireNonNull(
@@ -43,7 +43,8 @@ public final class PaymentRows {
             return;
         }
         status.wrap(record);
-        Payment before = books.payments().find(status.paymentId()); // none is found once it has ended
+        // Look it up first, because the ledger drops a payment once it has ended.
+        Payment before = books.payments().find(status.paymentId());
         books.apply(record);
         Payment payment = before == null ? books.payments().find(status.paymentId()) : before;
         if (payment != null) {
@@ -61,7 +62,7 @@ public final class PaymentRows {
                         payment.id(), payment.sinceMillis(), now, about.txid(), about.fee(), outputs(payment)));
     }
 
-    /** One for each account that has the money now: two that were paid may have been joined since. */
+    /** Returns one output per owning account, because two payees may have been merged since the payment. */
     private List<Output> outputs(Payment payment) {
         Map<String, Output> outputs = new LinkedHashMap<>();
         payment.outputs().forEach(o -> {

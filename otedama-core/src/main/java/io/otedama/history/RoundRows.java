@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A mature block is final, and so is its round, so the cuts up to that block are discarded.
  */
 public final class RoundRows {
-    /** Blocks outside the chain that are remembered; what was mined for older ones is the next block's for good. */
+    /**
+     * The maximum number of blocks outside the chain to remember. The shares of older ones permanently belong to the
+     * next block.
+     */
     public static final int MAX_DEAD = 1_024;
 
     private final boolean hasTargetsInShares;
@@ -42,10 +45,10 @@ public final class RoundRows {
     private final TargetRecord target = new TargetRecord();
     private final BlockRecord block = new BlockRecord();
 
-    /** Behind the last final round, in the order of the journal. */
+    /** The cuts after the last final round, in journal order. */
     private final Map<Hash256, Cut> cuts = new LinkedHashMap<>();
 
-    /** Behind the last cut. */
+    /** The shares after the last cut. */
     private final RoundPart open = new RoundPart();
 
     private long firstSequence = 1;
@@ -55,20 +58,18 @@ public final class RoundRows {
 
     private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
 
-    /** Final since the last batch. */
+    /** The rounds that became final since the last batch. */
     private final List<StoredRound> done = new ArrayList<>();
 
-    /** What the store has of the rounds that are not final. */
+    /** The non-final rounds as the store currently has them. */
     private List<StoredRound> known = List.of();
 
-    /**
-     * @param hasTargetsInShares false on a merged chain, where {@link TargetRecord}s say how hard its blocks are
-     */
+    /** @param hasTargetsInShares false on a merge-mined chain, whose network target comes from {@link TargetRecord}s */
     public RoundRows(boolean hasTargetsInShares) {
         this.hasTargetsInShares = hasTargetsInShares;
     }
 
-    /** Everything but the rows since the last batch, of which there must be none. */
+    /** Writes the state, except the rows since the last batch, of which there must be none. */
     void write(StateWriter out) {
         out.putLong(firstSequence).putLong(startMillis).putBoolean(begun).putBoolean(cutsWhenFound);
         open.write(out);
@@ -79,7 +80,7 @@ public final class RoundRows {
         out.putAll(matured, out::putHash);
     }
 
-    /** Into new ones. */
+    /** Restores the state into a new instance. */
     void read(StateReader in) {
         firstSequence = in.getLong();
         startMillis = in.getLong();
@@ -113,7 +114,7 @@ public final class RoundRows {
     private void onShare(RecordView record) {
         share.wrap(record);
         if (share.isUpstream()) {
-            return; // it could not have found a block for this pool
+            return; // An upstream share could not have found a block for this pool.
         }
         open.add(share, record.sequence());
         if (hasTargetsInShares) {
@@ -142,7 +143,7 @@ public final class RoundRows {
             case IN_CHAIN -> enter(found, record);
             case MATURE -> mature(enter(found, record));
             case ORPHANED -> leave(found);
-            case LOST -> {} // its round ended when it matured
+            case LOST -> {} // Its round ended when it matured.
         }
     }
 
@@ -184,7 +185,7 @@ public final class RoundRows {
         return cut;
     }
 
-    /** What was mined for blocks outside the chain right before a final one belongs to it for good. */
+    /** Permanently merges the shares of the orphaned blocks directly before a final block into that block's round. */
     private void mergeInto(Cut last) {
         List<Cut> before = new ArrayList<>();
         for (Cut cut : cuts.values()) {
@@ -215,7 +216,7 @@ public final class RoundRows {
         }
     }
 
-    /** What changed since the last call, as a batch wants it; afterwards it is known. */
+    /** Returns the rounds that changed since the last call, for the next batch, and marks them as stored. */
     public List<StoredRound> take() {
         List<StoredRound> now = new ArrayList<>(done);
         now.addAll(rounds());
@@ -258,7 +259,7 @@ public final class RoundRows {
         return all;
     }
 
-    /** Takes away rounds at the begin that nothing changes any more. */
+    /** Moves the leading rounds that can no longer change to the final rounds. */
     private void finish() {
         Optional<Cut> oldest = oldestInChain();
         while (oldest.isPresent() && oldest.get().isFinal) {
@@ -341,9 +342,9 @@ public final class RoundRows {
         }
 
         /**
-         * What blocks take from here on.
+         * Sets the network target that applies from here on.
          *
-         * @param target in compact form
+         * @param target the target in compact form
          */
         void aim(int target) {
             if (target != bits) {
@@ -352,13 +353,13 @@ public final class RoundRows {
             }
         }
 
-        /** Adds the sums of another one; ends where it did. */
+        /** Adds the totals of another part without changing this part's end position. */
         void addAll(RoundPart other) {
             shares = Math.addExact(shares, other.shares);
             addWork(other.workHi, other.workLo);
         }
 
-        /** Adds one that follows. */
+        /** Appends the part that follows this one. */
         void append(RoundPart next) {
             addAll(next);
             endAt(next.lastSequence, next.lastMillis);
@@ -370,7 +371,7 @@ public final class RoundRows {
             lastMillis = epochMillis;
         }
 
-        /** Gives what it has away; that ends with this record. */
+        /** Moves this part's totals into a new part that ends with the given record. */
         RoundPart take(RecordView record) {
             RoundPart taken = new RoundPart();
             taken.append(this);

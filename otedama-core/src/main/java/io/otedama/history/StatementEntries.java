@@ -110,8 +110,8 @@ public final class StatementEntries implements PostingListener {
     }
 
     /**
-     * A payment that was booked after a restore may have sent a miner more than the balance. The pool covers the difference,
-     * which is a correction and not a negative transaction fee.
+     * Separates overpayments from fees. A payment recorded after a restore may have sent a miner more than the balance.
+     * The pool covers the difference, which is a correction and not a negative transaction fee.
      */
     private static void separateOverpayments(
             Map<EntryKind, Map<String, Long>> byKind, RecordView record, AccountTable accounts) {
@@ -183,7 +183,10 @@ public final class StatementEntries implements PostingListener {
         return new EntryEvent(record.epochMillis(), record.sequence(), kind, reference, hasNumber ? number : 0, reason);
     }
 
-    /** Only with these is a correction {@linkplain #separateOverpayments part of a payment}, whose number it bears. */
+    /**
+     * Returns whether a record confirms or undoes a payment. Only then is a correction
+     * {@linkplain #separateOverpayments part of a payment} and carries its number.
+     */
     private static boolean isConfirmationOrItsUndoing(RecordView record) {
         return record.type() == RecordType.PAYMENT_STATUS
                 && ((PaymentStatusRecord) new PaymentStatusRecord().wrap(record)).status()

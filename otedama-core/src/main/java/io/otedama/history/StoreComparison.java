@@ -17,9 +17,7 @@ public final class StoreComparison {
     private boolean isDone;
     private Optional<String> difference = Optional.empty();
 
-    /**
-     * @throws io.otedama.error.JournalException when the journal does not begin at its first record
-     */
+    /** @throws io.otedama.error.JournalException if the journal's first records have been deleted */
     public StoreComparison(StorePosition position, StoreContent stored, JournalSource journal) {
         StoreFollower.requireWhole(journal);
         this.position = position;
@@ -28,7 +26,7 @@ public final class StoreComparison {
         this.projection = new StoreProjection(journal);
     }
 
-    /** Takes every record of the journal, from its first one on. */
+    /** Returns the projection, to which the caller must apply every journal record from the first one on. */
     public StoreProjection projection() {
         return projection;
     }
@@ -37,7 +35,7 @@ public final class StoreComparison {
         return projection.books().lastSequence();
     }
 
-    /** To be called before the first record and after each; returns whether the store is compared by now. */
+    /** Advances the comparison, and returns whether it is complete. Call before the first record and after each one. */
     public boolean afterRecord() {
         boolean isThere = sequence() == position.sequence();
         if (isThere || sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
@@ -55,7 +53,7 @@ public final class StoreComparison {
         return isDone;
     }
 
-    /** After the last record; empty when all is equal. */
+    /** Returns the first difference, or empty if the store matches the journal. Call after the last record. */
     public Optional<String> firstDifference() {
         return isDone
                 ? difference

@@ -28,10 +28,13 @@ import java.util.function.Function;
  * thread-safe.
  */
 public final class StoreContent {
-    /** Each may have thousands of outputs. */
+    /** The page size for payments. It is small because each may have thousands of outputs. */
     private static final int PAYMENTS_PAGE = 10;
 
-    /** Stores of merged coins that were last open in an older version have that of the pool's own chain, where the journal has none. */
+    /**
+     * The key prefix of a round's network work. A merge-mined coin's store that an older version last opened holds the
+     * primary chain's value where the journal has none.
+     */
     private static final String NETWORK_WORK = "network work of the round from record ";
 
     private static final String CREDITS = "credits of block ";
@@ -43,10 +46,10 @@ public final class StoreContent {
     private final Map<String, String> payments = new LinkedHashMap<>();
     private final TreeMap<Long, StoredRound> rounds = new TreeMap<>();
 
-    /** Of an empty store. */
+    /** Creates the content of an empty store. */
     StoreContent() {}
 
-    /** Takes a batch as a store does. */
+    /** Applies a batch as a store would. */
     void add(StoreBatch batch) {
         batch.accounts().forEach(this::add);
         batch.blocks().forEach(this::add);
@@ -58,7 +61,7 @@ public final class StoreContent {
         }
     }
 
-    /** Of a store that answers from one moment. */
+    /** Reads the content of a store. All its queries must see one consistent snapshot. */
     public static StoreContent of(PoolQuery store) {
         StoreContent content = new StoreContent();
         everyRow("", after -> store.accounts(after, PoolQuery.MAX_PAGE), StoredAccount::name, content::add);
@@ -110,7 +113,7 @@ public final class StoreContent {
         rounds.put(row.firstSequence(), row);
     }
 
-    /** In whatever order they come. */
+    /** Returns a text that does not depend on the order of the credits. */
     private static String text(StoredCredits credits) {
         List<Credit> all = credits.credits().stream()
                 .sorted(Comparator.comparing(Credit::account))
@@ -148,7 +151,7 @@ public final class StoreContent {
         }
     }
 
-    /** The first thing that this store has and the journal does not say, or the other way round, or that is another. */
+    /** Returns the first row that differs between this store and the journal, or that only one of them has. */
     Optional<String> firstDifference(StoreContent journal) {
         Map<String, String> texts = texts();
         Map<String, String> expected = journal.texts();

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>It writes ten times a second, or twice a second while the pool accepts more than 200 shares per second.
  */
 public final class StoreFollower implements AutoCloseable {
-    /** Records that go into one transaction at most. */
+    /** The maximum number of records in one transaction. */
     public static final int MAX_BATCH_RECORDS = 65_536;
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreFollower.class);
@@ -53,7 +53,7 @@ public final class StoreFollower implements AutoCloseable {
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long CLOSE_WAIT_MS = 10_000;
 
-    /** A start reads at most about as much. */
+    /** The number of records after which the resume state is saved again; a restart replays at most about this many. */
     private static final long KEEP_RECORDS = 1_000_000;
 
     private static final long KEEP_NS = TimeUnit.HOURS.toNanos(1);
@@ -84,13 +84,13 @@ public final class StoreFollower implements AutoCloseable {
         this.thread = Threads.named("otedama-store").newThread(this::follow);
     }
 
-    /** Begins to follow; returns at once. */
+    /** Starts following the journal and returns immediately. */
     public void start(BackgroundPause pauses) {
         courtesy = pauses;
         thread.start();
     }
 
-    /** Brings the store up to the journal's end as it is now, on the caller's thread. */
+    /** Updates the store to the current end of the journal, on the caller's thread. */
     public void catchUp(LongConsumer progress) {
         StoreBatch applied;
         while (stop.getCount() > 0 && (applied = step()) != null) {
@@ -98,7 +98,7 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    /** Empties the store and fills it again, on the caller's thread. */
+    /** Clears the store and rebuilds it, on the caller's thread. */
     public void rebuild(LongConsumer progress) {
         requireWhole(journal);
         store.clear();
@@ -113,7 +113,10 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    /** With how far it is, to be compared with the journal's last durable record. */
+    /**
+     * Returns the store's health. It includes the last applied sequence, for comparison with the journal's last durable
+     * record.
+     */
     public ComponentHealth health() {
         return health.with("appliedSequence", appliedSequence);
     }
@@ -139,7 +142,7 @@ public final class StoreFollower implements AutoCloseable {
         return isBusy ? BUSY_POLL_MS : POLL_MS;
     }
 
-    /** A store that was up to date ends with the journal's last record, if it takes it at once. */
+    /** Applies the journal's last records at shutdown, if the store was up to date and accepts them without a retry. */
     private void finish() {
         try {
             while (health.status() == ComponentHealth.Status.UP && step() != null) {
@@ -161,10 +164,11 @@ public final class StoreFollower implements AutoCloseable {
                 LOG.info("The query store has recovered and is up to date");
                 logged = false;
             }
-            // one that was stopped may be far behind: then nothing is left to finish
+            // After a stop the store may be far behind; it then stays degraded, so that shutdown does not try to catch
+            // up.
             health = stop.getCount() == 0 ? health : ComponentHealth.up(NAME, "in sync with the journal");
             return true;
-        } catch (RuntimeException | Error e) { // either would end the thread
+        } catch (RuntimeException | Error e) { // Either would kill the thread.
             health = failed(e);
             complain(e);
             return false;
@@ -187,7 +191,10 @@ public final class StoreFollower implements AutoCloseable {
                         "Check the log for the cause; mining is not affected.");
     }
 
-    /** Asked from time to time, so that a store that was emptied is filled again before the next record comes. */
+    /**
+     * Checks periodically that the store is at the expected position, so that a store that was cleared is rebuilt
+     * before the next record arrives.
+     */
     private synchronized boolean isStillThere() {
         StoreProjection books = projection;
         long now = System.nanoTime();
@@ -214,7 +221,7 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    /** One batch; null when there is nothing more to do at the moment. */
+    /** Applies one batch and returns it; null if there is nothing to do for now. */
     private synchronized @Nullable StoreBatch step() {
         try {
             if (pending == null) {
@@ -239,7 +246,10 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    /** For the next start. One that fails costs that start time, and is tried again with the next one due. */
+    /**
+     * Saves the resume state for the next start. A failure only slows that start, and the save is retried at the next
+     * interval.
+     */
     private synchronized void keep() {
         StoreProjection books = projection;
         if (books == null || pending != null || books.position().sequence() == keptSequence) {
@@ -256,12 +266,15 @@ public final class StoreFollower implements AutoCloseable {
         }
     }
 
-    /** The first record that it needs, also after a restart. */
+    /** Returns the first journal sequence that this follower needs, including after a restart. */
     public long retainFrom() {
         return retainFrom;
     }
 
-    /** After a failure the store may be where it was, or have the batch all the same; anywhere else, somebody else wrote. */
+    /**
+     * Resynchronises after a failure. The store may be at its previous position or may have applied the batch anyway;
+     * any other position means that another writer changed it.
+     */
     private void reconcile() {
         StoreBatch batch = pending;
         if (batch == null) {
@@ -272,7 +285,7 @@ public final class StoreFollower implements AutoCloseable {
         try {
             position = store.position();
         } catch (StoreException unknown) {
-            return; // the batch is kept, and refused if it turns out to be there
+            return; // Keep the batch; the store rejects it if it turns out to be applied already.
         }
         if (position.equals(batch.position())) {
             pending = null;
@@ -285,7 +298,7 @@ public final class StoreFollower implements AutoCloseable {
         StoreProjection rows = projection == null ? resume() : projection;
         JournalCursor records = cursor;
         if (rows == null || records == null) {
-            return null; // stopped while it was reading
+            return null; // Stopped while resuming.
         }
         for (int i = 0; i < MAX_BATCH_RECORDS && records.next(); i++) {
             rows.apply(records.record());
@@ -308,7 +321,7 @@ public final class StoreFollower implements AutoCloseable {
             requireWhole(journal);
             books = new StoreProjection(journal);
         }
-        projection = books; // from here on a failure closes them
+        projection = books; // From here on, a failure closes the projection.
         JournalCursor records = journal.readFrom(first);
         cursor = records;
         for (long next = first; next <= position.sequence() && records.next(); next++) {
@@ -337,7 +350,10 @@ public final class StoreFollower implements AutoCloseable {
         return books;
     }
 
-    /** Null when nothing was kept that fits both store and journal. */
+    /**
+     * Restores the projection from the saved resume state; null if there is none that matches both the store and the
+     * journal.
+     */
     private @Nullable StoreProjection restored(StorePosition position) {
         keptSequence = 0;
         retainFrom = 1;
@@ -373,11 +389,14 @@ public final class StoreFollower implements AutoCloseable {
         pending = null;
     }
 
-    /** Ends the thread, after one last look at the journal. What the store has not applied, the next start applies. */
+    /**
+     * Stops the thread after a final poll of the journal. Records that the store has not applied are applied at the
+     * next start.
+     */
     @Override
     public void close() {
         stop.countDown();
-        if (!Threads.join(thread, CLOSE_WAIT_MS)) { // hangs in the store, and has the lock
+        if (!Threads.join(thread, CLOSE_WAIT_MS)) { // The thread is blocked in the store and holds the lock.
             thread.interrupt();
             LOG.warn("The query store did not respond during shutdown; the next start brings it up to date");
         } else {

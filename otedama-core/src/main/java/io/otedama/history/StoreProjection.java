@@ -53,7 +53,7 @@ public final class StoreProjection {
 
     private final Map<Integer, StoredWorker> workers = new LinkedHashMap<>();
 
-    /** Of each account, by the begin of their five minutes. */
+    /** The work of each account, keyed by the start of its five-minute bucket. */
     private final Map<Long, CreditBook> work = new LinkedHashMap<>();
 
     private CreditBook bucket = new CreditBook();
@@ -91,7 +91,7 @@ public final class StoreProjection {
         entries.clear();
     }
 
-    /** Takes a record; its rows are in the next batch. */
+    /** Applies a record; its rows go into the next batch. */
     public void apply(RecordView record) {
         follow(record);
         if (record.type() == RecordType.SHARE) {
@@ -108,7 +108,7 @@ public final class StoreProjection {
             default -> books.apply(record);
         }
         rounds.apply(record);
-        if (record.type() != RecordType.SHARE) { // shares post nothing
+        if (record.type() != RecordType.SHARE) { // Shares cause no postings.
             postings.take(record, books).forEach(this::addEntry);
         }
         remember(record);
@@ -155,7 +155,7 @@ public final class StoreProjection {
         workers.put(id, new StoredWorker(id, worker.workerName(), name(owner(id))));
     }
 
-    /** The account that has the worker's credit, also when his own was joined to it. */
+    /** Returns the account that holds a worker's credit, following any account merge. */
     private int owner(int workerId) {
         return books.ledger().owner(books.workers().account(workerId));
     }
@@ -164,22 +164,25 @@ public final class StoreProjection {
         return books.accounts().name(account);
     }
 
-    /** Books as of the last record; only to be read, and closed at the end. */
+    /** Returns the ledger as of the last record. Callers must not modify it, and must close it when done. */
     public Accounting books() {
         return books;
     }
 
-    /** Position behind the last record taken. */
+    /** Returns the position after the last applied record. */
     public StorePosition position() {
         return books.lastSequence() == after.sequence() ? after : position(lastRecord(), true);
     }
 
-    /** Of no length before the first. */
+    /** Returns the last applied record; its length is 0 before the first. */
     private RecordView lastRecord() {
         return new RecordView().wrap(last, 0);
     }
 
-    /** A journal may cut the hash of a share while a store stands there: it is not part of the position, but was in older versions. */
+    /**
+     * Computes the position of a record. A journal may truncate a share's hash while a store is positioned there, so
+     * the hash is not part of the position, although it was in older versions.
+     */
     private static StorePosition position(RecordView record, boolean cutsHash) {
         byte[] bytes = new byte[record.length()];
         ByteBuffer copy = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -190,12 +193,12 @@ public final class StoreProjection {
         return new StorePosition(record.sequence(), LedgerSnapshot.digest(bytes));
     }
 
-    /** Whether a store stands behind this very record, and not behind one of another journal. */
+    /** Returns whether a store is positioned after exactly this record, and not after one of another journal. */
     public static boolean isBehind(RecordView record, StorePosition stored) {
         return stored.equals(position(record, true)) || stored.equals(position(record, false));
     }
 
-    /** All of it as of {@link #position}, behind a batch; for {@link #restore}. */
+    /** Serialises the projection as of {@link #position}, for {@link #restore}. Call right after a batch was taken. */
     public byte[] state() {
         StateWriter out = new StateWriter().putInt(STATE_FORMAT);
         out.putLong(after.sequence()).putHash(after.digest()).putBytes(books.state());
@@ -204,9 +207,9 @@ public final class StoreProjection {
     }
 
     /**
-     * Goes on where {@link #state} was taken; on a new one only.
+     * Resumes from a result of {@link #state}. Call only on a new instance.
      *
-     * @throws IllegalStateException when it is not such a state, or of another version
+     * @throws IllegalStateException if the bytes are not such a state, or are from another version
      */
     public void restore(byte[] state) {
         StateReader in = new StateReader(state);
@@ -224,33 +227,33 @@ public final class StoreProjection {
         changedAccounts.clear();
     }
 
-    /** Whether that is the record which a restored one has taken last. */
+    /** Returns whether this is the last record that a restored projection had applied. */
     public boolean isBehind(RecordView record) {
         remember(record);
         return record.sequence() == after.sequence() && isAt(after);
     }
 
-    /** The first record that it would read after {@link #restore}. */
+    /** Returns the first journal sequence that this projection would read after {@link #restore}. */
     public long retainFrom() {
         return Math.min(Math.max(1, after.sequence()), books.retainFrom());
     }
 
-    /** Whether a store at that position has taken the same records. */
+    /** Returns whether a store at that position has applied the same records. */
     public boolean isAt(StorePosition stored) {
         return lastRecord().length() == 0 ? stored.equals(StorePosition.NONE) : isBehind(lastRecord(), stored);
     }
 
     /**
-     * The next batch begins behind the records taken so far; after {@link #skip}.
+     * Starts the next batch after the records applied so far. Call after {@link #skip}.
      *
-     * @param stored the position of the store, which {@link #isAt} it
+     * @param stored the store's position, for which {@link #isAt} is true
      */
     public void begin(StorePosition stored) {
         after = stored;
         rounds.take();
     }
 
-    /** Everything that changed since the last batch; null when no record was taken. */
+    /** Returns everything that changed since the last batch; null if no record was applied. */
     @Nullable
     public StoreBatch take() {
         if (books.lastSequence() == after.sequence()) {

@@ -14,7 +14,7 @@ public final class HostMetrics implements MetricsSink {
     private final MetricsSink host;
     private final ErrorHandler errors;
 
-    /** Instruments that have thrown. */
+    /** The names of the instruments that have thrown. */
     private final Set<String> broken = ConcurrentHashMap.newKeySet();
 
     public HostMetrics(MetricsSink host, ErrorHandler errors) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * the primary coin and any current or future merge-mined coin.
  */
 public final class OwnAccounts implements MinerAuthenticator {
-    /** Like {@link io.otedama.spi.MergedName} has accounts in the name of a worker. */
+    /** Matches the accounts in a worker name, in the format of {@link io.otedama.spi.MergedName}. */
     private static final Pattern MERGED_ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
 
     private final MinerAuthenticator host;

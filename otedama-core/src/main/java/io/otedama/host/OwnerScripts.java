@@ -30,15 +30,17 @@ public final class OwnerScripts {
     private final Map<String, Owner> journaled;
 
     /**
-     * Loads the scripts that the ledger has.
+     * Loads the scripts stored in the ledger.
      *
-     * @param maxAccounts beyond this, the script that was used least recently is forgotten until its next login
+     * @param maxAccounts the cache size; beyond it, the least recently used script is evicted until its owner's next
+     *     login
      */
     public OwnerScripts(Network chain, int maxAccounts, BooksGate ledger, PoolClock clock) {
         this.chain = chain;
         this.ledger = ledger;
         this.clock = clock;
-        this.isJournaled = ledger.ask(Accounting::tracksRestores); // not while a cluster has an older node
+        // False while a cluster has a node of an older version.
+        this.isJournaled = ledger.ask(Accounting::tracksRestores);
         this.latest = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
         this.journaled = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
         ledger.ask(books -> books.payoutScripts().list()).forEach(owner -> journaled.put(owner.account(), owner));

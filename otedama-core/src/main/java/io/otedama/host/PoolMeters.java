@@ -41,7 +41,7 @@ public final class PoolMeters implements AutoCloseable {
         }
     }
 
-    /** Where every part of the pool puts its numbers. */
+    /** Returns the sink with which all components of the pool register their metrics. */
     public MetricsSink sink() {
         return sink;
     }

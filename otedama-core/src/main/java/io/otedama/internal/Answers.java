@@ -10,19 +10,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for a future from another pool thread with a timeout, and converts failures to {@link PoolException}. */
 public final class Answers {
-    /** Longer than a pool under full load needs. */
+    /** The default timeout; longer than a pool under full load needs. */
     public static final long WAIT_MS = 10_000;
 
     private Answers() {}
 
-    /** Like {@link #await(Future, long, String)}, for {@link #WAIT_MS}. */
+    /** Like {@link #await(Future, long, String)}, with a timeout of {@link #WAIT_MS}. */
     public static <T extends @Nullable Object> T await(Future<T> answer, String silence) {
         return await(answer, WAIT_MS, silence);
     }
 
     /**
+     * Waits for a result.
+     *
      * @param silence the message for a timeout, or for a failure that lacks context
-     * @throws PoolException the other thread's own, or one with that message; an interrupt is preserved
+     * @throws PoolException the one that the other thread threw, or a new one with that message; the interrupt status
+     *     is preserved
      */
     public static <T extends @Nullable Object> T await(Future<T> answer, long millis, String silence) {
         try {

@@ -15,7 +15,7 @@ public final class Apportionment {
     private Apportionment() {}
 
     /**
-     * One part for each weight; {@code tieBreak} orders two positions whose remainders are equal.
+     * Returns one part for each weight; {@code tieBreak} orders two positions whose remainders are equal.
      *
      * @throws IllegalArgumentException for a negative amount or weight, or when all weights are zero
      */
@@ -44,7 +44,7 @@ public final class Apportionment {
         return parts;
     }
 
-    /** The same in proportion to other amounts; among equal remainders the first is served. */
+    /** Divides an amount in proportion to other amounts; among equal remainders, the earliest position wins. */
     public static long[] divide(long amount, long[] weights) {
         return divide(
                 amount,
@@ -52,7 +52,10 @@ public final class Apportionment {
                 Integer::compare);
     }
 
-    /** Sorts by the upper bits of the remainders: only those that agree in them with the last one served are compared exactly. */
+    /**
+     * Adds one unit to the parts with the largest remainders. Sorts by the upper bits of the remainders, and compares
+     * exactly only those that tie with the last one to get a unit.
+     */
     private static void handOut(int left, long[] parts, BigInteger[] remainders, int bits, IntBinaryOperator tieBreak) {
         if (left == 0) {
             return;

@@ -21,19 +21,22 @@ public final class Apportionment128 {
 
     private static final int RATIO_SCALE_BITS = 192;
 
-    /** In units of 2^-64: less than one for rounding the ratio, and for each of three partial products left out. */
+    /**
+     * The error bound, in units of 2^-64: less than one for rounding the ratio, and less than one for each of three
+     * omitted partial products.
+     */
     private static final long ERROR = 4;
 
     private final long[] his;
     private final long[] los;
     private int size;
 
-    // the total, in 192 bits
+    // The total weight, in 192 bits.
     private long totalTop;
     private long totalHi;
     private long totalLo;
 
-    /** @param capacity the most weights that will be added */
+    /** @param capacity the maximum number of weights that will be added */
     public Apportionment128(int capacity) {
         his = new long[capacity];
         los = new long[capacity];
@@ -70,7 +73,7 @@ public final class Apportionment128 {
         return division.parts;
     }
 
-    /** The carry of an unsigned addition, given its sum and either operand. */
+    /** Returns the carry of an unsigned addition, given its sum and either operand. */
     private static long carry(long sum, long operand) {
         return Long.compareUnsigned(sum, operand) < 0 ? 1 : 0;
     }
@@ -100,7 +103,7 @@ public final class Apportionment128 {
 
         private final Map<Integer, BigInteger> remainders = new HashMap<>();
 
-        // the product of the current weight
+        // The product for the current weight.
         private long whole;
         private long fraction;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
  * delay responses to miners by a whole scheduler time slice. Not thread-safe.
  */
 public final class BackgroundPause {
-    /** Records that are worked on without a pause: a tenth of a millisecond, about. */
+    /** The number of records processed between pauses; about a tenth of a millisecond of work. */
     static final int PIECE = 512;
 
     private static final long PAUSE_NS = 100_000;
@@ -19,19 +19,17 @@ public final class BackgroundPause {
         this(BackgroundPause::rest);
     }
 
-    /** A short sleep. */
+    /** Sleeps briefly. */
     public static void rest() {
         LockSupport.parkNanos(PAUSE_NS);
     }
 
-    /**
-     * @param pause instead of a short sleep
-     */
+    /** @param pause runs instead of the short sleep */
     public BackgroundPause(Runnable pause) {
         this.pause = pause;
     }
 
-    /** Called after every record. */
+    /** Counts a record and pauses when a slice of work is complete. Call after every record. */
     public void afterRecord() {
         if (++done >= PIECE) {
             done = 0;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Exponential backoff with jitter. The delay doubles from {@code first} to {@code longest} with each failure, and a
+ * Exponential backoff with jitter. The delay doubles from {@code initial} to {@code max} with each failure, and a
  * random fraction is subtracted so that clients do not all hit a restarted server at once. Not thread-safe.
  */
 public final class Backoff {
@@ -14,9 +14,7 @@ public final class Backoff {
     private final RandomGenerator random;
     private long nextNs;
 
-    /**
-     * @param jitterPercent the largest part that is taken off
-     */
+    /** @param jitterPercent the maximum percentage subtracted from a delay */
     public Backoff(Duration first, Duration longest, int jitterPercent, RandomGenerator random) {
         this.firstNs = first.toNanos();
         this.longestNs = Math.max(longest.toNanos(), firstNs);
@@ -25,14 +23,14 @@ public final class Backoff {
         this.nextNs = firstNs;
     }
 
-    /** Counts a failure and says how long to wait, in nanoseconds. */
+    /** Records a failure and returns the time to wait, in nanoseconds. */
     public long failed() {
         long full = nextNs;
         nextNs = Math.min(longestNs, nextNs * 2);
         return full - random.nextLong(full * jitterPercent / 100 + 1);
     }
 
-    /** Counts a success. */
+    /** Records a success, which resets the delay. */
     public void succeeded() {
         nextNs = firstNs;
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 public final class BoundedFile {
     public static final int MIB = 1 << 20;
 
-    /** The largest configuration file; real ones have a few kilobytes. */
+    /** The maximum size of a configuration file; real ones have a few kilobytes. */
     public static final int MAX_CONFIG_BYTES = MIB;
 
     private BoundedFile() {}
@@ -43,7 +43,7 @@ public final class BoundedFile {
         }
     }
 
-    /** A file exceeds the limit of its reader. */
+    /** Thrown if a file exceeds its size limit. */
     public static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 public final class ByteArrays {
     private ByteArrays() {}
 
-    /** A new array with all the parts, one after the other. */
+    /** Concatenates the parts into a new array. */
     public static byte[] concat(byte[]... parts) {
         int length = 0;
         for (byte[] part : parts) {
@@ -21,14 +21,14 @@ public final class ByteArrays {
         return whole.array();
     }
 
-    /** The lowest bytes of a number, up to eight, the most significant first. */
+    /** Writes the low {@code length} bytes of a value, up to eight, in big-endian order. */
     public static void putBigEndian(byte[] bytes, int offset, int length, long value) {
         for (int i = 0; i < length; i++) {
             bytes[offset + i] = (byte) (value >>> (8 * (length - 1 - i)));
         }
     }
 
-    /** The number in up to eight bytes, the most significant first. */
+    /** Reads a big-endian value of up to eight bytes. */
     public static long bigEndian(byte[] bytes, int offset, int length) {
         long value = 0;
         for (int i = 0; i < length; i++) {
@@ -38,10 +38,10 @@ public final class ByteArrays {
     }
 
     /**
-     * The next bytes of a buffer.
+     * Reads the next bytes of a buffer.
      *
-     * @param count as a stranger may have written it, unsigned
-     * @throws BufferUnderflowException when there are fewer
+     * @param count unsigned, and may come from untrusted input
+     * @throws BufferUnderflowException if fewer bytes remain
      */
     public static byte[] take(ByteBuffer from, long count) {
         if (Long.compareUnsigned(count, from.remaining()) > 0) {
@@ -52,7 +52,7 @@ public final class ByteArrays {
         return taken;
     }
 
-    /** So many bytes from a generator. */
+    /** Returns {@code count} random bytes. */
     public static byte[] random(RandomGenerator from, int count) {
         byte[] bytes = new byte[count];
         from.nextBytes(bytes);

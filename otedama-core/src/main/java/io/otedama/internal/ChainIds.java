@@ -9,7 +9,9 @@ public final class ChainIds {
     private ChainIds() {}
 
     /**
-     * @throws NodeException when the id that the daemon has told is not that of the chain
+     * Checks the id that a daemon reports.
+     *
+     * @throws NodeException if it is not the chain's id
      */
     public static void require(String daemon, int told, String chain, int id) {
         if (told != id) {

@@ -44,21 +44,23 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
         }
     }
 
-    /** Room for a file with so much content, which the caller puts next. */
+    /** Allocates a buffer for a file with this much content and writes its header. The caller then puts the content. */
     public ByteBuffer begin(int format, int contentBytes) {
         return LittleEndian.bytes(Math.addExact(contentBytes, CONTENT + CRC_BYTES))
                 .put(magic.getBytes(StandardCharsets.US_ASCII))
                 .putInt(format);
     }
 
-    /** Ends what {@link #begin} has made: it is ready to be written. */
+    /** Appends the checksum to a buffer from {@link #begin}, and flips it for writing. */
     public static ByteBuffer finish(ByteBuffer file) {
         return file.putInt(crc(file.slice(0, file.position()))).flip();
     }
 
     /**
-     * @return the file, from its content up to its checksum
-     * @throws IllegalArgumentException when it is damaged or of an unknown format; the message says what is wrong
+     * Verifies a file.
+     *
+     * @return a buffer that spans its content, up to the checksum
+     * @throws IllegalArgumentException if it is damaged or has an unknown format; the message gives the reason
      */
     public ByteBuffer open(byte[] file) {
         int end = file.length - CRC_BYTES;
@@ -81,19 +83,19 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
         return file.getInt(FORMAT);
     }
 
-    /** CRC-32C of what remains in {@code bytes}, which are used up. */
+    /** Returns the CRC-32C of the remaining bytes, and consumes them. */
     public static int crc(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return (int) crc.getValue();
     }
 
-    /** Under which name a file is kept that is found damaged now. */
+    /** Returns the name under which a damaged file is kept; it includes the current time. */
     public static String damagedName(String name) {
         return name + ".damaged-" + System.currentTimeMillis();
     }
 
-    /** Gives a file its {@link #damagedName}, and returns where it is. */
+    /** Renames a file to its {@link #damagedName} and returns the new path. */
     public static Path setAside(Path file) throws IOException {
         return Files.move(
                 file,

@@ -8,15 +8,19 @@ package io.otedama.internal;
  * input script. The suffix consists of the input's sequence number, the outputs and the lock time.
  */
 public final class Coinbases {
-    /** Where the length of the script stands: behind version, number of inputs and outpoint. */
+    /** The offset of the script length, after the version, the input count and the outpoint. */
     public static final int SCRIPT_LENGTH_AT = 4 + 1 + 36;
 
-    /** Consensus: the script has 2 to 100 bytes. */
+    /** The consensus limit: a coinbase script has 2 to 100 bytes. */
     public static final int MAX_SCRIPT_BYTES = 100;
 
     private Coinbases() {}
 
-    /** @param scriptRest bytes of the script behind its head, the extranonce included */
+    /**
+     * Serialises the part before the extranonce.
+     *
+     * @param scriptRest the number of script bytes after its head, including the extranonce
+     */
     public static byte[] prefix(int version, byte[] scriptHead, int scriptRest) {
         return LittleEndian.bytes(SCRIPT_LENGTH_AT + 1 + scriptHead.length)
                 .putInt(version)
@@ -28,7 +32,11 @@ public final class Coinbases {
                 .array();
     }
 
-    /** @param outputs their number as compact size, then each */
+    /**
+     * Serialises the part after the extranonce.
+     *
+     * @param outputs the output count as a CompactSize, followed by the outputs
+     */
     public static byte[] suffix(int sequence, byte[] outputs, int lockTime) {
         return LittleEndian.bytes(outputs.length + 2 * Integer.BYTES)
                 .putInt(sequence)

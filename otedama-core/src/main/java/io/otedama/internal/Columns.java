@@ -6,7 +6,11 @@ import java.util.List;
 public final class Columns {
     private Columns() {}
 
-    /** @param sides a letter for each column: {@code l} for cells that stand left, {@code r} for right */
+    /**
+     * Formats the rows.
+     *
+     * @param sides one letter per column: {@code l} to align left, {@code r} to align right
+     */
     public static List<String> align(List<List<String>> rows, String sides) {
         StringBuilder format = new StringBuilder();
         for (int i = 0; i < sides.length(); i++) {

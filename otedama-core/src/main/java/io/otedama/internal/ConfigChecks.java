@@ -10,15 +10,16 @@ public final class ConfigChecks {
     private final String prefix;
     private final List<ConfigProblem> problems = new ArrayList<>();
 
-    /** @param prefix stands before every key: {@code stratum.limits.} */
+    /** @param prefix prepended to every key, such as {@code stratum.limits.} */
     public ConfigChecks(String prefix) {
         this.prefix = prefix;
     }
 
     /**
-     * For a value or an input whose first mistake ends the look at it. The text is made in any case: on a busy path, a constant.
+     * Fails fast, for input whose validation stops at the first error. The message is always evaluated, so use a
+     * constant on hot paths.
      *
-     * @throws IllegalArgumentException which says {@code otherwise}
+     * @throws IllegalArgumentException with {@code message} if the condition is false
      */
     public static void require(boolean holds, String otherwise) {
         if (!holds) {
@@ -59,13 +60,13 @@ public final class ConfigChecks {
         return require(false, key, problem, remedy);
     }
 
-    /** Takes what another check has found; its keys stay as they are. */
+    /** Adds the errors of another check, without prefixing their keys. */
     public ConfigChecks addAll(List<ConfigProblem> found) {
         problems.addAll(found);
         return this;
     }
 
-    /** In the order in which they were found; a copy. */
+    /** Returns a copy of the errors, in the order in which they were found. */
     public List<ConfigProblem> problems() {
         return new ArrayList<>(problems);
     }

@@ -10,11 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists and deletes what is in a directory. */
+/** Lists and deletes the contents of directories. */
 public final class Directories {
     private Directories() {}
 
-    /** In no order; empty where there is no such directory. */
+    /** Lists the matching entries in no particular order; empty if the directory does not exist. */
     public static List<Path> list(Path directory, String glob) throws IOException {
         List<Path> found = new ArrayList<>();
         if (Files.isDirectory(directory)) {
@@ -27,7 +27,7 @@ public final class Directories {
         return found;
     }
 
-    /** With all that is in it. */
+    /** Deletes a directory recursively. */
     public static void delete(Path tree) throws IOException {
         try (Stream<Path> files = Files.walk(tree)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -30,15 +30,15 @@ public final class ExplicitValues {
 
     private ExplicitValues() {}
 
-    /** Notes that a new record holds nothing but defaults, and returns it. */
+    /** Records that a new record holds nothing but defaults, and returns it. */
     public static <T extends Record> T none(T settings) {
         return only(settings, Set.of());
     }
 
     /**
-     * Notes what the caller set in a new record, and returns it.
+     * Records which components the caller set in a new record, and returns it.
      *
-     * @param names of components; {@code a.b} names one component or map entry of the component {@code a}
+     * @param names the component names; {@code a.b} names one component or map entry of the component {@code a}
      */
     public static <T extends Record> T only(T settings, Collection<String> names) {
         for (Reference<?> gone = COLLECTED.poll(); gone != null; gone = COLLECTED.poll()) {
@@ -48,14 +48,14 @@ public final class ExplicitValues {
         return settings;
     }
 
-    /** Notes that a new copy has these components set, in addition to those of its original, and returns it. */
+    /** Records that a new copy has these components set, in addition to those of its original, and returns it. */
     public static <T extends Record> T derived(T original, T copy, Collection<String> names) {
         Set<String> all = new HashSet<>(namesOf(original));
         all.addAll(names);
         return only(copy, all);
     }
 
-    /** Notes that a component of a new record counts as not set, although its caller had to pass a value. */
+    /** Records that a component of a new record counts as not set, although its caller had to pass a value. */
     public static void unset(Record settings, String name) {
         Set<String> rest = new HashSet<>(namesOf(settings));
         rest.remove(name);
@@ -70,7 +70,7 @@ public final class ExplicitValues {
     /**
      * Returns a copy that has the specific default wherever the caller left the generic one unset.
      *
-     * @param generic the defaults that hold when nothing is known
+     * @param generic the defaults that apply when nothing more specific is known
      * @param specific the defaults of a chain, for example
      */
     public static <T extends Record> T withDefaults(T settings, T generic, T specific) {

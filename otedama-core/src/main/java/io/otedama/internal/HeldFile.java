@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * file would drop the lock for the whole process, so an in-process registry is checked before the file is opened.
  */
 public final class HeldFile implements AutoCloseable {
-    /** Somebody who only asks holds the lock for an instant; whoever wants to keep it waits that long. */
+    /** A process that only probes the lock holds it for an instant, so acquiring it is retried this many times. */
     private static final int ATTEMPTS = 20;
 
     private static final long PAUSE_NANOS = 10_000_000;
@@ -40,8 +40,10 @@ public final class HeldFile implements AutoCloseable {
     }
 
     /**
-     * @param file in an existing directory; made when it is missing
-     * @param inUse what to throw when somebody has it, given who
+     * Acquires the lock.
+     *
+     * @param file a file in an existing directory; created if it is missing
+     * @param inUse creates the exception to throw if the lock is held, from a description of the holder
      */
     public static HeldFile take(Path file, Function<String, ? extends RuntimeException> inUse) throws IOException {
         Path real = real(file);
@@ -63,12 +65,15 @@ public final class HeldFile implements AutoCloseable {
         }
     }
 
-    /** To read and write it: closing another channel of this file would end the lock. Closed with this. */
+    /**
+     * Returns the channel for reading and writing the file; closing any other channel on it would release the lock. It
+     * is closed with this object.
+     */
     public FileChannel channel() {
         return channel;
     }
 
-    /** Whether somebody has it, here or in another process. */
+    /** Returns whether this or another process holds the lock. */
     public static boolean isHeld(Path file) throws IOException {
         if (!Files.exists(file)) {
             return false;
@@ -84,7 +89,7 @@ public final class HeldFile implements AutoCloseable {
         }
     }
 
-    /** The other process that has it, where the system tells this user; empty else. */
+    /** Returns the other process that holds the lock, if the operating system reveals it to this user. */
     public static Optional<ProcessHandle> holder(Path file) throws IOException {
         Path real = real(file);
         if (!Files.exists(LOCKS) || !Files.exists(real)) {
@@ -94,7 +99,8 @@ public final class HeldFile implements AutoCloseable {
         return held.matcher(Files.readString(LOCKS))
                 .results()
                 .map(found -> found.group(1))
-                .filter(process -> hasOpen(process, real)) // another disk may have a file of this number
+                .filter(process ->
+                        hasOpen(process, real)) // Another file system may have a file with the same inode number.
                 .findFirst()
                 .flatMap(process -> ProcessHandle.of(Long.parseLong(process)));
     }
@@ -107,7 +113,7 @@ public final class HeldFile implements AutoCloseable {
                 }
             }
         } catch (IOException | DirectoryIteratorException e) {
-            return false; // ended, or of another user
+            return false; // The process has exited, or belongs to another user.
         }
         return false;
     }
@@ -121,7 +127,7 @@ public final class HeldFile implements AutoCloseable {
         try {
             return channel.tryLock(0, Long.MAX_VALUE, shared);
         } catch (OverlappingFileLockException e) {
-            return null; // through another class loader of this process
+            return null; // This process holds it through another class loader.
         }
     }
 

@@ -10,23 +10,23 @@ public final class HostPorts {
 
     private HostPorts() {}
 
-    /** Whether one can connect to it. */
+    /** Returns whether this is a valid port to connect to. */
     public static boolean isPort(long port) {
         return port >= 1 && port <= MAX_PORT;
     }
 
-    /** From 0 to {@value #MAX_PORT}; -1 when the text is anything else. */
+    /** Parses a port from 0 to {@value #MAX_PORT}; returns -1 for any other text. */
     public static int port(String digits) {
         int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : -1;
         return port <= MAX_PORT ? port : -1;
     }
 
-    /** Without its brackets, if it has any. */
+    /** Returns the host without its brackets, if it has any. */
     public static String host(String text) {
         return isBracketed(text) ? text.substring(1, text.length() - 1) : text;
     }
 
-    /** Whether it is an IPv6 address that cannot be told from a port behind it. */
+    /** Returns whether this is an IPv6 address without brackets, which cannot be separated from a following port. */
     public static boolean lacksBrackets(String host) {
         return host.indexOf(':') >= 0 && !isBracketed(host);
     }
@@ -40,9 +40,9 @@ public final class HostPorts {
     }
 
     /**
-     * Takes a port for a moment, as a server does.
+     * Checks that a port is free by binding it briefly, as a server would.
      *
-     * @throws IOException with the system's words when it cannot be had
+     * @throws IOException with the operating system's message if it cannot be bound
      */
     public static void requireFree(SocketAddress address) throws IOException {
         try (ServerSocket probe = new ServerSocket()) {

@@ -14,7 +14,7 @@ public final class JournalEndedException extends JournalException {
         super(message);
     }
 
-    /** Whether this is what lies behind a failure. */
+    /** Returns whether a failure, or any of its causes, is of this type. */
     public static boolean isCauseOf(@Nullable Throwable failure) {
         return failure != null && (failure instanceof JournalEndedException || isCauseOf(failure.getCause()));
     }

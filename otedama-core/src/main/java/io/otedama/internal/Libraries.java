@@ -16,14 +16,17 @@ import org.slf4j.LoggerFactory;
  * selects the class loader. Thread-safe.
  */
 public final class Libraries {
-    /** The oldest Netty that every part can use; see {@link VertxLibraries}. */
+    /** The oldest Netty version that all modules support; see {@link VertxLibraries}. */
     static final String NETTY_FOR_HTTP = "4.2.16.Final";
 
     static final String NETTY_REMEDY = "With Spring Boot's parent POM or Gradle plugin, set netty.version to "
             + NETTY_FOR_HTTP + " or later. Otherwise import that version of io.netty:netty-bom before any other BOM;"
             + " io.otedama:otedama-parent includes it, with the tested versions of all other libraries";
 
-    /** A class of each jar. Netty's own list of versions is no help: libraries with a renamed copy of Netty write into it, too. */
+    /**
+     * One marker class per jar. Netty's own version list is unreliable, because libraries with a shaded copy of Netty
+     * also contribute to it.
+     */
     private static final Map<String, String> NETTY_JARS = Map.of(
             "netty-common", "io.netty.util.Version",
             "netty-buffer", "io.netty.buffer.ByteBuf",
@@ -33,10 +36,12 @@ public final class Libraries {
             "netty-handler", "io.netty.handler.ssl.SslProvider",
             "netty-codec-http", "io.netty.handler.codec.http.HttpMethod");
 
-    /** With one of these of 4.1 nothing works. The others do work, though Netty does not promise it. */
+    /** The jars that cannot be version 4.1. The others work at 4.1, although Netty does not guarantee that. */
     private static final List<String> NETTY_BASE = List.of("netty-common", "netty-buffer", "netty-transport");
 
-    /** New in 4.2. They tell also in a jar of the host that has swallowed Netty's, without their manifests. */
+    /**
+     * Classes added in 4.2. They reveal the version even in an application's fat jar, which lacks Netty's manifests.
+     */
     private static final List<String> NETTY_CLASSES =
             List.of("io.netty.util.concurrent.ThreadAwareExecutor", "io.netty.channel.MultiThreadIoEventLoopGroup");
 
@@ -45,7 +50,7 @@ public final class Libraries {
             "kotlin-stdlib", "kotlin.Unit",
             "bcprov-jdk18on", "org.bouncycastle.crypto.macs.Poly1305");
 
-    /** So that a host with thousands of clients is checked, and warned, once. */
+    /** Ensures that an application with thousands of clients is checked, and warned, only once. */
     private static final ClassValue<Boolean> NETTY_CHECKED = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> user) {
@@ -56,7 +61,11 @@ public final class Libraries {
 
     private Libraries() {}
 
-    /** @throws PoolException when Netty is older than 4.2 */
+    /**
+     * Checks the Netty version.
+     *
+     * @throws PoolException if Netty is older than 4.2
+     */
     public static void requireNetty(Class<?> user) {
         NETTY_CHECKED.get(user);
     }
@@ -102,7 +111,11 @@ public final class Libraries {
         return found.isEmpty() ? "an older one or none" : found;
     }
 
-    /** @throws PoolException when the host has left out what keys and encryption of Stratum V2 are made with */
+    /**
+     * Checks the cryptography libraries.
+     *
+     * @throws PoolException if the application lacks those needed for Stratum V2 keys and encryption
+     */
     public static void requireNoise(Class<?> user) {
         String missing = missing(user, NOISE_JARS, NOISE_JARS.keySet());
         if (user.getModule().isNamed()) {
@@ -114,7 +127,7 @@ public final class Libraries {
         }
     }
 
-    /** Lists those of the wanted jars whose class cannot be loaded. */
+    /** Lists the required jars whose marker class cannot be loaded. */
     private static String missing(Class<?> user, Map<String, String> classByJar, Collection<String> wanted) {
         return classByJar.entrySet().stream()
                 .filter(jar -> wanted.contains(jar.getKey()) && !has(user, jar.getValue()))
@@ -123,7 +136,10 @@ public final class Libraries {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The adapters are automatic modules, which cannot declare the explicit modules that they need. */
+    /**
+     * Throws if a module cannot see its libraries. The adapters are automatic modules, which cannot declare the
+     * explicit modules that they need.
+     */
     private static void requireResolved(Class<?> user, String libraries, String missing) {
         if (!missing.isEmpty()) {
             throw new PoolException("Module " + user.getModule().getName() + " is on the module path and cannot see "
@@ -132,7 +148,7 @@ public final class Libraries {
         }
     }
 
-    /** Whether {@code user} can load a class of this name. */
+    /** Returns whether the class loader of {@code caller} can load the named class. */
     public static boolean has(Class<?> user, String name) {
         return find(user, name) != null;
     }

@@ -11,10 +11,10 @@ import org.slf4j.Logger;
  * so a failure is logged once and retried in the next round.
  */
 public final class PeriodicSave {
-    /** From the end of one round to the start of the next: what a crash may cost. */
+    /** The delay between the end of one round and the start of the next, and thus roughly what a crash can lose. */
     public static final long ROUND_MS = 5_000;
 
-    /** How long the end waits for a round under way: a disk that hangs does not keep the pool from stopping. */
+    /** How long closing waits for a round in progress, so that a hung disk cannot keep the pool from stopping. */
     private static final long CLOSE_MS = 10_000;
 
     private final String store;
@@ -24,28 +24,29 @@ public final class PeriodicSave {
     private boolean started;
     private boolean closed;
 
-    /**
-     * @param store its name in the log
-     */
+    /** @param store the store's name in the log */
     public PeriodicSave(String store, String threadName, Logger log) {
         this.store = store;
         this.log = log;
         this.thread = Threads.scheduler(threadName);
     }
 
-    /** Reads the store at once, then begins the rounds. */
+    /** Loads from the store immediately, then schedules the periodic saves. */
     public void start(Runnable load, Runnable round) {
         started = true;
         guarded(load);
         var unused = thread.scheduleWithFixedDelay(round, ROUND_MS, ROUND_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Why the last step failed; null: it did not. Thread-safe. */
+    /** Returns the error message of the last step, or null if it succeeded. Thread-safe. */
     public @Nullable String trouble() {
         return trouble;
     }
 
-    /** A step that may fail. One thread at a time: that of the rounds, or the closing one after it has ended. */
+    /**
+     * Runs a step that may fail, and logs failure and recovery. Call from one thread at a time: the scheduler's, or the
+     * closing thread after the scheduler has stopped.
+     */
     public void guarded(Runnable step) {
         try {
             step.run();
@@ -67,9 +68,9 @@ public final class PeriodicSave {
     }
 
     /**
-     * Ends the rounds. Harmless when repeated.
+     * Stops the periodic saves. Idempotent.
      *
-     * @param last brings the store up to date, if the rounds had begun
+     * @param last brings the store up to date; runs only if the saves were started
      * @param close closes the store
      */
     public void close(Runnable last, Runnable close) {
@@ -79,7 +80,7 @@ public final class PeriodicSave {
         closed = true;
         if (!Threads.end(thread, CLOSE_MS)) {
             log.warn("the {} did not respond during shutdown; unsaved changes may be lost", store);
-            return; // its lock may be held by the call that hangs
+            return; // The hung call may hold the store's lock.
         }
         if (started) {
             last.run();

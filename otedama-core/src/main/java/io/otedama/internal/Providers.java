@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads plug-ins through {@link ServiceLoader} and looks them up by name. Every error names the jar responsible. */
 public final class Providers {
-    /** What helps when one is missing. */
+    /** The remedy for a missing plug-in. */
     public static final String REMEDY =
             "put the jar that has it on the class path, or into the folder plugins beside otedama-pool.jar";
 
@@ -35,17 +35,18 @@ public final class Providers {
     public record Entry(String className, String jar) {}
 
     /**
-     * One instance of each provider.
+     * Instantiates every provider of a service.
      *
-     * @param setting what a message about a broken one names
-     * @throws ConfigurationException when one cannot be loaded
+     * @param setting the setting to name in an error message
+     * @throws ConfigurationException if a provider cannot be loaded
      */
     public static <T> List<T> load(Class<T> service, @Nullable ClassLoader loader, String setting) {
         List<T> found = new ArrayList<>();
         try {
             ServiceLoader.load(service, loader).forEach(found::add);
         } catch (ServiceConfigurationError | LinkageError e) {
-            // the second: made for a newer Java, or without its libraries. Java goes through the entries in their order
+            // A LinkageError means that the provider was built for a newer Java or lacks its libraries. ServiceLoader
+            // loads entries in order, so the first one not loaded is the cause.
             Set<String> loaded =
                     found.stream().map(one -> one.getClass().getName()).collect(Collectors.toSet());
             String culprit = entries(service, loader).stream()
@@ -58,14 +59,14 @@ public final class Providers {
         return found;
     }
 
-    /** What the jars say they offer. */
+    /** Returns the providers that the jars declare, without loading them. */
     public static List<Entry> entries(Class<?> service, @Nullable ClassLoader loader) {
         List<Entry> entries = new ArrayList<>();
         ClassLoader asked = loader == null ? ClassLoader.getSystemClassLoader() : loader;
         try {
             for (URL file : Collections.list(asked.getResources(SERVICES + service.getName()))) {
                 URLConnection connection = file.openConnection();
-                connection.setUseCaches(false); // else the jar stays open
+                connection.setUseCaches(false); // Otherwise the jar stays open.
                 try (InputStream in = connection.getInputStream()) {
                     new String(in.readAllBytes(), StandardCharsets.UTF_8)
                             .replaceAll("#.*", "")
@@ -85,7 +86,7 @@ public final class Providers {
         return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    /** The class of a provider, and its jar unless that is ours. */
+    /** Returns a provider's class name, and its jar unless that is Otedama's own. */
     public static String describe(Object provider) {
         return provider.getClass().getName() + place(provider, " in %s");
     }
@@ -98,9 +99,10 @@ public final class Providers {
     }
 
     /**
-     * The provider of this name. Of two that are called alike none is taken: the order of jars must decide nothing.
+     * Returns the provider with this name. A duplicate name is an error, so that the result never depends on the order
+     * of jars.
      *
-     * @param missing makes the mistake that there is none, from the list of those that there are
+     * @param missing creates the exception for an unknown name, from the list of available providers
      */
     public static <T> T named(
             String setting,
@@ -123,7 +125,7 @@ public final class Providers {
         return found.get(0);
     }
 
-    /** What a provider calls itself. */
+    /** Returns the name that a provider reports. */
     public static <T> String nameOf(String setting, T provider, Function<T, String> names) {
         try {
             return Objects.requireNonNull(names.apply(provider), "name() returned null");
@@ -132,7 +134,7 @@ public final class Providers {
         }
     }
 
-    /** The mistake that a provider has thrown. */
+    /** Creates the configuration error for an exception that a provider has thrown. */
     public static ConfigurationException broken(String setting, String what, Throwable thrown) {
         Throwable reason = thrown.getCause() == null ? thrown : thrown.getCause();
         ConfigurationException mistake = new ConfigurationException(setting, what + ": " + reason, remedy(reason));
@@ -140,7 +142,7 @@ public final class Providers {
         return mistake;
     }
 
-    /** For a provider that has thrown this. */
+    /** Returns the remedy for an exception that a provider has thrown. */
     public static String remedy(Throwable thrown) {
         if (thrown instanceof UnsupportedClassVersionError) {
             return "Build its jar for Java " + Runtime.version().feature() + ", or run the pool with a newer Java";
@@ -150,7 +152,7 @@ public final class Providers {
                 : "Repair or remove its jar";
     }
 
-    /** The mistake that two providers have one name. */
+    /** Creates the configuration error for two providers with the same name. */
     public static ConfigurationException calledAlike(String setting, String name, Object one, Object other) {
         return new ConfigurationException(
                 setting,

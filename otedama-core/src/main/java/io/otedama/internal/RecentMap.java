@@ -20,27 +20,27 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
         this.most = most;
     }
 
-    /** The oldest is the one that was put in first. */
+    /** Creates a map that evicts the entry that was inserted first. */
     public static <K, V> Map<K, V> byAge(int most) {
         return new RecentMap<>(most, false);
     }
 
-    /** The oldest is the one that nobody has asked for longest. */
+    /** Creates a map that evicts the least recently used entry. */
     public static <K, V> Map<K, V> byUse(int most) {
         return new RecentMap<>(most, true);
     }
 
-    /** A set that forgets as {@link #byAge} does. */
+    /** Creates a set that evicts as {@link #byAge} does. */
     public static <T> Set<T> set(int most) {
         return Collections.newSetFromMap(byAge(most));
     }
 
-    /** Like {@link #set}, for any thread. */
+    /** Like {@link #set}, but thread-safe. */
     public static <T> Set<T> sharedSet(int most) {
         return Collections.synchronizedSet(set(most));
     }
 
-    /** Removes the oldest of those that count, until at most so many of them are left. */
+    /** Removes the oldest matching elements until at most {@code maxSize} matching ones remain. */
     public static <T> void trim(Collection<T> oldestFirst, Predicate<T> counts, int most) {
         long surplus = oldestFirst.stream().filter(counts).count() - most;
         for (Iterator<T> next = oldestFirst.iterator(); surplus > 0; ) {
@@ -51,7 +51,7 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
         }
     }
 
-    /** Removes the oldest until the rest takes at most so many bytes; the newest stays in any case. */
+    /** Removes the oldest elements until the rest take at most {@code maxBytes}. The newest is always kept. */
     public static <T> void trimBytes(Collection<T> oldestFirst, ToLongFunction<T> size, long most) {
         long bytes = oldestFirst.stream().mapToLong(size).sum();
         for (Iterator<T> next = oldestFirst.iterator(); bytes > most && oldestFirst.size() > 1; ) {

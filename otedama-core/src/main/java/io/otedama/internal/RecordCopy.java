@@ -15,10 +15,10 @@ public final class RecordCopy {
     private RecordCopy() {}
 
     /**
-     * The same record with other values for some components, by their names. Reflection makes it slow: for settings only. What the
-     * record's constructor throws is passed on.
+     * Returns a copy of a record with the named components replaced. Uses reflection and is slow, so use it only for
+     * settings. Exceptions from the record's constructor propagate.
      *
-     * @throws IllegalArgumentException when the record has no such component
+     * @throws IllegalArgumentException if the record has no such component
      */
     @SuppressWarnings("unchecked")
     public static <T extends Record> T with(T like, Map<String, ? extends @Nullable Object> changes) {

@@ -1,8 +1,8 @@
 package io.otedama.internal;
 
 /**
- * Limits on one RPC response that follow the heap's size, so that a faulty daemon cannot exhaust it. A byte limit alone
- * is not enough: a parsed tree of small objects takes thirty times the size of its text.
+ * Limits on one RPC response that scale with the heap size, so that a faulty daemon cannot exhaust it. A byte limit
+ * alone is not enough: a parsed tree of small objects takes thirty times the size of its text.
  */
 public final class ResponseBudget {
     /**

@@ -31,7 +31,7 @@ public final class SafeClose {
         T run() throws E;
     }
 
-    /** Runs a step, and closes the part when it fails: then nobody else has it. */
+    /** Runs a step, and closes the resource if the step throws, because no one else has a reference to it yet. */
     public static <T, E extends Exception> T onFailure(AutoCloseable part, Step<T, E> step) throws E {
         try {
             return step.run();
@@ -41,7 +41,10 @@ public final class SafeClose {
         }
     }
 
-    /** Like {@link #close}, of parts that do not know each other: all at the same time, as each waits for its disk. Returns when all are closed. */
+    /**
+     * Like {@link #close}, but closes independent resources in parallel, since each may wait for its disk. Returns when
+     * all are closed.
+     */
     public static void together(@Nullable AutoCloseable... parts) {
         List<Thread> closing = Stream.of(parts)
                 .map(part -> THREADS.newThread(() -> close(part)))
@@ -50,14 +53,15 @@ public final class SafeClose {
         closing.forEach(Threads::awaitEnd);
     }
 
-    /** Waits ten seconds at most: a call that hangs in a store may have the lock that closing it needs. */
+    /** Closes a store, waiting at most ten seconds, because a hung call may hold the lock that closing needs. */
     public static void closeInTime(@Nullable AutoCloseable store) {
         if (store != null) {
-            closeInTime(store, store.getClass().getName()); // its toString may need that lock, too
+            // Use the class name, because toString may need that lock too.
+            closeInTime(store, store.getClass().getName());
         }
     }
 
-    /** Like {@link #closeInTime(AutoCloseable)}, under a name for the log. */
+    /** Like {@link #closeInTime(AutoCloseable)}, with a name for the log. */
     public static void closeInTime(AutoCloseable part, String name) {
         Thread closing = THREADS.newThread(() -> close(part));
         closing.start();

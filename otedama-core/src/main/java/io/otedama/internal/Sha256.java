@@ -14,7 +14,7 @@ public final class Sha256 {
 
     private Sha256() {}
 
-    /** The hash of all the parts, one after the other. */
+    /** Returns the SHA-256 of the concatenated parts. */
     public static byte[] of(byte[]... parts) {
         MessageDigest digest = digest();
         for (byte[] part : parts) {
@@ -23,7 +23,7 @@ public final class Sha256 {
         return digest.digest();
     }
 
-    /** HMAC-SHA256 of all the parts, one after the other. */
+    /** Returns the HMAC-SHA256 of the concatenated parts. */
     public static byte[] hmac(SecretKeySpec key, byte[]... parts) {
         try {
             Mac mac = Mac.getInstance(HMAC);
@@ -42,7 +42,7 @@ public final class Sha256 {
         }
     }
 
-    /** Ends the message of a {@link #digest} without allocating; {@code out} has room for its hash. */
+    /** Completes a {@link #digest} and writes its hash without allocating. {@code out} must have room for it. */
     public static void finish(MessageDigest digest, byte[] out, int offset) {
         try {
             digest.digest(out, offset, HASH_BYTES);

@@ -10,16 +10,16 @@ public final class StoreFailure extends StoreException {
     private final String problem;
     private final String remedy;
 
-    /** As the other constructor, when no library has failed. */
+    /** Creates a failure without detail or cause. */
     public StoreFailure(Object place, String problem, String remedy) {
         this(place, problem, remedy, "", null);
     }
 
     /**
-     * @param place file or schema
-     * @param problem what follows its name, such as "is damaged"
-     * @param remedy begins with a small letter
-     * @param detail what varies; may be empty
+     * @param place the file or schema
+     * @param problem the text that follows its name, such as "is damaged"
+     * @param remedy starts with a lower-case letter
+     * @param detail the variable part of the message; may be empty
      */
     public StoreFailure(Object place, String problem, String remedy, String detail, @Nullable Throwable cause) {
         super(place + " " + problem + ": " + remedy + (detail.isEmpty() ? "" : " (" + detail + ")"));
@@ -28,12 +28,12 @@ public final class StoreFailure extends StoreException {
         this.remedy = remedy;
     }
 
-    /** Without the place. */
+    /** Returns the problem without the location. */
     public String problem() {
         return "the query store " + problem;
     }
 
-    /** As a sentence. */
+    /** Returns the remedy as a sentence. */
     public String remedy() {
         return Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1) + '.';
     }

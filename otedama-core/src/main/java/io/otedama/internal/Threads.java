@@ -21,25 +21,25 @@ public final class Threads {
 
     private Threads() {}
 
-    /** A thread that its owner starts. */
+    /** Creates a daemon thread without starting it. */
     public static Thread of(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
     }
 
-    /** Makes threads called {@code prefix-1}, {@code prefix-2}, and so on. */
+    /** Returns a factory for threads named {@code prefix-1}, {@code prefix-2}, and so on. */
     public static ThreadFactory named(String prefix) {
         AtomicInteger made = new AtomicInteger();
         return task -> of(prefix + "-" + made.incrementAndGet(), task);
     }
 
-    /** One thread for what is due at a time, or again and again. */
+    /** Creates a single-threaded scheduler for delayed and periodic tasks. */
     public static ScheduledExecutorService scheduler(String name) {
         return Timeline.current().scheduler(named(name));
     }
 
-    /** Like {@link #scheduler}, but nobody has to end it: its thread goes when nothing has been due for a second. */
+    /** Like {@link #scheduler}, but needs no shutdown: its thread exits after one idle second. */
     static ScheduledExecutorService timer(String name) {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named(name));
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
@@ -49,10 +49,10 @@ public final class Threads {
     }
 
     /**
-     * Threads that are made when there is work, and end when there is none for ten seconds.
+     * Creates an executor whose threads are started on demand and exit after ten idle seconds.
      *
-     * @param most threads at a time
-     * @param maxWaiting tasks that wait for one of them; a further one is refused with an exception
+     * @param most the maximum number of threads
+     * @param maxWaiting the queue capacity; further tasks are rejected with an exception
      */
     public static ThreadPoolExecutor pool(String name, int most, int maxWaiting) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
@@ -61,7 +61,10 @@ public final class Threads {
         return pool;
     }
 
-    /** Like {@link #pool}, with one thread that is always there: for what must not wait until a thread is made. */
+    /**
+     * Like {@link #pool}, with one permanent, prestarted thread, for tasks that must not wait for a thread to be
+     * created.
+     */
     public static ThreadPoolExecutor ready(String name, int maxWaiting) {
         ThreadPoolExecutor pool = pool(name, 1, maxWaiting);
         pool.allowCoreThreadTimeOut(false);
@@ -70,9 +73,9 @@ public final class Threads {
     }
 
     /**
-     * Takes no more tasks, and waits for those that were taken, but for later rounds of a scheduler.
+     * Shuts an executor down and waits for the accepted tasks, except future runs of periodic ones. Interrupts nothing.
      *
-     * @return false when it took longer, or the caller was interrupted; nothing is broken off
+     * @return false on timeout, or if the caller was interrupted
      */
     public static boolean finish(ExecutorService threads, long waitMs) {
         threads.shutdown();
@@ -84,7 +87,7 @@ public final class Threads {
         }
     }
 
-    /** Like {@link #finish}, then interrupts what is not done. */
+    /** Like {@link #finish}, but then interrupts the tasks that are still running. */
     public static boolean end(ExecutorService threads, long waitMs) {
         boolean finished = finish(threads, waitMs);
         if (!finished) {
@@ -93,7 +96,7 @@ public final class Threads {
         return finished;
     }
 
-    /** Hands a task over; false when the executor has ended, or has no room for it. */
+    /** Submits a task. Returns false if the executor is shut down or its queue is full. */
     public static boolean offer(Executor threads, Runnable task) {
         try {
             threads.execute(task);
@@ -103,7 +106,7 @@ public final class Threads {
         }
     }
 
-    /** False when the caller was interrupted. */
+    /** Sleeps, and returns false if the caller was interrupted. */
     public static boolean sleep(long millis) {
         try {
             TimeUnit.MILLISECONDS.sleep(millis);
@@ -114,7 +117,7 @@ public final class Threads {
         }
     }
 
-    /** Waits for the signal to stop; true when it has come, or the caller was interrupted. */
+    /** Waits for the stop signal. Returns true if it arrived or the caller was interrupted. */
     public static boolean awaitStop(CountDownLatch stop, long time, TimeUnit unit) {
         try {
             return stop.await(time, unit);
@@ -124,7 +127,7 @@ public final class Threads {
         }
     }
 
-    /** Waits for what nobody announces; false when it has not come about in time, or the caller was interrupted. */
+    /** Polls a condition that has no notification. Returns false on timeout, or if the caller was interrupted. */
     public static boolean poll(BooleanSupplier condition, Duration limit, long pauseNs) {
         long end = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
@@ -137,9 +140,9 @@ public final class Threads {
     }
 
     /**
-     * Waits until a thread has ended.
+     * Waits for a thread to terminate.
      *
-     * @return false when it took longer, or the caller was interrupted
+     * @return false if it is still alive after the timeout or an interrupt
      */
     public static boolean join(Thread thread, long waitMs) {
         try {
@@ -150,7 +153,7 @@ public final class Threads {
         return !thread.isAlive();
     }
 
-    /** Returns when a thread has ended, also to a caller that is interrupted meanwhile, and is so afterwards. */
+    /** Waits uninterruptibly for a thread to terminate, and restores the caller's interrupt status. */
     public static void awaitEnd(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
@@ -165,7 +168,10 @@ public final class Threads {
         }
     }
 
-    /** Like {@link #join} for each thread, but a caller that was interrupted before waits too, and is so afterwards. */
+    /**
+     * Like {@link #join} for each thread, but waits even if the caller was already interrupted, and restores its
+     * interrupt status.
+     */
     public static void joinAll(Iterable<Thread> threads, long waitMs) {
         boolean interrupted = Thread.interrupted();
         for (Thread thread : threads) {

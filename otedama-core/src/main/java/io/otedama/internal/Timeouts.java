@@ -17,7 +17,10 @@ public final class Timeouts {
 
     private Timeouts() {}
 
-    /** The answer, or {@code otherwise} when there is none in time. {@code answer} itself stays as it is. */
+    /**
+     * Returns a future with the result of {@code future}, or with {@code fallback} after the timeout. {@code future}
+     * itself is not modified.
+     */
     public static <T extends @Nullable Object> CompletableFuture<T> orElse(
             CompletableFuture<T> answer, long millis, @Nullable T otherwise) {
         CompletableFuture<T> first = answer.copy();
@@ -28,7 +31,9 @@ public final class Timeouts {
         return first;
     }
 
-    /** Runs each task so much later, on the shared thread: tasks must be short. */
+    /**
+     * Returns an executor that runs each task after the given delay. Tasks run on the shared thread and must be short.
+     */
     public static Executor after(long millis) {
         return task -> {
             var unused = TIMER.schedule(task, millis, TimeUnit.MILLISECONDS);

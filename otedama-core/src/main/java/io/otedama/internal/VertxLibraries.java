@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the application's class path has a Vert.x that can serve the dashboard, and a Netty that this Vert.x can
- * use. Without the check, the first fails on a request and the second while Vert.x starts. Thread-safe.
+ * use. Without the check, a wrong Vert.x fails on a request, and a wrong Netty while Vert.x starts. Thread-safe.
  */
 public final class VertxLibraries {
     private static final List<String> WEB_JARS =
@@ -21,7 +21,11 @@ public final class VertxLibraries {
 
     private VertxLibraries() {}
 
-    /** @throws PoolException naming the jars that do not fit, and the remedy */
+    /**
+     * Checks the versions.
+     *
+     * @throws PoolException naming the incompatible jars and the remedy
+     */
     public static void require(Class<?> user) {
         Libraries.requireNetty(user);
         Map<String, String> versions = versions(user.getClassLoader());
@@ -51,7 +55,7 @@ public final class VertxLibraries {
         }
     }
 
-    /** Leaves out the jars that do not state their version. */
+    /** Returns the version of each Vert.x jar, omitting those that do not state one. */
     private static Map<String, String> versions(ClassLoader loader) {
         Map<String, String> versions = new TreeMap<>();
         try {

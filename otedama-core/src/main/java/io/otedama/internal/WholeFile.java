@@ -17,7 +17,7 @@ import java.util.Set;
  * complete.
  */
 public final class WholeFile {
-    /** Ends the name of a file that is not finished. */
+    /** The suffix of a temporary file that is still being written. */
     public static final String PART = ".part";
 
     private WholeFile() {}
@@ -27,7 +27,10 @@ public final class WholeFile {
         void writeTo(FileChannel out) throws IOException;
     }
 
-    /** Makes a directory where there is none; Java before 17.0.14 fails where a link to one is. */
+    /**
+     * Creates a directory if it is missing. The check is needed because Java before 17.0.14 fails on a symbolic link to
+     * a directory.
+     */
     public static void makeDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
@@ -38,10 +41,10 @@ public final class WholeFile {
         write(file, all(content));
     }
 
-    /** Like {@link #write(Path, byte[])}, for what is too large for one array. */
+    /** Like {@link #write(Path, byte[])}, for content that is too large for one array. */
     public static void write(Path file, Content content, FileAttribute<?>... attributes) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + PART);
-        Files.deleteIfExists(part); // of a process that was killed while it wrote
+        Files.deleteIfExists(part); // It may be left over from a process that was killed while writing.
         try {
             try (FileChannel out = FileChannel.open(
                     part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
@@ -50,12 +53,15 @@ public final class WholeFile {
             }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            Files.deleteIfExists(part); // on a full disk somebody needs the room
+            Files.deleteIfExists(part); // Free the space, in case the disk is full.
             throw e;
         }
     }
 
-    /** For what changes often and may be lost: a kill leaves no half of it, a power loss may. Found blocks would wait for a forced write. */
+    /**
+     * Writes a file without fsync, for content that changes often and may be lost. A kill cannot leave it incomplete,
+     * but a power loss can. An fsync here would delay the saving of found blocks.
+     */
     public static void writeUnforced(Path file, String text) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + PART);
         try {
@@ -66,7 +72,10 @@ public final class WholeFile {
         }
     }
 
-    /** Like {@link #write(Path, byte[])}, for its owner only. The new content outlives a power loss. */
+    /**
+     * Like {@link #write(Path, byte[])}, but the file is accessible only to its owner. The new content survives a power
+     * loss.
+     */
     public static void writeSecret(Path file, byte[] content) throws IOException {
         write(file, all(content), ownerOnly(file));
         forceNames(file.toAbsolutePath().resolveSibling(""));
@@ -81,7 +90,7 @@ public final class WholeFile {
         };
     }
 
-    /** Keeps a new file from all but its owner, where files have owners. */
+    /** Returns the attributes that restrict a new file to its owner, on file systems with POSIX permissions. */
     public static FileAttribute<?>[] ownerOnly(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
@@ -93,7 +102,7 @@ public final class WholeFile {
     /** Fsyncs a directory, so that new file names in it survive a power loss. */
     public static void forceNames(Path directory) throws IOException {
         if (File.separatorChar == '\\') {
-            return; // Windows opens no directories; NTFS logs names by itself
+            return; // Windows cannot open directories, and NTFS journals file names itself.
         }
         try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);

@@ -12,11 +12,13 @@ final class CoinbaseAudit {
     private CoinbaseAudit() {}
 
     /**
-     * @param suffix the coinbase behind the extranonce
-     * @param scriptTailBytes how much of it still belongs to the input's script
-     * @param expected base units
-     * @param endBytes what follows the outputs
-     * @throws IllegalStateException when the outputs do not sum up to that
+     * Verifies the total value of the outputs.
+     *
+     * @param suffix the coinbase after the extranonce
+     * @param scriptTailBytes the number of its leading bytes that belong to the input script
+     * @param expected the expected total, in base units
+     * @param endBytes the number of bytes after the outputs
+     * @throws IllegalStateException if the outputs do not add up to the expected total
      */
     static void assertSum(byte[] suffix, int scriptTailBytes, long expected, int endBytes) {
         ByteBuffer in =
@@ -31,7 +33,9 @@ final class CoinbaseAudit {
     }
 
     /**
-     * @throws IllegalStateException when the coinbase is larger than its client class can take
+     * Verifies the size.
+     *
+     * @throws IllegalStateException if the coinbase exceeds the limit of its client class
      */
     static void assertSize(JobVariant variant, int extranonceBytes) {
         int bytes = variant.coinbasePrefix().length + extranonceBytes + variant.coinbaseSuffix().length;

@@ -43,7 +43,7 @@ final class CoinbaseBuilder {
     static final int MAX_TAG_BYTES = 40;
 
     static final int BOOT_AND_JOB_BYTES = 12;
-    private static final int WITNESS_WEIGHT = 2 + 34; // marker, flag, one item of 32 bytes
+    private static final int WITNESS_WEIGHT = 2 + 34; // The marker, the flag and one witness item of 32 bytes.
 
     private final ExtranonceLayout layout;
     private final byte[] tag;
@@ -71,7 +71,7 @@ final class CoinbaseBuilder {
         int leastBytes = frame.leastBytes(restBytes);
         for (ClientClass clientClass : ClientClass.all()) {
             int budgetBytes = budgetBytes(t, clientClass, frame.fixedBytes() + restBytes);
-            // asked in any case: sources know by the smallest class that a job begins
+            // Call the source even for a class that is skipped: it detects the start of a job by the smallest class.
             CoinbaseSplit split = splits.split(t.coinbaseValue(), clientClass, budgetBytes);
             if (leastBytes > clientClass.maxCoinbaseBytes()) {
                 continue;
@@ -89,7 +89,7 @@ final class CoinbaseBuilder {
         return plans;
     }
 
-    /** A single output of the whole reward leaves no remainder, and takes the place of that output. */
+    /** Returns whether the split is a single output of the whole reward, which replaces the remainder output. */
     private static boolean replacesRemainder(CoinbaseSplit split, long value) {
         return split.outputs().size() == 1 && split.outputs().get(0).value() == value;
     }
@@ -130,7 +130,10 @@ final class CoinbaseBuilder {
         return end.toByteArray();
     }
 
-    /** Bytes that split outputs may take: what the block's weight and the client's firmware leave. */
+    /**
+     * Returns the bytes available for split outputs, given the block weight limit and the firmware's coinbase size
+     * limit.
+     */
     private static int budgetBytes(BlockTemplate t, ClientClass clientClass, int reserved) {
         long headerWeight = 4L * (80 + CompactSize.size(t.transactions().size() + 1));
         long coinbaseWeight = WITNESS_WEIGHT + 4L * (reserved + WideCoinbase.EXTRANONCE2_BYTES);
@@ -147,8 +150,9 @@ final class CoinbaseBuilder {
         ByteArrayOutputStream script = new ByteArrayOutputStream();
         script.writeBytes(CoinbaseHeight.write(t.height()));
         script.writeBytes(t.coinbaseAux());
-        script.writeBytes(push(merged)); // before the extranonce, so that miners are given it in one piece
-        script.write(BOOT_AND_JOB_BYTES + layout.totalSize()); // one push of at most 28 bytes
+        // The commitment precedes the extranonce, so that miners receive it in one piece.
+        script.writeBytes(push(merged));
+        script.write(BOOT_AND_JOB_BYTES + layout.totalSize()); // One push of at most 28 bytes.
         script.writeBytes(ByteBuffer.allocate(BOOT_AND_JOB_BYTES)
                 .putLong(boot)
                 .putInt((int) job)

@@ -15,15 +15,15 @@ final class CoinbaseBytes extends ByteArrayOutputStream {
         super(expectedBytes);
     }
 
-    /** Bytes of an output with that script. */
+    /** Returns the serialised size of an output with this script. */
     static int outputSize(byte[] script) {
         return Long.BYTES + CompactSize.size(script.length) + script.length;
     }
 
     /**
-     * Reads their number, then each.
+     * Reads the output count, followed by the outputs.
      *
-     * @throws java.nio.BufferUnderflowException when the bytes end before they do
+     * @throws java.nio.BufferUnderflowException if the input is truncated
      */
     static List<Output> readOutputs(ByteBuffer in) {
         List<Output> outputs = new ArrayList<>();
@@ -38,7 +38,7 @@ final class CoinbaseBytes extends ByteArrayOutputStream {
         LittleEndian.write(this, value, Integer.BYTES);
     }
 
-    /** Value in base units, length of the script, script. */
+    /** Writes an output: its value in base units, the script length and the script. */
     void writeOutput(long value, byte[] script) {
         LittleEndian.write(this, value, Long.BYTES);
         CompactSize.write(this, script.length);

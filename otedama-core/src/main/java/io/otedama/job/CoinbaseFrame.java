@@ -14,15 +14,15 @@ import java.util.List;
  * @param demanded the final outputs, which the chain requires; the witness commitment is last
  * @param end the lock time and any payload after it
  */
-@SuppressWarnings("ArrayRecordComponent") // shared by the job's plans; never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are shared by the job's plans and never compared.
 record CoinbaseFrame(
         byte[] prefix, int extranonceBytes, byte[] scriptTail, long value, List<Output> demanded, byte[] end) {
     static final int SEQUENCE = 0xfffffffe;
 
-    /** Longest count of outputs: no client class has room for 65,536 of them. */
+    /** The maximum size of the output count; no client class has room for 65,536 outputs. */
     private static final int MAX_COUNT_BYTES = 3;
 
-    /** Bytes of a whole coinbase without witness but for the outputs that pay; at most. */
+    /** Returns the maximum size of a coinbase without its witness and payout outputs. */
     int fixedBytes() {
         int ends = prefix.length + extranonceBytes + scriptTail.length + 4 + MAX_COUNT_BYTES + end.length;
         return ends
@@ -32,12 +32,12 @@ record CoinbaseFrame(
                         .sum();
     }
 
-    /** Bytes of a whole coinbase that pays nobody but those that it must, and the rest by an output of that size. */
+    /** Returns the size of a coinbase that has only the required outputs and a remainder output of the given size. */
     int leastBytes(int restBytes) {
         return fixedBytes() - MAX_COUNT_BYTES + CompactSize.size(demanded.size() + 1) + restBytes;
     }
 
-    /** Base units of all outputs. */
+    /** Returns the total value of all outputs, in base units. */
     long wholeValue() {
         return value + demanded.stream().mapToLong(Output::value).sum();
     }

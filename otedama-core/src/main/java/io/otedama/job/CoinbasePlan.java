@@ -21,7 +21,7 @@ final class CoinbasePlan {
     private final long splitId;
     private final int count;
 
-    /** So many outputs of the split, as they stand in a coinbase. */
+    /** The first {@code count} outputs of the split, serialised. */
     private final byte[] outputs;
 
     private final long rest;
@@ -41,7 +41,7 @@ final class CoinbasePlan {
         long paid = 0;
         for (Output output : split.outputs()) {
             if (!room.take(output.script())) {
-                break; // this and all behind it stay in the rest: nothing vanishes
+                break; // This output and all later ones stay in the remainder, so no value is lost.
             }
             check(output);
             paid = Math.addExact(paid, output.value());
@@ -68,15 +68,15 @@ final class CoinbasePlan {
         }
     }
 
-    /** True when both pay the same outputs of the same split. */
+    /** Returns whether both plans pay the same outputs of the same split. */
     boolean paysLike(CoinbasePlan other) {
         return splitId == other.splitId && Arrays.equals(outputs, other.outputs);
     }
 
     /**
-     * The finished coinbase; the same bytes for the same owner each time.
+     * Completes the coinbase by paying the remainder to a script. The same owner always yields the same bytes.
      *
-     * @param owner account, empty for the pool
+     * @param owner the account; empty for the pool
      */
     JobVariant payRestTo(String owner, byte[] script) {
         boolean isRestPaid = rest > 0 || count == 0;

@@ -6,12 +6,12 @@ import io.otedama.annotation.Internal;
 @Internal
 public final class CoinbaseRoom {
     /**
-     * Signature operation cost that the outputs may add: what Bitcoin Core leaves free in a template for them
+     * The sigop cost that the outputs may add, which Bitcoin Core reserves for them in a template
      * (coinbase_output_max_additional_sigops).
      */
     static final int MAX_SIGOP_COST = 400;
 
-    private static final int REST_SIGOP_COST = 4; // pay-to-pubkey-hash, the costliest of any address
+    private static final int REST_SIGOP_COST = 4; // P2PKH, the most expensive address type.
     private static final int LEGACY_FACTOR = 4;
     private static final int MULTISIG_OPS = 20;
     private static final int OP_PUSHDATA1 = 0x4c;
@@ -33,9 +33,9 @@ public final class CoinbaseRoom {
     }
 
     /**
-     * What an output script adds to a block's signature operation cost (BIP 141): four per operation, counted as Bitcoin Core
-     * counts those it does not run (CScript::GetSigOpCount, not accurate): 20 for each multisig. Witness programs and
-     * pay-to-script-hash cost nothing here.
+     * Returns what an output script adds to a block's sigop cost (BIP 141): four per operation. Operations are counted
+     * as in Bitcoin Core's legacy count (CScript::GetSigOpCount, not accurate), with 20 for each multisig. Witness
+     * programs and P2SH cost nothing here.
      */
     static int sigOpCost(byte[] script) {
         int operations = 0;
@@ -48,7 +48,7 @@ public final class CoinbaseRoom {
                 int lengthBytes = 1 << (opcode - OP_PUSHDATA1);
                 long length = littleEndian(script, at, lengthBytes);
                 if (length > script.length - at - lengthBytes) {
-                    break; // a push over the end: what would follow is never read
+                    break; // The push runs past the end of the script, so nothing after it is read.
                 }
                 at += lengthBytes + (int) length;
             } else if (opcode == 0xac || opcode == 0xad) { // CHECKSIG, CHECKSIGVERIFY

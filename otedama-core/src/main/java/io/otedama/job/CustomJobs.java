@@ -45,7 +45,7 @@ public final class CustomJobs {
      */
     static final int MOST_FEES_FACTOR = 2;
 
-    /** A tree of more transactions fits no block. */
+    /** The maximum merkle branch length; no block can hold a larger tree. */
     static final int MAX_BRANCH = 24;
 
     /** Lowest block version that is still valid (BIP 65). */
@@ -157,7 +157,7 @@ public final class CustomJobs {
             return CoinbaseVerdict.INVALID;
         }
         long most = created + (branch.isEmpty() ? 0 : MOST_FEES_FACTOR * usual + created / 10);
-        if (paid.inAll > most && newest.coinbaseValue() != 0) { // 0: the value of a block is not known
+        if (paid.inAll > most && newest.coinbaseValue() != 0) { // A value of 0 means that the block's value is unknown.
             return branch.isEmpty() ? CoinbaseVerdict.INVALID : CoinbaseVerdict.HIGHER_FEES;
         }
         long least = own - own / 100 * MISSING_PERCENT;
@@ -168,7 +168,10 @@ public final class CustomJobs {
         return Math.max(0, job.coinbaseValue() - subsidy.applyAsLong(job));
     }
 
-    /** Just after a new block the pool's job has no transactions yet: then at least what the job before it had. */
+    /**
+     * Returns the fees to expect in a block. Just after a new tip the pool's job has no transactions yet, so at least
+     * the previous job's fees are assumed.
+     */
     private long usualFees(Job newest) {
         BlockTemplate template = newest.template();
         boolean early = template != null && template.transactions().isEmpty();
@@ -186,7 +189,7 @@ public final class CustomJobs {
     /**
      * Validates undeclared work and creates a job for it.
      *
-     * @throws CustomWorkException when its shares cannot be credited
+     * @throws CustomWorkException if its shares cannot be credited
      */
     public Job make(CustomWork work) throws CustomWorkException {
         return make(work, null);
@@ -219,7 +222,8 @@ public final class CustomJobs {
         boolean verified = declaredJob != null && declaredJob.isVerifiedWith(work.outputs());
         if (verdict == CoinbaseVerdict.LOWER_FEES || (verdict == CoinbaseVerdict.HIGHER_FEES && !verified)) {
             refreshTemplate();
-            throw new CustomWorkException("stale-chain-tip"); // the only error that the reference client survives
+            // This is the only error that the reference client recovers from.
+            throw new CustomWorkException("stale-chain-tip");
         }
         return Job.builder()
                 .number(base.number())
@@ -256,7 +260,7 @@ public final class CustomJobs {
         return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, suffix);
     }
 
-    /** The bytes must be outputs and nothing else. */
+    /** Sums the serialised outputs, which must have no trailing bytes. */
     private Paid read(byte[] bytes) throws CustomWorkException {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long toPool = 0;

@@ -10,11 +10,11 @@ import java.util.List;
  * @param minTime earliest header time, seconds since 1970
  * @param bits compact network target
  * @param scriptPrefix start of the coinbase input's script; the extranonce follows and ends the script
- * @param sequence of the coinbase input
+ * @param sequence the sequence number of the coinbase input
  * @param outputs the serialised coinbase outputs, preceded by their count as a CompactSize
  * @param merkleBranch siblings of the coinbase, deepest first
  */
-@SuppressWarnings("ArrayRecordComponent") // read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are read once and never compared.
 public record CustomWork(
         int version,
         Hash256 previousBlock,

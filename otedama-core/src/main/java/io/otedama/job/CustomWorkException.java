@@ -8,7 +8,7 @@ public final class CustomWorkException extends Exception {
         super(errorCode);
     }
 
-    /** The Stratum V2 error code, as the reference implementation spells it. */
+    /** Returns the Stratum V2 error code, spelled as in the reference implementation. */
     public String errorCode() {
         return String.valueOf(getMessage());
     }

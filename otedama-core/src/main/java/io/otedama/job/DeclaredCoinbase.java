@@ -27,7 +27,7 @@ public final class DeclaredCoinbase {
     private static final int SEQUENCE_BYTES = 4;
     private static final int LOCK_TIME_BYTES = 4;
 
-    /** The number of inputs, and what the one spends: nothing. */
+    /** The input count of 1, followed by the null outpoint. */
     private static final byte[] INPUT = Hex.decode("01" + "00".repeat(Hash256.BYTES) + "ffffffff");
 
     private final byte[] bytes;
@@ -78,7 +78,7 @@ public final class DeclaredCoinbase {
         return read;
     }
 
-    /** Height of the block. */
+    /** Returns the block height. */
     public int height() {
         return height;
     }
@@ -87,16 +87,16 @@ public final class DeclaredCoinbase {
         return extranonceBytes;
     }
 
-    /** Their number as compact size, then each. */
+    /** Returns the output count as a CompactSize, followed by the outputs. */
     byte[] outputs() {
         int at = Coinbases.SCRIPT_LENGTH_AT + 1 + scriptBytes + SEQUENCE_BYTES;
         return Arrays.copyOfRange(bytes, at, bytes.length - LOCK_TIME_BYTES);
     }
 
     /**
-     * The coinbase without witness.
+     * Returns the coinbase without witness, with the extranonce filled in.
      *
-     * @param extranonce all of it
+     * @param extranonce the complete extranonce
      */
     byte[] with(byte[] extranonce) {
         byte[] whole = bytes.clone();

@@ -27,9 +27,7 @@ public final class DeclaredJob {
     private volatile @Nullable List<TemplateTransaction> transactions;
     private volatile boolean verified;
 
-    /**
-     * @param transactions all but the coinbase, in order
-     */
+    /** @param transactions all transactions except the coinbase, in order */
     public DeclaredJob(int version, DeclaredCoinbase coinbase, List<TemplateTransaction> transactions) {
         this.version = version;
         this.coinbase = coinbase;
@@ -38,7 +36,7 @@ public final class DeclaredJob {
                 transactions.stream().map(TemplateTransaction::txid).toList());
     }
 
-    /** Height of its blocks. */
+    /** Returns the height of this job's blocks. */
     public int height() {
         return coinbase.height();
     }
@@ -48,7 +46,7 @@ public final class DeclaredJob {
         verified = true;
     }
 
-    /** Whether the pool's node has verified this job with exactly these coinbase outputs. */
+    /** Returns whether the pool's node has verified this job with exactly these coinbase outputs. */
     boolean isVerifiedWith(byte[] coinbaseOutputs) {
         return verified && Arrays.equals(outputs(), coinbaseOutputs);
     }
@@ -57,7 +55,7 @@ public final class DeclaredJob {
         return merkleBranch;
     }
 
-    /** Outputs of the coinbase: their number as compact size, then each. */
+    /** Returns the coinbase's output count as a CompactSize, followed by its outputs. */
     byte[] outputs() {
         return coinbase.outputs();
     }
@@ -112,7 +110,7 @@ public final class DeclaredJob {
                 NO_EXTENSION_BLOCK);
     }
 
-    /** The same solution of a job that has its transactions, as long as they are kept. */
+    /** Returns the solution with the declared transactions attached to its job; unchanged if they were released. */
     Solution complete(Solution solution) {
         List<TemplateTransaction> kept = transactions;
         if (kept == null) {

@@ -15,7 +15,7 @@ public final class ExtranonceAllocator {
     private final long base;
     private final long end;
     private long next;
-    // pairs (counter, generation at release), oldest first
+    // Pairs of the generation at release and the counter, oldest first.
     private final LongArrayQueue resting = new LongArrayQueue(Long.MIN_VALUE);
 
     public ExtranonceAllocator(ExtranonceLayout layout) {
@@ -24,8 +24,10 @@ public final class ExtranonceAllocator {
     }
 
     /**
-     * @param generation of the job table now
-     * @return the whole extranonce1 as a number, or {@link #EXHAUSTED}
+     * Allocates a value.
+     *
+     * @param generation the job table's current generation
+     * @return the complete extranonce1 as a number, or {@link #EXHAUSTED}
      */
     public synchronized long allocate(long generation) {
         if (!resting.isEmpty() && resting.peekLong() < generation) {
@@ -35,7 +37,7 @@ public final class ExtranonceAllocator {
         return next < end ? base | next++ : EXHAUSTED;
     }
 
-    /** The connection is gone; {@code generation} of the job table now. */
+    /** Releases the value of a closed connection. {@code generation} is the job table's current generation. */
     public synchronized void release(long extranonce1, long generation) {
         resting.addLong(generation);
         resting.addLong(extranonce1 - base);

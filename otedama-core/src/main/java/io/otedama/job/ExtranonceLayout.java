@@ -15,7 +15,7 @@ package io.otedama.job;
  * @param nodePart this node's value for those bits
  */
 public record ExtranonceLayout(int extranonce1Size, int extranonce2Size, int nodeBits, int nodePart) {
-    /** 4 + 8 bytes, 256 nodes, 16 million connections on each. */
+    /** The default layout: 4 + 8 bytes, which allows 256 nodes with 16 million connections each. */
     public static final ExtranonceLayout DEFAULT = new ExtranonceLayout(4, 8, 8, 0);
 
     public ExtranonceLayout {
@@ -31,12 +31,12 @@ public record ExtranonceLayout(int extranonce1Size, int extranonce2Size, int nod
         }
     }
 
-    /** Bytes of both together: what the coinbase leaves room for. */
+    /** Returns the combined size of both fields, for which the coinbase leaves room. */
     public int totalSize() {
         return extranonce1Size + extranonce2Size;
     }
 
-    /** The node part in its place, counter 0. */
+    /** Returns this node's first extranonce1: its node bits with a counter of 0. */
     long firstValue() {
         return nodeBits == 0 ? 0 : (long) nodePart << (extranonce1Size * 8 - nodeBits);
     }

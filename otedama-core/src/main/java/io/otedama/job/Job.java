@@ -142,7 +142,7 @@ public final class Job implements MiningJob {
         return easiestTarget;
     }
 
-    /** Subsidy and fees in base units; 0 when unknown. */
+    /** Returns the subsidy plus fees in base units, or 0 if unknown. */
     public long coinbaseValue() {
         return coinbaseValue;
     }
@@ -158,7 +158,10 @@ public final class Job implements MiningJob {
         return merkleBranch;
     }
 
-    /** The branch as one array, 32 bytes a node, internal order; for the share path. Shared, never modified. */
+    /**
+     * Returns the merkle branch as one array of 32-byte nodes in internal order, for share validation. Do not modify
+     * it.
+     */
     public byte[] flatBranch() {
         return flatBranch;
     }
@@ -174,7 +177,9 @@ public final class Job implements MiningJob {
         return owners == null || owner == null || !owner.hasScript() ? variants.get(index) : owners.of(index, owner);
     }
 
-    /** The variant for the largest class that is not larger than this one; the first when there is none. */
+    /**
+     * Returns the index of the variant for the largest class that is not larger than this one, or 0 if there is none.
+     */
     private int indexFor(ClientClass clientClass) {
         int found = -1;
         for (int i = 0; i < variants.size(); i++) {
@@ -207,7 +212,7 @@ public final class Job implements MiningJob {
         return upstream == null ? Math.min(curTime, nowSeconds) + MAX_FUTURE_SECONDS : upstream.maxTime(nowSeconds);
     }
 
-    /** Returns what a share at the miner's target is credited with: no more than an upstream pool pays for. */
+    /** Returns the credit for a share at the miner's target, which is never more than an upstream pool pays for. */
     public ShareTarget credit(ShareTarget minerTarget) {
         return upstream == null ? minerTarget : upstream.credit(minerTarget);
     }
@@ -232,7 +237,7 @@ public final class Job implements MiningJob {
         return selectedByMiner;
     }
 
-    /** The template with the transactions, or null for a job without one. */
+    /** Returns the template with the transactions, or null if the job has none. */
     public @Nullable BlockTemplate template() {
         return template;
     }
@@ -265,7 +270,7 @@ public final class Job implements MiningJob {
 
         private Builder() {}
 
-        /** Takes every header field, the value and the transactions from a template. */
+        /** Copies every header field, the coinbase value and the transactions from a template. */
         public Builder template(BlockTemplate t) {
             template = t;
             return header(t.version(), t.previousBlock(), t.bits(), t.height())

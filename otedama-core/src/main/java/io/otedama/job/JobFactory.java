@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobFactory {
     private static final int BIP9_TOP_BITS = 1;
 
-    /** BIP 320 leaves these bits to miners: no node asks for them. */
+    /** The version bits that BIP 320 leaves to miners; no node requires them. */
     private static final int ROLLABLE = 0x1fffe000;
 
     /**
@@ -49,9 +49,9 @@ public final class JobFactory {
     private byte @Nullable [] cachedCommitment;
 
     /**
-     * @param poolScript output script of the pool's own output
-     * @param tag ASCII text in every coinbase, at most {@value CoinbaseBuilder#MAX_TAG_BYTES} bytes
-     * @param boot number of this start
+     * @param poolScript the output script of the pool's own output
+     * @param tag the ASCII text in every coinbase, at most {@value CoinbaseBuilder#MAX_TAG_BYTES} bytes
+     * @param boot the boot number of this run
      */
     public JobFactory(
             ExtranonceLayout layout,
@@ -105,24 +105,26 @@ public final class JobFactory {
         return perOwner ? null : new CustomJobs(table, poolScript, layout, declared);
     }
 
-    /** Longest tag. */
+    /** Returns the maximum tag length, in bytes. */
     public static int maxTagBytes() {
         return CoinbaseBuilder.MAX_TAG_BYTES;
     }
 
-    /** Uses up the next job number for a job that is built elsewhere. */
+    /** Reserves the next job number for a job that is built elsewhere. */
     public long takeNumber() {
         return nextNumber++;
     }
 
-    /** Of the next job. */
+    /** Returns the number that the next job will get. */
     long nextNumber() {
         return nextNumber;
     }
 
     /**
-     * @param curTime header time to start from, seconds since 1970, not before the template's minimum
-     * @throws IllegalArgumentException when no legal block can be made of the template
+     * Builds the next job.
+     *
+     * @param curTime the initial header time in seconds since 1970; raised to the template's minimum if it is earlier
+     * @throws IllegalArgumentException if no valid block can be built from the template
      */
     public Job make(BlockTemplate template, Purpose purpose, long curTime) {
         Puzzle puzzle = template.puzzle();
@@ -154,7 +156,7 @@ public final class JobFactory {
                 .solutions(solutions)
                 .merged(along)
                 .build();
-        nextNumber++; // only now: numbers have no gaps, the table relies on it
+        nextNumber++; // Increment only after success: the job table relies on numbers without gaps.
         return job;
     }
 
@@ -172,8 +174,9 @@ public final class JobFactory {
     }
 
     /**
-     * The template's version with the miners' bits clear: some firmware replaces them, as BIP 310 says, some sets its own on top of
-     * what is there, and only from zero both come to the same. Other versions than those of BIP 9 have no bits to roll.
+     * Returns the template's version with the rollable bits cleared. Some firmware replaces those bits, as BIP 310
+     * specifies, and some ORs its own into them; both give the same result only if the bits start at zero. Versions
+     * that do not follow BIP 9 have no rollable bits.
      */
     private int versionOf(BlockTemplate template) {
         int version = template.version();

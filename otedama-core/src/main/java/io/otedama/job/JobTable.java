@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class JobTable {
-    /** Jobs per previous block; the follower issues no more until the block changes. */
+    /** The maximum number of jobs per chain tip; no more are issued until the tip changes. */
     public static final int MAX_JOBS_PER_BLOCK = 256;
 
-    /** Earlier previous blocks whose solutions are still tried as blocks. */
+    /** The number of earlier tips whose solutions are still submitted as blocks. */
     public static final int FORMER_BLOCKS = 3;
 
-    /** Jobs in all: one that is as many numbers older than the newest is never found again. */
+    /** The table's capacity. A job that is this many numbers older than the newest can no longer be found. */
     public static final int MAX_JOBS = (FORMER_BLOCKS + 1) * MAX_JOBS_PER_BLOCK;
 
     private final AtomicReferenceArray<@Nullable Entry> slots = new AtomicReferenceArray<>(MAX_JOBS);
     /** The previous block of each slot's job, which is remembered after the job has been released. */
     private final AtomicReferenceArray<@Nullable Hash256> tips = new AtomicReferenceArray<>(MAX_JOBS);
-    /** Job and generation in one reference: whoever sees the new generation sees its job as well, and the reverse. */
+    /** Holds the job and its generation in one reference, so that a reader always sees both change together. */
     private volatile @Nullable Entry newest;
 
     private final boolean hasUpstreams;
@@ -42,9 +42,9 @@ public final class JobTable {
     }
 
     /**
-     * @param hasUpstreams whether the pool takes work from upstream pools. A job that still earns credit is then found
-     *     however many tips other sources have been on since. A released extranonce1 is free from the next job on
-     *     instead of from the next block, because upstream pools leave room for few values
+     * @param hasUpstreams whether the pool takes work from upstream pools. A job that still earns credit can then be
+     *     found regardless of how many tips other sources have used since. A released extranonce1 is free from the next
+     *     job on instead of from the next block, because upstream pools leave room for few values
      */
     public JobTable(boolean hasUpstreams) {
         this.hasUpstreams = hasUpstreams;
@@ -53,7 +53,7 @@ public final class JobTable {
     /**
      * Adds the newest job. Job thread only; numbers are consecutive.
      *
-     * @throws IllegalStateException when this previous block already has {@value #MAX_JOBS_PER_BLOCK} jobs
+     * @throws IllegalStateException if this tip already has {@value #MAX_JOBS_PER_BLOCK} jobs
      */
     public void add(Job job) {
         Entry before = newest;
@@ -92,7 +92,7 @@ public final class JobTable {
         }
     }
 
-    /** Ends the credit for the pool's own jobs until it issues another on their previous block. Job thread only. */
+    /** Stops crediting the pool's own jobs until it issues another on their tip. Job thread only. */
     public void expireOwnJobs() {
         Entry now = newest;
         if (now != null) {
@@ -100,7 +100,9 @@ public final class JobTable {
         }
     }
 
-    /** The job of that number while it is current or one of the former blocks' jobs, else null. */
+    /**
+     * Returns the job with this number if it is on the current tip or one of the retained former tips; otherwise null.
+     */
     public @Nullable Job find(long number) {
         if (number < 0) {
             return null;
@@ -113,7 +115,9 @@ public final class JobTable {
         return generation() - entry.generation <= FORMER_BLOCKS || (hasUpstreams && isCurrent(entry.job));
     }
 
-    /** Returns whether shares of this job are still credited: it is on the current tip, or its upstream takes them. */
+    /**
+     * Returns whether shares of this job are still credited: it is on the current tip, or its upstream accepts them.
+     */
     public boolean isCurrent(Job job) {
         UpstreamWork upstream = job.upstream();
         if (upstream != null) {
@@ -138,12 +142,12 @@ public final class JobTable {
         return now == null ? null : now.job;
     }
 
-    /** Returns how many jobs the pool has built itself on the current previous block. Job thread only. */
+    /** Returns how many jobs the pool has built itself on the current tip. Job thread only. */
     public int jobsOnThisBlock() {
         return jobsInGeneration;
     }
 
-    /** Counts changes of the previous block; grows by one with each. */
+    /** Returns a counter that increases by one with each change of tip. */
     public long generation() {
         Entry now = newest;
         return now == null ? 0 : now.generation;

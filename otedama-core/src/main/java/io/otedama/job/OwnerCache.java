@@ -15,18 +15,18 @@ import java.util.stream.Stream;
  * job is added, the coinbases of the oldest jobs are evicted.
  */
 final class OwnerCache {
-    /** Coinbases kept at most; one without split outputs takes about 250 bytes. */
+    /** The maximum number of cached coinbases; one without split outputs takes about 250 bytes. */
     static final int MAX_KEPT = 1 << 18;
 
     private final int maxKept;
     private final AtomicInteger kept = new AtomicInteger();
-    private final Deque<OwnerVariants> jobs = new ArrayDeque<>(); // oldest first; job thread only
+    private final Deque<OwnerVariants> jobs = new ArrayDeque<>(); // Oldest first; accessed only by the job thread.
 
     OwnerCache(int maxKept) {
         this.maxKept = maxKept;
     }
 
-    /** Job thread only: the coinbases of the newest job. */
+    /** Creates the coinbase cache for the newest job. Job thread only. */
     OwnerVariants add(List<CoinbasePlan> plans) {
         while (!jobs.isEmpty() && (kept.get() > maxKept / 2 || jobs.size() >= JobTable.MAX_JOBS)) {
             kept.addAndGet(-jobs.removeFirst().forget());
@@ -36,7 +36,7 @@ final class OwnerCache {
         return newest;
     }
 
-    /** Any thread: true when there is room for one more, which is taken then. */
+    /** Reserves room for one more coinbase, and returns false if the cache is full. Thread-safe. */
     private boolean tryKeep() {
         if (kept.incrementAndGet() <= maxKept) {
             return true;
@@ -59,7 +59,7 @@ final class OwnerCache {
         private final List<CoinbasePlan> plans;
         private final List<Map<Owner, JobVariant>> byPlan;
 
-        private boolean forgotten; // guarded by this
+        private boolean forgotten; // Guarded by this.
 
         OwnerVariants(List<CoinbasePlan> plans) {
             this.plans = plans;
@@ -70,8 +70,10 @@ final class OwnerCache {
         }
 
         /**
-         * @param plan which of the plans
-         * @param owner one with a script
+         * Returns an owner's coinbase.
+         *
+         * @param plan the index of the plan
+         * @param owner an owner that has a script
          */
         JobVariant of(int plan, Owner owner) {
             JobVariant known = byPlan.get(plan).get(owner);
@@ -83,7 +85,7 @@ final class OwnerCache {
         private synchronized JobVariant keep(int plan, Owner owner, JobVariant made) {
             JobVariant other = byPlan.get(plan).get(owner);
             if (other != null) {
-                return other; // another thread was first
+                return other; // Another thread cached it first.
             }
             if (!forgotten && tryKeep()) {
                 byPlan.get(plan).put(owner, made);
@@ -91,7 +93,7 @@ final class OwnerCache {
             return made;
         }
 
-        /** Keeps nothing any more; says how many it had kept. */
+        /** Evicts all coinbases, disables further caching, and returns the number evicted. */
         synchronized int forget() {
             forgotten = true;
             int count = byPlan.stream().mapToInt(Map::size).sum();

@@ -11,5 +11,5 @@ import io.otedama.spi.JobVariant;
  * @param coinbase serialised without witness, owned by the solution
  * @param workerId the worker that found it
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by hash, never by content
+@SuppressWarnings("ArrayRecordComponent") // Solutions are compared by hash, never by content.
 public record Solution(Job job, JobVariant variant, Hash256 blockHash, byte[] header, byte[] coinbase, int workerId) {}

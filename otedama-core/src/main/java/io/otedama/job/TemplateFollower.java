@@ -56,17 +56,17 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private final AtomicBoolean templateRequested = new AtomicBoolean();
     private final AtomicLong nextRefreshNs;
 
-    /** At most one update waits for the job thread: while it is busy, newer ones take the place of older ones. */
+    /** At most one update waits for the job thread; while it is busy, newer updates replace older ones. */
     private final AtomicReference<@Nullable TemplateUpdate> waiting = new AtomicReference<>();
 
     private @Nullable BlockTemplate latest;
-    private @Nullable BlockTemplate lastTransactions; // the newest template that has some
+    private @Nullable BlockTemplate lastTransactions; // The newest template that has transactions.
     private long latestReceivedNs;
     private long lastTryNs;
     private long lastForEverybodyNs;
     private Runnable turns = () -> {};
     private boolean paused;
-    private boolean unbuildable; // no job could be built from the latest template
+    private boolean unbuildable; // Whether no job could be built from the latest template.
 
     public TemplateFollower(
             JobFactory factory,
@@ -85,7 +85,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     }
 
     /**
-     * Asks the source for a newer template ahead of the refresh interval, at most every five seconds. The job made
+     * Requests a newer template from the source ahead of the refresh interval, at most every five seconds. The job made
      * from it is paced like one for a difficulty change, and is not sent to other miners. Thread-safe.
      */
     public void refreshEarly(TemplateSource source) {
@@ -107,8 +107,8 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     }
 
     /**
-     * Shares the miners with upstream pools: jobs are then issued only between {@link #resume} and {@link #pause}. Call
-     * before the first template.
+     * Alternates the pool's own work with that of upstream pools: jobs are then issued only between {@link #resume} and
+     * {@link #pause}. Call before the first template.
      *
      * @param decide runs on the job thread after every template and on every tick
      */
@@ -117,7 +117,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         paused = true;
     }
 
-    /** Runs a task on the job thread, unless that has ended. Thread-safe. */
+    /** Runs a task on the job thread, unless that has stopped. Thread-safe. */
     public void execute(Runnable task) {
         Threads.offer(jobThread, () -> errors.guard(JOBS, task));
     }
@@ -142,7 +142,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         paused = true;
     }
 
-    /** Returns whether a difficulty change waits for a job, which the caller must then issue. */
+    /** Returns and clears a pending request for a difficulty-change job, which the caller must then issue. */
     public boolean takeRedifficultyRequest() {
         return redifficultyWanted.getAndSet(false);
     }
@@ -150,14 +150,14 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     @Override
     public void onTemplate(TemplateUpdate update) {
         if (waiting.getAndAccumulate(update, TemplateFollower::newer) != null) {
-            return; // the job thread will find it
+            return; // The job thread is already scheduled to pick it up.
         }
         if (!Threads.offer(jobThread, () -> errors.guard(JOBS, this::acceptWaiting))) {
             LOG.debug("Ignoring a block template that arrived after shutdown");
         }
     }
 
-    /** What to keep of two updates when the job thread has seen neither; a reorg that was told of is never forgotten. */
+    /** Merges two updates that the job thread has not seen yet. A reported reorg is never dropped. */
     private static TemplateUpdate newer(@Nullable TemplateUpdate first, TemplateUpdate second) {
         if (first == null) {
             return second;
@@ -176,26 +176,27 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         }
     }
 
-    /** Some session's difficulty change waits for a job. Any thread; cheap when already asked. */
+    /** Requests a job for a session's pending difficulty change. Thread-safe, and cheap if one is already requested. */
     public void requestRedifficulty() {
         if (!redifficultyWanted.get()) {
             redifficultyWanted.set(true);
         }
     }
 
-    /** A merged chain has another block to solve. Thread-safe. */
+    /** Reports that a merge-mined chain has a new block to solve. Thread-safe. */
     public void onMergedChange() {
         mergedChanged.set(true);
     }
 
-    /** Job thread only. */
+    /** Processes a template update and issues a job if one is due. Job thread only. */
     void accept(TemplateUpdate update) {
         if (paused) {
             keep(update);
             return;
         }
         BlockTemplate template = update.template();
-        // compared with the newest job, not the newest template: one that nobody can build on decides nothing
+        // Compare with the newest job, not the newest template, so that a template from which no job could be built has
+        // no effect.
         Job newest = table.newest();
         if (newest != null && !update.reorg() && template.height() < newest.height()) {
             LOG.warn(
@@ -220,7 +221,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         }
     }
 
-    /** Keeps a template for the next turn. The newest job is an upstream's, so its height decides nothing. */
+    /** Stores a template while paused. The newest job is an upstream's, so its height is irrelevant. */
     private void keep(TemplateUpdate update) {
         BlockTemplate template = update.template();
         BlockTemplate before = latest;
@@ -258,7 +259,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         return shared;
     }
 
-    /** Looks whether a job is due; the job thread does so every {@value #TICK_MS} ms. */
+    /** Issues a job if one is due. The job thread calls this every {@value #TICK_MS} ms. */
     void tick() {
         BlockTemplate template = latest;
         if (template == null || paused) {
@@ -281,11 +282,13 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
 
     private void issue(BlockTemplate template, Purpose purpose) {
         lastTryNs = clock.nanoTime();
-        if (purpose != Purpose.REDIFFICULTY) { // those go to a few miners only; the others wait for a refresh
+        // Difficulty-change jobs go to only a few miners; the others still wait for a refresh.
+        if (purpose != Purpose.REDIFFICULTY) {
             lastForEverybodyNs = lastTryNs;
-            mergedChanged.set(false); // before the job asks what there is to solve
+            // Clear the flag before the job reads the merge-mined work, so that no change is missed.
+            mergedChanged.set(false);
         }
-        // the node's clock counts, moved on by the time since it told us
+        // Use the node's clock, advanced by the time since the template was received.
         long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(lastTryNs - latestReceivedNs);
         boolean wanted = redifficultyWanted.getAndSet(false);
         try {

@@ -34,7 +34,7 @@ public interface UpstreamWork {
         return null;
     }
 
-    /** Returns what a share at the miner's target is credited with: never more than the upstream pays for. */
+    /** Returns the credit for a share at the miner's target, which is never more than the upstream pays for. */
     ShareTarget credit(ShareTarget minerTarget);
 
     /**

@@ -10,20 +10,22 @@ import io.otedama.spi.JobVariant;
  */
 @Internal
 public final class WideCoinbase {
-    /** The miner's part then: what a share can carry. */
+    /** The size of the enlarged extranonce2, which is the most that a share can carry. */
     public static final int EXTRANONCE2_BYTES = CustomJobs.EXTRANONCE2_BYTES;
 
     private WideCoinbase() {}
 
-    /** False when the script of this coinbase is too long for it. */
+    /** Returns whether the script of this coinbase has room for the larger extranonce2. */
     public static boolean hasRoom(JobVariant variant, int extranonce2Size) {
         int scriptBytes = variant.coinbasePrefix()[Coinbases.SCRIPT_LENGTH_AT] & 0xff;
         return scriptBytes + EXTRANONCE2_BYTES - extranonce2Size <= Coinbases.MAX_SCRIPT_BYTES;
     }
 
     /**
-     * @param extranonce2Size what the variant was made for
-     * @throws IllegalArgumentException when it has no room
+     * Returns the variant with the larger extranonce2.
+     *
+     * @param extranonce2Size the size that the variant was built for
+     * @throws IllegalArgumentException if its script has no room
      */
     public static JobVariant of(JobVariant variant, int extranonce2Size) {
         if (!hasRoom(variant, extranonce2Size)) {
@@ -33,7 +35,8 @@ public final class WideCoinbase {
         byte[] prefix = variant.coinbasePrefix().clone();
         int more = EXTRANONCE2_BYTES - extranonce2Size;
         prefix[Coinbases.SCRIPT_LENGTH_AT] += (byte) more;
-        prefix[prefix.length - CoinbaseBuilder.BOOT_AND_JOB_BYTES - 1] += (byte) more; // the push
+        // The length byte of the push that contains the extranonce.
+        prefix[prefix.length - CoinbaseBuilder.BOOT_AND_JOB_BYTES - 1] += (byte) more;
         return new JobVariant(
                 variant.clientClass(), variant.owner(), variant.splitId(), prefix, variant.coinbaseSuffix());
     }

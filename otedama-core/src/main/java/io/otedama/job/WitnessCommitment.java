@@ -29,10 +29,10 @@ public final class WitnessCommitment {
     private WitnessCommitment() {}
 
     /**
-     * The script for a template, or null when the template has neither a commitment nor a witness. The node's own
-     * commitment is recomputed, never trusted.
+     * Returns the commitment script for a template, or null if the template has neither a commitment nor a witness. The
+     * node's own commitment is recomputed, never trusted.
      *
-     * @throws IllegalArgumentException when the node's commitment does not fit its transactions
+     * @throws IllegalArgumentException if the node's commitment does not match its transactions
      */
     static byte @Nullable [] of(BlockTemplate template) {
         byte[] given = template.witnessCommitment();
@@ -48,7 +48,7 @@ public final class WitnessCommitment {
         return own;
     }
 
-    /** True when nodes read an output with this script as a commitment. */
+    /** Returns whether nodes treat an output with this script as a witness commitment. */
     public static boolean isOne(byte[] script) {
         return script.length >= BYTES && begins(script);
     }
@@ -66,18 +66,18 @@ public final class WitnessCommitment {
     public static boolean isIn(byte[] coinbase) {
         try {
             ByteBuffer in = RawTransaction.parse(coinbase, 0).body();
-            ByteArrays.take(in, Coinbases.SCRIPT_LENGTH_AT - Integer.BYTES); // the body begins behind the version
-            ByteArrays.take(in, CompactSize.read(in) + Integer.BYTES); // script and sequence
+            ByteArrays.take(in, Coinbases.SCRIPT_LENGTH_AT - Integer.BYTES); // The body starts after the version.
+            ByteArrays.take(in, CompactSize.read(in) + Integer.BYTES); // Skip the script and the sequence number.
             return CoinbaseBytes.readOutputs(in).stream().anyMatch(output -> isOne(output.script()));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            return false; // no coinbase: the node says so
+            return false; // This is not a valid coinbase; the node will reject it.
         }
     }
 
-    /** The script for a block of these transactions beside its coinbase. */
+    /** Returns the commitment script for a block with these transactions besides its coinbase. */
     public static byte[] of(List<TemplateTransaction> transactions) {
         List<Hash256> leaves = new ArrayList<>();
-        leaves.add(Hash256.ZERO); // stands for the coinbase
+        leaves.add(Hash256.ZERO); // The placeholder for the coinbase.
         transactions.forEach(tx -> leaves.add(tx.wtxid()));
         byte[] message = new byte[2 * Hash256.BYTES];
         MerkleTree.root(leaves).writeTo(message, 0);

@@ -22,7 +22,10 @@ public final class AccountTable {
     /** Holds the remainders that cannot be divided. */
     public static final int ROUNDING = 2;
 
-    /** The chain: where all money comes from and transaction fees go. Its balance is the negative of everybody else's. */
+    /**
+     * The chain account: the source of all rewards and the destination of transaction fees. Its balance is the negated
+     * sum of all other accounts.
+     */
     public static final int CHAIN = 3;
 
     /** Number of the first miner's account. */
@@ -66,13 +69,15 @@ public final class AccountTable {
         return names.size() - 1;
     }
 
-    /** The number of an account, -1 when there is none of that name. */
+    /** Returns the number of the account with this name, or -1 if there is none. */
     public int find(String name) {
         return byName.getOrDefault(name, -1);
     }
 
     /**
-     * @throws IllegalArgumentException for a number that was never given out
+     * Returns the name of an account.
+     *
+     * @throws IllegalArgumentException if the number has not been assigned
      */
     public String name(int account) {
         if (account < 0 || account >= names.size()) {
@@ -86,12 +91,12 @@ public final class AccountTable {
         return names.size();
     }
 
-    /** Names by number; a live view. */
+    /** Returns a live view of the account names, indexed by account number. */
     public List<String> names() {
         return Collections.unmodifiableList(names);
     }
 
-    /** Orders account numbers by their names: the stable key that ties are broken by. */
+    /** Compares two accounts by name, which is the stable key for breaking ties. */
     public int compare(int a, int b) {
         return name(a).compareTo(name(b));
     }

@@ -26,7 +26,11 @@ public final class BlockBook {
         this(() -> false);
     }
 
-    /** @param recalls whether the accounting rules in force keep the time at which a block was found */
+    /**
+     * Creates an empty list.
+     *
+     * @param recalls whether the accounting rules in force keep the time at which a block was found
+     */
     public BlockBook(BooleanSupplier recalls) {
         this.recalls = recalls;
     }
@@ -96,12 +100,12 @@ public final class BlockBook {
         return byHash.get(hash);
     }
 
-    /** A copy, in the order they were found. */
+    /** Returns a copy of all blocks, in the order in which they were found. */
     public List<Entry> list() {
         return new ArrayList<>(byHash.values());
     }
 
-    /** Sum of the coinbase values of all blocks that are in the chain or mature; base units. */
+    /** Returns the total coinbase value of all blocks that are in the chain or mature, in base units. */
     public long earned() {
         long sum = 0;
         for (Entry entry : byHash.values()) {
@@ -188,7 +192,7 @@ public final class BlockBook {
             return origin.jobNumber;
         }
 
-        /** Identifies the accounts that the block's coinbase pays. */
+        /** Returns the id of the coinbase split, which lists the accounts that the block's coinbase pays. */
         public long splitId() {
             return origin.splitId;
         }

@@ -20,7 +20,7 @@ public enum Bucket {
         this.index = index;
     }
 
-    /** Place within an account, from 0. */
+    /** Returns the zero-based position of this balance within an account. */
     int index() {
         return index;
     }

@@ -15,7 +15,7 @@ import org.agrona.collections.Int2IntHashMap;
 public final class CreditBook {
     private final Int2IntHashMap rowByWorker = new Int2IntHashMap(-1);
     private int[] workerIds = new int[64];
-    private final WorkSums work = new WorkSums(); // by row
+    private final WorkSums work = new WorkSums(); // Indexed by row.
     private long[] shares = new long[64];
     private int rows;
 
@@ -49,13 +49,15 @@ public final class CreditBook {
         return totalShares;
     }
 
-    /** Ids of all workers with credit, in the order of their first share. */
+    /** Returns the ids of all workers with credit, in the order of their first share. */
     public int[] workers() {
         return Arrays.copyOf(workerIds, rows);
     }
 
     /**
-     * @throws IllegalStateException when the parts do not add up to the total
+     * Verifies the totals.
+     *
+     * @throws IllegalStateException if the workers' sums do not add up to the total
      */
     public void checkInvariant() {
         Work sum = Work.ZERO;

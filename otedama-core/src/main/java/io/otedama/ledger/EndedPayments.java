@@ -18,16 +18,22 @@ import org.jspecify.annotations.Nullable;
  * evicted first. Not thread-safe.
  */
 final class EndedPayments {
-    /** Confirmed payments that are kept whole, because a reorganisation or a correction may take them back. */
+    /**
+     * The maximum number of confirmed payments that are kept in full, because a reorganisation or a correction may undo
+     * them.
+     */
     static final int MAX_WHOLE = 256;
 
-    /** Bytes that their transactions may have together. */
+    /** The maximum total size of those payments' transactions, in bytes. */
     static final int MAX_WHOLE_BYTES = 4 << 20;
 
-    /** Ids of payments, ids that were ignored, and payees by hand, each: more than a year of hourly payments. */
+    /**
+     * The limit on payment txids, on ignored ids and on payees of manual payments, each counted separately. It covers
+     * more than a year of hourly payments.
+     */
     static final int MAX_IDS = 10_000;
 
-    /** What a payee counts in a manual payment, whose transaction the ledger does not have. */
+    /** The size assumed per payee of a manual payment, whose transaction the ledger does not have. */
     private static final long OUTPUT_BYTES = 32;
 
     private final Map<Long, Confirmed> whole = RecentMap.byAge(MAX_WHOLE);
@@ -66,7 +72,7 @@ final class EndedPayments {
         ignored.add(id);
     }
 
-    /** Forgets that a payment was confirmed; null when it is not kept whole. */
+    /** Removes and returns a confirmed payment, or returns null if it is not among those kept in full. */
     @Nullable
     Confirmed takeBack(long paymentId) {
         Confirmed one = whole.remove(paymentId);

@@ -12,11 +12,13 @@ public final class LargestRemainder {
     private LargestRemainder() {}
 
     /**
-     * @param amount base units, not negative
-     * @param weights none negative, at least one positive
-     * @param tieBreak compares two positions whose remainders are equal; the smaller one is served first
+     * Divides an amount in proportion to the weights.
+     *
+     * @param amount in base units; not negative
+     * @param weights none may be negative, and at least one must be positive
+     * @param tieBreak compares two positions whose remainders are equal; the smaller one receives a leftover unit first
      * @return one part per weight
-     * @throws IllegalArgumentException for a negative amount or weight, or when all weights are zero
+     * @throws IllegalArgumentException for a negative amount or weight, or if all weights are zero
      */
     public static long[] divide(long amount, BigInteger[] weights, IntBinaryOperator tieBreak) {
         return Apportionment.divide(amount, weights, tieBreak);

@@ -31,7 +31,7 @@ public final class Ledger {
     private final PostingListener listener;
     private long[] balances = new long[64 * BUCKETS.length];
 
-    /** Accounts that were joined to another one, and to which. */
+    /** Maps each merged account to the account that it was merged into. */
     private final TreeMap<Integer, Integer> joined = new TreeMap<>();
 
     private int[] cells = new int[64];
@@ -52,7 +52,7 @@ public final class Ledger {
         return sequence;
     }
 
-    /** Begins the entry that a journal record causes. */
+    /** Opens the ledger entry for a journal record. */
     public void begin(long recordSequence) {
         if (postings != 0) {
             throw new IllegalStateException("the entry of record " + sequence + " was never committed");
@@ -61,21 +61,21 @@ public final class Ledger {
     }
 
     /**
-     * One posting of the entry; takes effect at once.
+     * Adds a posting to the open entry. The balance changes immediately.
      *
-     * @throws ArithmeticException when a balance leaves 64 bits
+     * @throws ArithmeticException if a balance overflows 64 bits
      */
     public void post(int named, Bucket bucket, long delta) {
         post(PostingCause.RECORD, named, bucket, delta);
     }
 
-    /** As {@link #post(int, Bucket, long)}, for a side effect of the record. */
+    /** Like {@link #post(int, Bucket, long)}, for a posting that is a side effect of the record. */
     public void post(PostingCause cause, int named, Bucket bucket, long delta) {
         if (delta == 0) {
             return;
         }
         int account = owner(named);
-        accounts.name(account); // refuses a number that does not exist
+        accounts.name(account); // Throws if the account does not exist.
         int cell = account * BUCKETS.length + bucket.index();
         if (cell >= balances.length) {
             balances = Arrays.copyOf(balances, Math.max(cell + 1, balances.length * 2));
@@ -123,7 +123,7 @@ public final class Ledger {
         return joined.size();
     }
 
-    /** Moves an amount between two parts of one account. */
+    /** Moves an amount between two balances of the same account. */
     public void move(int account, Bucket from, Bucket to, long amount) {
         post(account, from, -amount);
         post(account, to, amount);
@@ -153,13 +153,13 @@ public final class Ledger {
         postings = 0;
     }
 
-    /** Base units. */
+    /** Returns one balance of an account, in base units. */
     public long balance(int account, Bucket bucket) {
         int cell = account * BUCKETS.length + bucket.index();
         return cell < balances.length ? balances[cell] : 0;
     }
 
-    /** Entries so far. */
+    /** Returns the number of entries committed so far. */
     public long entries() {
         return entries;
     }
@@ -180,12 +180,12 @@ public final class Ledger {
         }
     }
 
-    /** Which accounts were joined; no part of {@link #write}. */
+    /** Writes the account merges, which {@link #write} does not include. */
     public void writeJoined(StateWriter out) {
         out.putAll(joined, (from, to) -> out.putInt(from).putInt(to));
     }
 
-    /** Continues where {@link #writeJoined} was. */
+    /** Restores the account merges that {@link #writeJoined} saved. */
     public void readJoined(StateReader in) {
         joined.putAll(in.getMap(in::getInt, in::getInt));
     }
@@ -199,7 +199,7 @@ public final class Ledger {
         }
     }
 
-    /** The account table must have been read before. */
+    /** Restores the balances. The account table must be restored first. */
     public void read(StateReader in) {
         entries = in.getLong();
         balances = new long[Math.max(64, accounts.size()) * BUCKETS.length];

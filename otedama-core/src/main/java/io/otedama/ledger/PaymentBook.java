@@ -46,14 +46,20 @@ public final class PaymentBook {
         this(ledger, () -> false);
     }
 
-    /** @param recalls whether the accounting rules in force keep finished payments in the ledger state */
+    /**
+     * Creates an instance without payments.
+     *
+     * @param recalls whether the accounting rules in force keep finished payments in the ledger state
+     */
     public PaymentBook(Ledger ledger, BooleanSupplier recalls) {
         this.ledger = ledger;
         this.recalls = recalls;
     }
 
     /**
-     * @throws IllegalStateException when a replacement pays different outputs than the first version or shares no input
+     * Applies the intent of a new payment or of a replacement transaction.
+     *
+     * @throws IllegalStateException if a replacement pays different outputs than the first version or shares no input
      *     with it
      */
     public void onIntent(PaymentIntentRecord record) {
@@ -74,7 +80,7 @@ public final class PaymentBook {
         payment.outputs.forEach(o -> ledger.move(o.account(), Bucket.PAYABLE, Bucket.PAYING, o.debited()));
     }
 
-    /** Moves no money. */
+    /** Applies a note about a rejected payee or an ignored id. No balance changes. */
     public void onNote(PaymentNoteRecord note) {
         if (note.kind() == PaymentNoteRecord.Kind.PAYEE_REFUSED) {
             refused.add(note.account(), new RefusedPayees.Refusal(note.epochMillis(), note.text()));
@@ -100,7 +106,7 @@ public final class PaymentBook {
                     ended.onConfirmed(payment, record.txid());
                 }
             }
-            case UNDONE -> {} // it is under way already
+            case UNDONE -> {} // The payment is already pending.
             case CANCELLED -> {
                 open.remove(payment.id);
                 payment.outputs.forEach(o -> ledger.move(o.account(), Bucket.PAYING, Bucket.PAYABLE, o.debited()));
@@ -117,7 +123,9 @@ public final class PaymentBook {
     }
 
     /**
-     * @param sign -1 takes it back
+     * Posts the confirmation of a payment.
+     *
+     * @param sign 1 to confirm, -1 to reverse the confirmation
      */
     private void confirm(Payment payment, Hash256 txid, int sign) {
         long fee = payment.transaction(txid).fee;
@@ -161,7 +169,7 @@ public final class PaymentBook {
         return ended.paidByHand();
     }
 
-    /** Payments that are neither confirmed nor cancelled, oldest first; a copy. */
+    /** Returns a copy of the payments that are neither confirmed nor cancelled, oldest first. */
     public List<Payment> open() {
         return new ArrayList<>(open.values());
     }
@@ -186,14 +194,14 @@ public final class PaymentBook {
     }
 
     /**
-     * When the wallet's last payment was created or, before the first one, when payouts began. In epoch milliseconds; 0
-     * if neither is known.
+     * Returns when the wallet's last payment was created or, before the first one, when payouts were enabled. In epoch
+     * milliseconds; 0 if neither is known.
      */
     public long lastMillis() {
         return lastMillis;
     }
 
-    /** Payments that the chain has confirmed. */
+    /** Returns the number of confirmed payments. */
     public long confirmed() {
         return confirmed;
     }
@@ -217,12 +225,12 @@ public final class PaymentBook {
     }
 
     /**
-     * One version of a payment.
+     * One version of a payment's transaction.
      *
-     * @param raw as it is broadcast; not modified
-     * @param fee base units
+     * @param raw the serialised transaction as it is broadcast; must not be modified
+     * @param fee in base units
      */
-    @SuppressWarnings("ArrayRecordComponent") // compared by txid only
+    @SuppressWarnings("ArrayRecordComponent") // Transactions are compared by txid only.
     public record Transaction(Hash256 txid, byte[] raw, long fee, List<Input> inputs) {}
 
     /**
@@ -234,12 +242,14 @@ public final class PaymentBook {
      */
     public record Payment(
             long id, long sinceMillis, @Nullable Status status, List<Transaction> transactions, List<Output> outputs) {
-        /** Whether the operator made it outside the pool's wallet, so that it has no known inputs. */
+        /**
+         * Whether this is a manual payment: the operator made it outside the pool's wallet, so it has no known inputs.
+         */
         public boolean isByHand() {
             return transactions.get(0).inputs.isEmpty();
         }
 
-        /** The version that was made last. */
+        /** Returns the latest version of the transaction. */
         public Transaction newest() {
             return transactions.get(transactions.size() - 1);
         }

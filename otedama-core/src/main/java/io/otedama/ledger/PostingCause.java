@@ -2,7 +2,10 @@ package io.otedama.ledger;
 
 import io.otedama.annotation.Internal;
 
-/** Why a posting was made, where the type of the journal record does not say so. One record can have several causes. */
+/**
+ * The reason for a posting, where the type of the journal record does not determine it. One record can have several
+ * causes.
+ */
 @Internal
 public enum PostingCause {
     /** What the record itself describes: a block, a payment, a correction. */
@@ -11,6 +14,6 @@ public enum PostingCause {
     SHARES,
     /** A coinbase paid a balance from earlier blocks, or an overpayment of that kind was recovered. */
     COINBASE_DEBT,
-    /** A credit was offset because a payment that was booked after a restore had already paid it. */
+    /** A credit was offset because a payment that was recorded after a restore had already paid it. */
     OVERPAYMENT
 }

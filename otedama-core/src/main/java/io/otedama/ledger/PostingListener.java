@@ -9,13 +9,15 @@ public interface PostingListener {
     PostingListener NONE = (sequence, account, bucket, delta) -> {};
 
     /**
-     * @param sequence of the journal record that caused it
-     * @param account account number
-     * @param delta base units
+     * Receives one posting.
+     *
+     * @param sequence the sequence of the journal record that caused it
+     * @param account the account number
+     * @param delta the change in base units
      */
     void onPosting(long sequence, int account, Bucket bucket, long delta);
 
-    /** The form that the ledger calls. Override it to learn the cause as well. */
+    /** Receives one posting with its cause. The ledger calls this overload; override it if you need the cause. */
     default void onPosting(long sequence, int account, Bucket bucket, long delta, PostingCause cause) {
         onPosting(sequence, account, bucket, delta);
     }

@@ -34,7 +34,7 @@ public final class RefusedPayees {
         }
     }
 
-    /** Returns a copy of the latest rejection of each account, from {@code epochMillis} on. */
+    /** Returns a copy of the latest rejection of each account, omitting those before {@code epochMillis}. */
     public Map<Integer, Refusal> since(long epochMillis) {
         Map<Integer, Refusal> recent = new HashMap<>(byAccount);
         recent.values().removeIf(refusal -> refusal.epochMillis < epochMillis);

@@ -59,8 +59,8 @@ public final class StateReader {
     }
 
     /**
-     * What {@link StateWriter#putAll(java.util.Collection, java.util.function.Consumer)} wrote; {@code read} reads one
-     * element.
+     * Reads a list that {@link StateWriter#putAll(java.util.Collection, java.util.function.Consumer)} wrote;
+     * {@code read} reads one element.
      */
     public <T> List<T> getList(Supplier<T> read) {
         List<T> all = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class StateReader {
         return all;
     }
 
-    /** As {@link #getList}, of a map; it has the order in which it was written. */
+    /** Like {@link #getList}, for a map. The entries keep the order in which they were written. */
     public <K, V> Map<K, V> getMap(Supplier<K> key, Supplier<V> value) {
         Map<K, V> all = new LinkedHashMap<>();
         for (int i = getInt(); i > 0; i--) {
@@ -79,12 +79,16 @@ public final class StateReader {
         return all;
     }
 
-    /** Whether anything is left. */
+    /** Whether unread bytes remain. */
     public boolean hasMore() {
         return buffer.hasRemaining();
     }
 
-    /** @throws IllegalStateException if bytes remain, which means that the state does not match its reader */
+    /**
+     * Verifies that all bytes were read.
+     *
+     * @throws IllegalStateException if bytes remain, which means that the state does not match its reader
+     */
     public void end() {
         if (buffer.hasRemaining()) {
             throw new IllegalStateException(buffer.remaining() + " unexpected bytes at the end of the ledger state");

@@ -34,12 +34,12 @@ public final class StateWriter {
         return this;
     }
 
-    /** ASCII, length first. */
+    /** Writes an ASCII string, prefixed with its length. */
     public StateWriter putText(String text) {
         return putBytes(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Length first. */
+    /** Writes a byte array, prefixed with its length. */
     public StateWriter putBytes(byte[] bytes) {
         putInt(bytes.length);
         room(bytes.length).put(bytes);
@@ -66,14 +66,14 @@ public final class StateWriter {
         return this;
     }
 
-    /** As {@link #putAll(Collection, Consumer)}, in the order of the map. */
+    /** Like {@link #putAll(Collection, Consumer)}, for a map's entries in iteration order. */
     public <K, V> StateWriter putAll(Map<K, V> all, BiConsumer<K, V> write) {
         putInt(all.size());
         all.forEach(write);
         return this;
     }
 
-    /** A copy of all that was written. */
+    /** Returns a copy of the bytes written so far. */
     public byte[] toBytes() {
         byte[] all = new byte[buffer.position()];
         buffer.get(0, all);

@@ -18,7 +18,9 @@ public final class WorkSums {
     public WorkSums() {}
 
     /**
-     * @throws ArithmeticException on overflow of 128 bits
+     * Adds to an account's sum.
+     *
+     * @throws ArithmeticException if a sum overflows 128 bits
      */
     public void add(int account, long addHi, long addLo) {
         if (account >= hi.length) {
@@ -35,7 +37,9 @@ public final class WorkSums {
     }
 
     /**
-     * @throws ArithmeticException when the account has less
+     * Subtracts from an account's sum.
+     *
+     * @throws ArithmeticException if the result would be negative
      */
     public void subtract(int account, long subHi, long subLo) {
         if (account >= limit || less(hi[account], lo[account], subHi, subLo)) {
@@ -47,7 +51,7 @@ public final class WorkSums {
         totalLo -= subLo;
     }
 
-    /** Unsigned comparison of two 128-bit numbers. */
+    /** Whether {@code a} is less than {@code b}, as unsigned 128-bit numbers. */
     public static boolean less(long aHi, long aLo, long bHi, long bLo) {
         return aHi == bHi ? Long.compareUnsigned(aLo, bLo) < 0 : Long.compareUnsigned(aHi, bHi) < 0;
     }
@@ -90,12 +94,12 @@ public final class WorkSums {
         return account < limit ? new Work(hi[account], lo[account]) : Work.ZERO;
     }
 
-    /** One more than the greatest account number that was ever added to. */
+    /** Returns the highest account number that has been added to, plus one. */
     public int limit() {
         return limit;
     }
 
-    /** Forgets everything. */
+    /** Resets all sums to zero. */
     public void clear() {
         Arrays.fill(hi, 0);
         Arrays.fill(lo, 0);

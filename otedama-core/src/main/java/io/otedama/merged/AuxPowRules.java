@@ -37,7 +37,7 @@ import java.util.List;
  */
 @Internal
 public final class AuxPowRules {
-    /** Longest branch in the merged tree. */
+    /** The maximum length of a branch in the merged-mining tree. */
     static final int MAX_BRANCH = 30;
 
     private static final int LATEST_BARE_ROOT = 20;
@@ -76,10 +76,10 @@ public final class AuxPowRules {
      * Returns why a daemon would reject this proof.
      *
      * @param block the header hash of the merge-mined block
-     * @param target of that block
-     * @param hasher of the proof of work that both chains have
-     * @return the rule that fails, empty when none does
-     * @throws IllegalArgumentException when the bytes end too early or are no AuxPoW
+     * @param target the target of that block
+     * @param hasher computes the proof of work that both chains share
+     * @return the violated rule, or an empty string if the proof is valid
+     * @throws IllegalArgumentException if the bytes are truncated or are not an AuxPoW
      */
     public static String fault(byte[] proof, Hash256 block, int chainId, Target target, PowHasher hasher) {
         AuxPowRules rules = read(proof, 0);
@@ -93,19 +93,19 @@ public final class AuxPowRules {
     }
 
     /**
-     * Bytes of the AuxPoW that begins at {@code offset}.
+     * Returns the length in bytes of the AuxPoW that starts at {@code offset}.
      *
-     * @throws IllegalArgumentException when there is none
+     * @throws IllegalArgumentException if the bytes there are not an AuxPoW
      */
     public static int length(byte[] bytes, int offset) {
         return read(bytes, offset).length;
     }
 
-    /** The proof that a header of the pool's chain solves a block of another one. */
+    /** Builds the proof that a header of the primary chain solves a block of a merge-mined chain. */
     static byte[] proof(Solution solution, MergedJob.Child child) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
         out.writeBytes(solution.coinbase());
-        out.writeBytes(Hash256.ZERO.toBytes()); // was the header's hash once; no daemon reads it
+        out.writeBytes(Hash256.ZERO.toBytes()); // This field used to hold the header's hash; no daemon reads it.
         writeBranch(out, solution.job().merkleBranch(), 0);
         writeBranch(out, child.branch(), child.slot());
         out.writeBytes(solution.header());
@@ -152,7 +152,7 @@ public final class AuxPowRules {
         return commitment(Hex.reversed(root(block, treeBranch, slot).toBytes()), chainId);
     }
 
-    /** Where a branch leads that begins in a slot. */
+    /** Computes the merkle root from a leaf, its branch and its slot. */
     static Hash256 root(Hash256 leaf, List<Hash256> branch, int slot) {
         Hash256 node = leaf;
         for (int i = 0; i < branch.size(); i++) {

@@ -44,12 +44,13 @@ final class ChildBlocks {
     /** This many consecutive failures cannot be explained by stale blocks. */
     private static final int MAX_UNTAKEN = 3;
 
-    /** Blocks found since the daemon last took one. */
+    /** The number of blocks found since the daemon last accepted one. */
     private final AtomicInteger untaken = new AtomicInteger();
 
     /**
-     * @param directory of all merged chains, where each has a folder by its id; null: nothing is kept
-     * @param refused counts blocks, those of other chains too
+     * @param directory the parent directory of all merge-mined chains, with a subdirectory per chain id; null to save
+     *     nothing
+     * @param refused counts rejected blocks; shared with the other chains
      */
     ChildBlocks(
             int number,
@@ -82,7 +83,7 @@ final class ChildBlocks {
         };
     }
 
-    /** Returns at once. */
+    /** Submits a solved block asynchronously. */
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
         last = work.height() + " being submitted";
         untaken.incrementAndGet();
@@ -91,7 +92,7 @@ final class ChildBlocks {
     }
 
     /** A solved merge-mined block that is being submitted. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Solved(Hash256 hash, int height, byte[] bytes, BlockClaim claim, MergedWork work, ChildBlocks owner)
             implements BlockSender.Found {
         @Override
@@ -105,7 +106,7 @@ final class ChildBlocks {
         }
     }
 
-    /** A block that its daemon would refuse, by our own check of the proof: it is not sent. */
+    /** Records a block as rejected without submitting it, because its proof failed the pool's own check. */
     void spoilt(MergedWork work, String fault) {
         untaken.incrementAndGet();
         answered(work, new SubmitResult(Outcome.REJECTED, "its AuxPoW is invalid: '" + fault + "'"));
@@ -123,7 +124,10 @@ final class ChildBlocks {
         }
     }
 
-    /** Older versions kept a proof and its claim in one file. One that is damaged does not hide the others. */
+    /**
+     * Resubmits a block from an older version, which kept the proof and its claim in one file. A corrupt file does not
+     * stop the others from being resumed.
+     */
     private void resumeOlder(Path file) {
         try {
             byte[] whole = Files.readAllBytes(file);

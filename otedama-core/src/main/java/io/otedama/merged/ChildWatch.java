@@ -20,10 +20,13 @@ import org.slf4j.LoggerFactory;
  * While the daemon is unreachable there is no work, because it may lose the blocks it handed out.
  */
 final class ChildWatch implements AutoCloseable {
-    /** A newer template of the same previous block, with more fees, is fetched this often. */
+    /** How often a newer template for the same tip is fetched, to collect more fees. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-    /** Usual times between two blocks after which something is wrong: chance alone does that once in three million blocks. */
+    /**
+     * The number of block intervals without a new tip that indicates a problem. By chance alone it happens once in
+     * three million blocks.
+     */
     private static final int OLD_TIP_INTERVALS = 15;
 
     private static final long RETRY_MS = 1_000;
@@ -36,7 +39,7 @@ final class ChildWatch implements AutoCloseable {
     private final PoolClock clock;
     private final long oldTipMs;
     private final Thread thread;
-    private Hash256 tip = Hash256.ZERO; // that thread's
+    private Hash256 tip = Hash256.ZERO; // Accessed only by the polling thread.
     private volatile @Nullable MergedWork work;
     private volatile long grewMs;
     private volatile long answeredMs;
@@ -44,8 +47,8 @@ final class ChildWatch implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param changed told when another block is to be solved, but for a newer template of the same previous block
-     * @param lost told why there is none, again and again until {@code changed} is told of the next
+     * @param changed called when there is a new block to solve, except for a newer template on the same tip
+     * @param lost called with the reason why there is no work, repeatedly until {@code changed} is called again
      */
     ChildWatch(MergedChain chain, Consumer<MergedWork> changed, Consumer<String> lost, PoolClock clock) {
         this.chain = chain;
@@ -53,7 +56,7 @@ final class ChildWatch implements AutoCloseable {
         this.lost = lost;
         this.clock = clock;
         this.oldTipMs = Network.named(chain.name())
-                .filter(network -> !network.test()) // those stand still for days
+                .filter(network -> !network.test()) // Test networks can go days without a block.
                 .map(network -> TimeUnit.SECONDS.toMillis(
                         (long) OLD_TIP_INTERVALS * network.rules().blockSeconds()))
                 .orElse(Long.MAX_VALUE);
@@ -64,7 +67,7 @@ final class ChildWatch implements AutoCloseable {
         thread.start();
     }
 
-    /** What a job made now can solve; null when there is nothing. */
+    /** Returns the block that a job created now can solve, or null if there is none. */
     @Nullable
     MergedWork work() {
         return work;
@@ -89,7 +92,7 @@ final class ChildWatch implements AutoCloseable {
 
     private void take(MergedWork next) {
         ChainIds.require(chain.node().name(), next.chainId(), chain.name(), chain.chainId());
-        Target.ofCompact(next.bits()); // throws: a job must not
+        Target.ofCompact(next.bits()); // Throws here on invalid bits, so that job creation never does.
         MergedWork before = work;
         answeredMs = clock.epochMillis();
         if (!next.previousBlock().equals(tip)) {

@@ -12,7 +12,10 @@ import java.util.Set;
 /** Validates a list of merge-mined chains without contacting their daemons. Stateless. */
 @Internal
 public final class MergedChains {
-    /** Says in a version that a header has an AuxPoW of its own: some chains take no proof by such a one. */
+    /**
+     * The version bit that marks a header as having its own AuxPoW. Some chains reject a proof whose parent header has
+     * it set.
+     */
     private static final int AUXPOW_VERSION_BIT = 0x100;
 
     private MergedChains() {}
@@ -20,7 +23,7 @@ public final class MergedChains {
     /**
      * Returns every configuration error.
      *
-     * @param versionMask bits that miners roll
+     * @param versionMask the version bits that miners may roll
      */
     public static List<ConfigProblem> problems(List<MergedChain> chains, int versionMask) {
         return problemsOfIds(

@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
  * the tree size, and a nonce that is always 0. Size and nonce are 4-byte little-endian integers.
  */
 final class MergedJob implements MergedCommitment {
-    /** Stands before the root. */
+    /** The marker that precedes the merkle root. */
     static final byte[] MAGIC = {(byte) 0xfa, (byte) 0xbe, 'm', 'm'};
 
     static final int COMMITMENT_BYTES = MAGIC.length + Hash256.BYTES + 8;
@@ -34,10 +34,10 @@ final class MergedJob implements MergedCommitment {
     private final BiConsumer<MergedJob, Solution> solved;
 
     /**
-     * @param chains their numbers, in ascending order
+     * @param chains the indexes of the chains, in ascending order
      * @param work their blocks, in the same order; at least one
-     * @param names of chains, by their numbers
-     * @param solved takes what may solve one of them; returns at once
+     * @param names maps a chain's index to its name
+     * @param solved receives a solution that may solve one of the blocks; must not block
      */
     MergedJob(
             List<Integer> chains,

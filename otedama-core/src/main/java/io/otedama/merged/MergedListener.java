@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
  */
 @Internal
 public interface MergedListener {
-    /** The chain builds on another block now. */
+    /** Called when the chain has a new tip to mine on. */
     default void onWork(int chain, MergedWork work) {}
 
-    /** The daemon gives no work, which {@link #onWork} ends. Repeated meanwhile; must not throw. */
+    /** Called repeatedly while the daemon provides no work, until the next {@link #onWork}. Must not throw. */
     default void onLost(int chain, String why) {}
 
     /** Returns the data needed to credit a solved block, which is saved with its proof until it is journaled. */

@@ -79,9 +79,9 @@ public final class MergedMining implements AutoCloseable {
     }
 
     /**
-     * Begins to follow the daemons; waits for none of them.
+     * Starts polling the daemons without waiting for any of them.
      *
-     * @param otherWork run when a job for everybody is worth it; returns at once
+     * @param otherWork called when the work has changed enough to issue a new job to all miners; must not block
      */
     public void start(Runnable otherWork) {
         changed = otherWork;
@@ -89,7 +89,7 @@ public final class MergedMining implements AutoCloseable {
         watches.forEach(ChildWatch::start);
     }
 
-    /** What a job that is made now names; null while no chain has work. */
+    /** Returns the commitment for a job created now, or null while no chain has work. */
     public @Nullable MergedCommitment commitment() {
         List<Integer> numbers = new ArrayList<>();
         List<MergedWork> work = new ArrayList<>();
@@ -127,7 +127,7 @@ public final class MergedMining implements AutoCloseable {
         MergedWork work = child.work();
         byte[] pow = new byte[Hash256.BYTES];
         if (solved.contains(work.hash())) {
-            return; // one block, however many shares solve it
+            return; // Submit each block once, however many shares solve it.
         }
         hasher.hash(solution.header(), 0, pow, 0);
         if (!child.target().isMetBy(pow, 0)) {
@@ -153,7 +153,7 @@ public final class MergedMining implements AutoCloseable {
         return chains.get(child.chain()).name();
     }
 
-    /** One part for each chain. */
+    /** Returns the health of merged mining, with one part per chain. */
     public ComponentHealth health() {
         List<ComponentHealth> parts = new ArrayList<>();
         for (int i = 0; i < chains.size(); i++) {

@@ -21,8 +21,10 @@ record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256
     private static final int SUMMAND = 12345;
 
     /**
-     * @param ids of the chains, all different
-     * @param blocks their blocks, in the same order
+     * Builds the tree.
+     *
+     * @param ids the chain ids, all distinct
+     * @param blocks the chains' block hashes, in the same order
      */
     static MergedTree of(List<Integer> ids, List<Hash256> blocks) {
         int size = size(ids);
@@ -53,7 +55,7 @@ record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256
         return MerkleTree.fold(left, List.of(right));
     }
 
-    /** The smallest at which all ids have slots of their own. */
+    /** Returns the smallest tree size at which no two ids share a slot. */
     private static int size(List<Integer> ids) {
         for (int height = 0; height <= AuxPowRules.MAX_BRANCH; height++) {
             Set<Integer> used = new HashSet<>();
@@ -66,9 +68,9 @@ record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256
     }
 
     /**
-     * Where a chain stands.
+     * Returns a chain's leaf position in the tree.
      *
-     * @param size a power of two
+     * @param size the tree size, a power of two
      */
     static int slot(int chainId, int nonce, int size) {
         int r = (nonce * FACTOR + SUMMAND + chainId) * FACTOR + SUMMAND;

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * @param ofDay the best share of the last day that had one
  */
 public record BestShares(double ever, long everMillis, double ofDay, long ofDayMillis) {
-    /** Before the first share. */
+    /** The value before the first share. */
     public static final BestShares NONE = new BestShares(0, 0, 0, 0);
 
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);

@@ -40,12 +40,12 @@ public final class BlockSubmissionEvent extends Event {
 
     private BlockSubmissionEvent() {}
 
-    /** Begins to measure, or null when no recording wants this. */
+    /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable BlockSubmissionEvent beginIfWanted() {
         return PROBE.isEnabled() ? FlightEvents.begun(new BlockSubmissionEvent()) : null;
     }
 
-    /** Ends the measurement and writes it, if it took as long as the recording asks. */
+    /** Ends the event and commits it, if its duration reaches the recording's threshold. */
     public void end(String hash, int blockHeight, int asked, boolean taken) {
         block = hash;
         height = blockHeight;

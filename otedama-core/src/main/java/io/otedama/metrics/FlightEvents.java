@@ -18,7 +18,7 @@ public final class FlightEvents {
      * Starts an event, or returns null if nothing is recording. Loading any event class initialises the whole recorder,
      * which would slow startup, so none is loaded before a recording exists.
      *
-     * @param event {@code beginIfWanted} of its class
+     * @param event the {@code beginIfWanted} method of the event's class
      */
     public static <E extends Event> @Nullable E begin(Supplier<? extends @Nullable E> event) {
         return FlightRecorder.isInitialized() ? event.get() : null;

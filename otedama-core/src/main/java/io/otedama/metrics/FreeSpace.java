@@ -14,16 +14,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 @Internal
 public final class FreeSpace {
-    /** With less than this, bytes, an operator should act: at 10,000 shares a second it is a quarter of an hour. */
+    /**
+     * The free space in bytes below which an operator should act. At 10,000 shares per second it lasts a quarter of an
+     * hour.
+     */
     public static final long LOW_BYTES = 1L << 30;
 
     /** How long a reading is cached, in milliseconds. */
     public static final long FRESH_MS = 2_000;
 
-    /** Nothing is known. */
+    /** The value returned when the free space is unknown. */
     public static final long UNKNOWN = -1;
 
-    /** Whoever asks may be the one that has to tell that the disk hangs. */
+    /** Bounds the wait for a reading, because the caller may be the one that has to report a hung disk. */
     private static final long PATIENCE_MS = 5_000;
 
     private final Reading reading;
@@ -44,7 +47,7 @@ public final class FreeSpace {
         this.clock = clock;
     }
 
-    /** {@value #UNKNOWN} when the disk does not say. */
+    /** Returns the free space in bytes, or {@value #UNKNOWN} if it cannot be determined. */
     public long bytes() {
         long now = clock.nanoTime();
         boolean old = !asked || now - askedNs > TimeUnit.MILLISECONDS.toNanos(FRESH_MS);
@@ -52,7 +55,7 @@ public final class FreeSpace {
             Thread thread = Threads.of("otedama-free-space", () -> ask(now));
             try {
                 thread.start();
-            } catch (OutOfMemoryError e) { // no more threads: the next caller tries again
+            } catch (OutOfMemoryError e) { // No thread could be created; the next caller retries.
                 asking.set(false);
             }
             Threads.join(thread, PATIENCE_MS);
@@ -77,16 +80,16 @@ public final class FreeSpace {
         return free >= 0 && free < LOW_BYTES;
     }
 
-    /** A component whose disk {@link #isLow}. */
+    /** Returns the degraded health of a component whose disk {@linkplain #isLow is low on space}. */
     public static ComponentHealth nearlyFull(String component, String detail) {
         return ComponentHealth.degraded(component, detail)
                 .because("the disk is nearly full", "Free space or enlarge the disk. Never delete journal segments.");
     }
 
     /**
-     * As a component of its own.
+     * Returns the disk's health as a separate component.
      *
-     * @param component name of it
+     * @param component the component's name
      */
     public ComponentHealth health(String component) {
         long free = bytes();

@@ -9,7 +9,10 @@ import java.util.function.DoubleSupplier;
 /** Sums all gauges registered under one name, for use by metrics sinks. Thread-safe. */
 @Internal
 public final class GaugeSum {
-    /** Gauges of one name at one time; more is one that is made again and again and never closed. */
+    /**
+     * The maximum number of open gauges with one name. Exceeding it means that a gauge is registered repeatedly and
+     * never closed.
+     */
     public static final int MAX_PARTS = 1024;
 
     private final List<Part> parts = new CopyOnWriteArrayList<>();
@@ -17,8 +20,10 @@ public final class GaugeSum {
     public GaugeSum() {}
 
     /**
-     * @return ends this one
-     * @throws IllegalStateException when there are {@value #MAX_PARTS} already
+     * Adds a gauge to the sum.
+     *
+     * @return a handle that removes the gauge when closed
+     * @throws IllegalStateException if there are already {@value #MAX_PARTS} gauges
      */
     public Gauge add(DoubleSupplier value) {
         Part part = new Part(value);
@@ -35,7 +40,7 @@ public final class GaugeSum {
         return parts.isEmpty();
     }
 
-    /** NaN when there is none, or when none could be read. */
+    /** Returns the sum, or NaN if there are no gauges or none could be read. */
     public double value() {
         double sum = Double.NaN;
         for (Part part : parts) {
@@ -58,7 +63,7 @@ public final class GaugeSum {
         private double read() {
             try {
                 return value.getAsDouble();
-            } catch (RuntimeException e) { // one part of the pool that cannot say must not hide all the others
+            } catch (RuntimeException e) { // One failing gauge must not hide the others.
                 return Double.NaN;
             }
         }

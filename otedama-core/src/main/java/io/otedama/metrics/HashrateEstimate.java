@@ -22,7 +22,7 @@ package io.otedama.metrics;
  * <p>One thread adds shares, without allocating. Any thread may read without blocking the writer.
  */
 public final class HashrateEstimate extends SeqLocked {
-    /** Shortest time that a mean is taken over, in milliseconds. */
+    /** The minimum averaging period, in milliseconds. */
     public static final long MIN_OBSERVED_MS = 10_000;
 
     private static final HashrateWindow[] WINDOWS = HashrateWindow.values();
@@ -30,17 +30,17 @@ public final class HashrateEstimate extends SeqLocked {
     private final double[] decayed = new double[WINDOWS.length];
     private long lastMs;
 
-    /** Time passed since the first share, without steps back; -1 before it. */
+    /** The time elapsed since the first share, ignoring backward clock steps; -1 before the first share. */
     private long observedMs = -1;
 
     public HashrateEstimate() {}
 
     /**
-     * Credits one share. Only one thread may do this.
+     * Adds one credited share. Call it only from the single writer thread.
      *
-     * @param timeMs when it was credited
-     * @param workHi upper 64 bits of its work
-     * @param workLo lower 64 bits, unsigned
+     * @param timeMs when the share was credited
+     * @param workHi the upper 64 bits of its work
+     * @param workLo the lower 64 bits, unsigned
      */
     public void add(long timeMs, long workHi, long workLo) {
         long odd = beginWrite();
@@ -67,7 +67,7 @@ public final class HashrateEstimate extends SeqLocked {
         }
     }
 
-    /** Hashes per second at {@code nowMs}; 0 before the second share. Thread-safe. */
+    /** Returns the hashrate in hashes per second at {@code nowMs}, or 0 before the second share. Thread-safe. */
     public double hashesPerSecond(HashrateWindow window, long nowMs) {
         while (true) {
             long before = beginRead();
@@ -81,7 +81,7 @@ public final class HashrateEstimate extends SeqLocked {
         }
     }
 
-    /** All windows at {@code nowMs}. Thread-safe; allocates. */
+    /** Returns the hashrates of all windows at {@code nowMs}. Thread-safe; allocates. */
     public HashrateSnapshot snapshot(long nowMs) {
         return new HashrateSnapshot(
                 hashesPerSecond(HashrateWindow.ONE_MINUTE, nowMs),

@@ -15,12 +15,12 @@ public enum HashrateWindow {
         this.millis = millis;
     }
 
-    /** Where an estimate keeps the sum of this window. */
+    /** Returns the index of this window's sum in a hashrate estimate. */
     int slot() {
         return slot;
     }
 
-    /** The time constant in milliseconds. */
+    /** Returns the time constant in milliseconds. */
     public long millis() {
         return millis;
     }

@@ -30,7 +30,7 @@ public final class InMemoryMetrics implements MetricsSink {
     /**
      * {@inheritDoc}
      *
-     * <p>Amounts below 1 are ignored: a count only grows, and a sink must not throw on the share path.
+     * <p>Amounts below 1 are ignored: a counter never decreases, and a sink must not throw on the share path.
      *
      * @throws IllegalStateException when there are {@value #MAX_INSTRUMENTS} counters already
      */

@@ -40,12 +40,12 @@ public final class JobBroadcastEvent extends Event {
 
     private JobBroadcastEvent() {}
 
-    /** Begins to measure, or null when no recording wants this. */
+    /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable JobBroadcastEvent beginIfWanted() {
         return PROBE.isEnabled() ? FlightEvents.begun(new JobBroadcastEvent()) : null;
     }
 
-    /** Ends the measurement and writes it, if it took as long as the recording asks. */
+    /** Ends the event and commits it, if its duration reaches the recording's threshold. */
     public void end(long number, int blockHeight, String why, int loopCount) {
         job = number;
         height = blockHeight;

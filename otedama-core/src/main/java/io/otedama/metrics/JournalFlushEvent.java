@@ -30,12 +30,12 @@ public final class JournalFlushEvent extends Event {
 
     private JournalFlushEvent() {}
 
-    /** Begins to measure, or null when no recording wants this. */
+    /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable JournalFlushEvent beginIfWanted() {
         return PROBE.isEnabled() ? FlightEvents.begun(new JournalFlushEvent()) : null;
     }
 
-    /** Ends the measurement and writes it, if it took as long as the recording asks. */
+    /** Ends the event and commits it, if its duration reaches the recording's threshold. */
     public void end(int count, boolean all) {
         records = count;
         kept = all;

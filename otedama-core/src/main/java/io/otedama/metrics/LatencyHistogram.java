@@ -39,7 +39,7 @@ public final class LatencyHistogram implements MetricsSink.LatencyRecorder {
         }
     }
 
-    /** The distribution so far; what is recorded meanwhile is in it or not. Allocates. */
+    /** Returns the distribution so far. Concurrent updates may or may not be included. Allocates. */
     public LatencySnapshot snapshot() {
         long[] counts = new long[BUCKETS];
         long count = 0;
@@ -59,7 +59,7 @@ public final class LatencyHistogram implements MetricsSink.LatencyRecorder {
                 maxNs);
     }
 
-    /** ceil(count * thousandths / 1000) without overflow. */
+    /** Computes {@code ceil(count * thousandths / 1000)} without overflow. */
     private static long rank(long count, int thousandths) {
         return count / 1000 * thousandths + (count % 1000 * thousandths + 999) / 1000;
     }

@@ -37,12 +37,12 @@ public final class PipelineStageEvent extends Event {
 
     private PipelineStageEvent() {}
 
-    /** Begins to measure, or null when no recording wants this. */
+    /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable PipelineStageEvent beginIfWanted() {
         return PROBE.isEnabled() ? FlightEvents.begun(new PipelineStageEvent()) : null;
     }
 
-    /** Ends the measurement and writes it, if it took as long as the recording asks. */
+    /** Ends the event and commits it, if its duration reaches the recording's threshold. */
     public void end(String stageName, long first, int count) {
         stage = stageName;
         firstSequence = first;

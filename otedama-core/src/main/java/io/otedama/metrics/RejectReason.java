@@ -2,15 +2,15 @@ package io.otedama.metrics;
 
 /** The categories of rejected shares that worker statistics and attack detection distinguish. */
 public enum RejectReason {
-    /** For an old chain tip or an unknown job. */
+    /** The share is for an old chain tip or an unknown job. */
     STALE(0),
-    /** Sent before. */
+    /** The share was already submitted. */
     DUPLICATE(1),
     /** The hash does not meet its target. */
     LOW_DIFFICULTY(2),
-    /** Something that no correct firmware sends: a wrong size, an invalid time or forbidden version bits. */
+    /** The share has a wrong size, an invalid time or forbidden version bits, which no correct firmware sends. */
     MALFORMED(3),
-    /** The pool's own reason, or none of the above. */
+    /** The cause lies with the pool, or is none of the above. */
     OTHER(4);
 
     private final int slot;
@@ -19,7 +19,7 @@ public enum RejectReason {
         this.slot = slot;
     }
 
-    /** Where it is counted: 0, 1, 2, … */
+    /** Returns the zero-based index of this reason's counter. */
     int slot() {
         return slot;
     }

@@ -11,7 +11,7 @@ abstract class SeqLocked {
     private static final VarHandle VERSION = version();
     private static final double TWO_64 = 0x1p64;
 
-    /** Odd while the writer writes, without a fence of its own. */
+    /** Odd while a write is in progress. The writer updates it without a full fence. */
     private volatile long version;
 
     private static VarHandle version() {
@@ -22,7 +22,11 @@ abstract class SeqLocked {
         }
     }
 
-    /** @return what {@link #endWrite} needs */
+    /**
+     * Starts a write.
+     *
+     * @return the stamp to pass to {@link #endWrite}
+     */
     final long beginWrite() {
         long odd = (long) VERSION.getOpaque(this) + 1;
         VERSION.setOpaque(this, odd);
@@ -34,18 +38,24 @@ abstract class SeqLocked {
         VERSION.setRelease(this, odd + 1);
     }
 
-    /** @return what {@link #endRead} needs */
+    /**
+     * Starts a read.
+     *
+     * @return the stamp to pass to {@link #endRead}
+     */
     final long beginRead() {
         return version;
     }
 
-    /** False when what was read since {@link #beginRead} may not belong together. */
+    /**
+     * Returns false if a write overlapped the read since {@link #beginRead}, so that the values may be inconsistent.
+     */
     final boolean endRead(long before) {
         VarHandle.acquireFence();
         return (before & 1) == 0 && before == version;
     }
 
-    /** An unsigned number of 128 bits, such as work. */
+    /** Converts an unsigned 128-bit integer, such as work, to a double. */
     static double number(long hi, long lo) {
         return unsigned(hi) * TWO_64 + unsigned(lo);
     }

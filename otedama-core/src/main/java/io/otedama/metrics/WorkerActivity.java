@@ -3,14 +3,16 @@ package io.otedama.metrics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a worker's logins and rejected shares say about it since the pool started. Used to tell a miner why a device is not earning.
- * Immutable.
+ * A summary of a worker's logins and rejected shares since the pool started. Used to show a miner why a device is not
+ * earning. Immutable.
  *
- * @param userAgent the user agent of its latest login; empty if it sent none or has not logged in since the pool started
+ * @param userAgent the user agent of its latest login; empty if it sent none or has not logged in since the pool
+ *     started
  * @param firstLoginMillis its first known login, including earlier runs, in epoch milliseconds; 0 if none is known
  * @param rejectedInARow shares rejected since its last accepted share
  * @param lastRejection why its latest rejected share was rejected; null if there was none
- * @param creditedHashes the work of all its credited shares in expected hashes, including earlier runs; approximate, for display only
+ * @param creditedHashes the work of all its credited shares in expected hashes, including earlier runs; approximate,
+ *     for display only
  */
 public record WorkerActivity(
         String userAgent,

@@ -30,7 +30,7 @@ public final class WorkerStatistics {
 
     public WorkerStatistics() {}
 
-    /** One credited share. */
+    /** Records one credited share. */
     public void accepted(long epochMillis, long workHi, long workLo) {
         accepted.lazySet(accepted.get() + 1);
         setCreditedHashes(creditedHashes() + hashes(workHi, workLo));
@@ -41,7 +41,7 @@ public final class WorkerStatistics {
     /**
      * Records one credited share, with the data needed to compute expected blocks.
      *
-     * @param networkBits compact network target of its job
+     * @param networkBits the compact network target of the share's job
      * @param isBlock true when it met that target
      */
     public void accepted(long epochMillis, long workHi, long workLo, int networkBits, boolean isBlock) {
@@ -123,12 +123,15 @@ public final class WorkerStatistics {
         return byReason.get(reason.slot());
     }
 
-    /** Blocks expected and found in credited work, as far back as the journal was read at start. Allocates. */
+    /**
+     * Returns the blocks expected and found in credited work, as far back as the journal was replayed at startup.
+     * Allocates.
+     */
     public BlockExpectation blockExpectation() {
         return expected.read();
     }
 
-    /** When the last credited share came, milliseconds since 1970, 0 when none. */
+    /** Returns the time of the last credited share in epoch milliseconds, or 0 if there is none. */
     public long lastShareMillis() {
         return lastShareMillis.get();
     }
@@ -157,9 +160,9 @@ public final class WorkerStatistics {
      * division per network target. A read returns that total plus the work since the last change divided by the current
      * network work.
      *
-     * <p>Expected blocks are a statistic for people and alarms, never money: a {@code double}, exact to about 2^-52.
+     * <p>Expected blocks are used for display and alerts, never for money: a {@code double}, exact to about 2^-52.
      *
-     * <p>One thread adds; any thread reads at any time and never makes the writer wait. Adding allocates nothing.
+     * <p>There is a single writer. Any thread may read at any time without blocking it. Adding allocates nothing.
      */
     private static final class ExpectedBlocks extends SeqLocked {
         private long sumHi;
@@ -170,13 +173,13 @@ public final class WorkerStatistics {
         private long blocks;
         private int bits;
 
-        /** Network work of {@link #bits}. */
+        /** The expected hashes per block at the target {@link #bits}. */
         private double networkWork = 1;
 
         /**
-         * One credited share. Only one thread may do this.
+         * Adds one credited share. Call it only from the single writer thread.
          *
-         * @param networkBits compact network target of its job
+         * @param networkBits the compact network target of the share's job
          */
         void add(long workHi, long workLo, int networkBits, boolean isBlock) {
             long odd = beginWrite();
@@ -196,7 +199,7 @@ public final class WorkerStatistics {
             endWrite(odd);
         }
 
-        /** What has been added until now; the three belong together. Thread-safe; allocates. */
+        /** Returns a consistent snapshot of the totals so far. Thread-safe; allocates. */
         BlockExpectation read() {
             while (true) {
                 long before = beginRead();
@@ -215,7 +218,10 @@ public final class WorkerStatistics {
             return number(sumHi - markHi - borrow, sumLo - markLo);
         }
 
-        /** 2^256 / target, target = mantissa * 256^(exponent - 3); 2^256 / (target + 1) differs from it by less than one. */
+        /**
+         * Computes 2^256 / target, where target = mantissa * 256^(exponent - 3). The result differs from 2^256 /
+         * (target + 1) by less than one.
+         */
         private static double networkWork(int compact) {
             int mantissa = compact & 0x7fffff;
             int exponent = compact >>> 24;

@@ -18,7 +18,7 @@ final class ActiveWorker {
         this.lastShareNs = nowNs;
     }
 
-    /** Takes the shares since the last call. */
+    /** Collects the shares received since the last call. */
     void update(long nowNs, double decay) {
         tally.drainTo(period);
         recentWork = recentWork * decay + period.work;

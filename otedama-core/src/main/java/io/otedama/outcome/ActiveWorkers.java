@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The workers that have sent valid shares lately, each with what the checks know of it. Not thread-safe. */
+/** The workers that have recently sent valid shares, each with its state in the outcome checks. Not thread-safe. */
 final class ActiveWorkers {
     /** How long an idle worker is remembered. */
     private static final long IDLE_NS = TimeUnit.HOURS.toNanos(1);
@@ -16,10 +16,12 @@ final class ActiveWorkers {
     /** The time constant of a worker's recent work. */
     private static final double RECENT_NS = (double) TimeUnit.HOURS.toNanos(1);
 
-    /** The part of the pool's work that a miner has to give up to degrade its health on purpose. */
+    /**
+     * The fraction of the pool's work that a miner would have to sacrifice to degrade the pool's health deliberately.
+     */
     private static final double MATERIAL = 0.01;
 
-    /** The part of the pool's work from which a firmware class is likely to find one of its blocks. */
+    /** The fraction of the pool's work above which a firmware class is considered likely to find a block. */
     private static final double LIKELY_FINDER = 0.1;
 
     private final ShareEvidence evidence;
@@ -30,7 +32,7 @@ final class ActiveWorkers {
         this.evidence = evidence;
     }
 
-    /** Takes the shares since the last call, which was {@code elapsedNs} ago. */
+    /** Collects the shares received since the last call, which was {@code elapsedNs} ago. */
     void update(long nowNs, long elapsedNs) {
         double decay = Math.exp(-elapsedNs / RECENT_NS);
         recentWork = 0;

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a call that may hang on another thread, so that the checks go on without its result. At most one call is
+ * Makes a call that may hang on another thread, so that the checks continue without its result. At most one call is
  * outstanding. Not thread-safe.
  */
 final class BoundedCall<T> {
@@ -25,7 +25,10 @@ final class BoundedCall<T> {
     private final boolean usesLateResult;
     private @Nullable Future<T> outstanding;
 
-    /** @param usesLateResult whether a result that missed its call answers the next one, instead of being discarded */
+    /**
+     * @param usesLateResult whether a result that arrives after its call timed out is returned by the next call instead
+     *     of being discarded
+     */
     BoundedCall(Executor threads, long waitMs, boolean usesLateResult) {
         this.threads = threads;
         this.waitMs = waitMs;

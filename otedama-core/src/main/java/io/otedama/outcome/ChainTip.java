@@ -3,8 +3,8 @@ package io.otedama.outcome;
 import io.otedama.chain.Hash256;
 
 /**
- * The last block of somebody's chain.
+ * The tip of a chain as one source reports it.
  *
- * @param height that block's own height; negative if it is unknown
+ * @param height the height of the tip block; negative if it is unknown
  */
 record ChainTip(Hash256 block, int height) {}

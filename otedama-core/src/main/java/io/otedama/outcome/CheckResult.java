@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /**
  * The latest findings of one check for one coin. Immutable.
  *
- * @param summary describes the state in which nothing is found
+ * @param summary the health detail to show when there are no findings
  */
 record CheckResult(Check check, CheckedCoin coin, String summary, List<Finding> findings) {
     /** Returns the base units at stake in all findings that degrade health. */

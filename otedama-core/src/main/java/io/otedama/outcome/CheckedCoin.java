@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the checks know of one coin: the operator's settings, and where its ledger and history can be read.
+ * The inputs to the checks for one coin: the operator's settings, and access to its ledger and history.
  *
- * @param suffix follows the names of its health components
+ * @param suffix appended to the names of its health components
  * @param terms the configured payout scheme; null if there is none
- * @param currentPayer does not block; a wallet counts as able to sign until it reports otherwise
- * @param coinbasePays whether coinbases pay miners directly, which those of a merged coin never do
- * @param nextBlock supplies the block that is being mined, or null without one
- * @param history the credits from before this start
+ * @param currentPayer must not block; a wallet counts as able to sign until it reports otherwise
+ * @param coinbasePays whether coinbases pay miners directly, which is never so for a merge-mined coin
+ * @param nextBlock supplies the block that is being mined, or null if there is none
+ * @param history the credits from before the pool started
  */
 public record CheckedCoin(
         Network chain,
@@ -36,12 +36,12 @@ public record CheckedCoin(
         Supplier<@Nullable NextBlock> nextBlock,
         CreditHistory history) {
 
-    /** What is set up to pay the coin's balances. */
+    /** The configured means of paying the coin's balances. */
     public enum Payer {
         WALLET,
         /** A wallet without private keys. */
         WATCH_ONLY_WALLET,
-        /** At most a coinbase. */
+        /** No wallet, so only a coinbase can pay. */
         NO_WALLET,
         /** Nothing, because the coin was removed from the settings. */
         REMOVED
@@ -64,7 +64,7 @@ public record CheckedCoin(
                 history);
     }
 
-    /** Describes a coin that was merge-mined once, and whose ledger remains. */
+    /** Describes a coin that is no longer merge-mined, but whose ledger remains. */
     public static CheckedCoin removed(Network chain, BooksGate ledger) {
         return new CheckedCoin(
                 chain,

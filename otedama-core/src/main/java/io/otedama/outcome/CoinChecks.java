@@ -13,7 +13,7 @@ final class CoinChecks {
     /** How long the ledger may fail to respond before that is a finding itself. */
     private static final long UNRESPONSIVE_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /** A large ledger is read less often: once in so many minutes as it has ten thousand balances, up to ten. */
+    /** A large ledger is read less often: the pause is one minute per 10,000 balances, up to ten minutes. */
     private static final long PAUSE_NS_PER_BALANCE = TimeUnit.MINUTES.toNanos(1) / 10_000;
 
     private static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
@@ -38,7 +38,7 @@ final class CoinChecks {
     }
 
     /**
-     * Returns the results of both checks. While the ledger cannot be read, their last findings stand.
+     * Returns the results of both checks. While the ledger cannot be read, their last findings are kept.
      *
      * @param splitId the split of the coinbase that the next block is likely to have
      */

@@ -40,7 +40,7 @@ final class CoinbaseCoverage {
         leftOut.retainAll(earlierClaimants);
         earlierClaimants = claims.keySet();
 
-        // Immature balances come due block by block, and meanwhile the pool finds about as many blocks again.
+        // Immature balances become payable one block at a time, and meanwhile the pool finds about as many new blocks.
         boolean canPayDebts = Finding.total(debts) / (1 + ledger.immatureBlocks()) <= poolOutput;
         Map<String, Long> uncovered = new HashMap<>(debts);
         if (canPayDebts) {

@@ -28,7 +28,7 @@ final class CreditCheck {
     private final ShareEvidence evidence;
     private final ActiveWorkers workers;
 
-    /** Sees a loss that is spread over many workers long before their own tests do. */
+    /** Detects a loss that is spread over many workers long before their individual tests do. */
     private final GapTest pool = new GapTest();
 
     private final Map<String, UpstreamCredit> upstreams = new TreeMap<>();
@@ -40,7 +40,7 @@ final class CreditCheck {
     }
 
     /**
-     * Judges the workers' latest period.
+     * Evaluates the workers' latest period.
      *
      * @param ledger reads the credit of the workers with these ids; returns null if the ledger does not respond
      */
@@ -87,7 +87,10 @@ final class CreditCheck {
         pool.add(nowNs, shares, proven, losses);
     }
 
-    /** A pool that has never had a scheme mines for its operator. */
+    /**
+     * Whether credited work counts as earning. A pool that has never had a scheme mines for its operator, so nothing is
+     * lost.
+     */
     private boolean countsForScheme(CreditReading reading) {
         return reading.hasScheme() || (coin.terms() == null && (coin.keepsRewards() || !reading.hadScheme()));
     }
@@ -127,7 +130,10 @@ final class CreditCheck {
         return Finding.ofWorkers(problem, detail, atStake, values, degrades);
     }
 
-    /** All miners take the same turns at the upstreams, so they bear the loss in proportion to their work. */
+    /**
+     * Describes an upstream's loss. All miners rotate through the upstreams alike, so they bear it in proportion to
+     * their work.
+     */
     private Finding upstreamFinding(String name, UpstreamCredit upstream, List<ActiveWorker> active) {
         long atStake = coin.valueOf(upstream.lostWork());
         double allWork = active.stream().mapToDouble(ActiveWorker::recentWork).sum();

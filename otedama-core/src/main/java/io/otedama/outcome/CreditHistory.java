@@ -13,14 +13,15 @@ import java.util.Set;
 /** Looks up when accounts were credited, which the ledger itself does not record. Calls may block for a long time. */
 @FunctionalInterface
 public interface CreditHistory {
-    /** Knows nothing, so that every balance counts as new. */
+    /** An empty history, with which every balance counts as new. */
     CreditHistory NONE = (accounts, fromMillis, sequence) -> Optional.of(Map.of());
 
     /**
-     * Returns the accounts' statement lines from a time on.
+     * Returns the accounts' statement lines since the given time.
      *
      * @param sequence the journal record up to which they must be complete
-     * @return by account, without those whose history is unknown; empty if the call should be repeated later
+     * @return the lines by account, omitting accounts whose history is unknown; empty if the call should be retried
+     *     later
      */
     Optional<Map<String, List<StatementLine>>> since(Set<String> accounts, long fromMillis, long sequence);
 

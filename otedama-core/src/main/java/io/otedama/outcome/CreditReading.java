@@ -8,12 +8,15 @@ import java.util.List;
 /**
  * What the primary coin's ledger has credited to some workers. Immutable.
  *
- * @param totals all work ever credited, in the order in which the workers were asked for
+ * @param totals all work ever credited, in the order in which the workers were requested
  * @param hasScheme whether a payout scheme is in force
  * @param hadScheme whether one ever was
  */
 record CreditReading(List<Work> totals, boolean hasScheme, boolean hadScheme) {
-    /** Runs on the ledger's thread. Work of a worker that the ledger does not know goes to the pool, not the miner. */
+    /**
+     * Takes the reading on the ledger's thread. Work of a worker that is unknown to the ledger goes to the pool, not
+     * the miner.
+     */
     static CreditReading of(Accounting ledger, int[] workerIds) {
         List<Work> totals = new ArrayList<>(workerIds.length);
         for (int id : workerIds) {

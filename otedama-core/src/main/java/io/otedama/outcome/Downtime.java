@@ -9,7 +9,7 @@ import java.time.Duration;
  * during it, so it does not count as waiting. Earlier downtimes do, or a pool that rarely runs would never be late.
  */
 public record Downtime(long stoppedMillis, long startedMillis) {
-    /** Reads the journal's last record. Call it before this start has written one. */
+    /** Computes the downtime from the journal's last record. Call it at startup, before any record is written. */
     public static Downtime before(ShareJournal journal, long nowMillis) {
         long last = journal.durableSequence();
         if (last < journal.firstSequence()) {

@@ -26,14 +26,19 @@ final class DueBalances {
     private final Payees payees;
     private Map<String, Wait> waits = Map.of();
 
-    /** The accounts that were due at the first reading and whose history is yet to be read; null before it. */
+    /**
+     * The accounts that were due at the first reading and whose history is yet to be read; null before the first
+     * reading.
+     */
     private @Nullable Set<String> undated;
 
     private long firstSequence;
 
     /**
+     * How long one balance has been due.
+     *
      * @param remaining what is left of the balance with which the wait began
-     * @param payable the whole balance now
+     * @param payable the whole current balance
      */
     record Wait(long sinceMillis, long remaining, long payable) {}
 
@@ -74,7 +79,7 @@ final class DueBalances {
         return waits;
     }
 
-    /** Returns the accounts that may have been due since before this start. */
+    /** Returns the accounts that may have been due since before the pool started. */
     Set<String> undated() {
         return undated == null ? Set.of() : Set.copyOf(undated);
     }
@@ -85,9 +90,9 @@ final class DueBalances {
     }
 
     /**
-     * Dates the balances that were due at the first reading.
+     * Backdates the balances that were due at the first reading.
      *
-     * @param history their statement lines from {@code fromMillis} on
+     * @param history their statement lines since {@code fromMillis}
      */
     void date(Map<String, List<StatementLine>> history, long fromMillis) {
         for (String account : undated()) {
@@ -121,7 +126,10 @@ final class DueBalances {
         return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, older, wait.payable()) : wait;
     }
 
-    /** A line of a per-share scheme sums the hour that begins at its time. */
+    /**
+     * Returns the latest time that a line covers. A line of a per-share scheme sums the hour that starts at its
+     * timestamp.
+     */
     private static long latestTimeOf(EntryEvent event) {
         return event.epochMillis() + (event.kind() == EntryKind.SHARES ? TimeUnit.HOURS.toMillis(1) : 0);
     }

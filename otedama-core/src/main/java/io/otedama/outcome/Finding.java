@@ -12,11 +12,12 @@ import java.util.stream.Collectors;
  *
  * @param detail a sentence for the operator that includes the amount at stake
  * @param atStake in base units
- * @param accounts what the affected miners are told, by account
- * @param degrades false if only those miners are told, because any miner could cause this at little cost
+ * @param accounts the issue shown to each affected miner, by account
+ * @param degrades false if the problem is only shown to those miners and does not degrade health, because any miner
+ *     could cause it at little cost
  */
 record Finding(Problem problem, String detail, long atStake, Map<String, AccountIssue> accounts, boolean degrades) {
-    /** How many accounts or workers a message names. */
+    /** The maximum number of accounts or workers that a message lists. */
     static final int MAX_NAMED = 5;
 
     /** Creates a finding about balances, given in base units by account. */

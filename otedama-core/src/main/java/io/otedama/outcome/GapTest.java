@@ -16,7 +16,7 @@ final class GapTest {
     /** The log-likelihood ratio that establishes a finding: e^-21 is about one in a billion. */
     static final double EVIDENCE = 21;
 
-    /** A finding ends at the latest when nothing has added to it for this long. */
+    /** A finding expires when no loss has added to it for this long. */
     static final long QUIET_NS = TimeUnit.HOURS.toNanos(1);
 
     private static final double ORDINARY = 0.03;
@@ -29,7 +29,7 @@ final class GapTest {
     private boolean failing;
     private long lastLossNs;
 
-    // since the evidence was last zero
+    // Totals since the evidence was last zero.
     private double proven;
     private Map<Problem, Double> lost = Map.of();
 
@@ -76,7 +76,7 @@ final class GapTest {
         return total(lost);
     }
 
-    /** Returns which part of the work was lost since the losses began. */
+    /** Returns the fraction of the work that was lost since the losses began. */
     double lostFraction() {
         return proven == 0 ? 0 : Math.min(1, lostWork() / proven);
     }
@@ -94,7 +94,7 @@ final class GapTest {
 
     static double total(Map<Problem, Double> losses) {
         if (losses.isEmpty()) {
-            return 0; // without an iterator, which would be garbage for every healthy worker
+            return 0; // Avoids allocating an iterator for every healthy worker.
         }
         double total = 0;
         for (double part : losses.values()) {

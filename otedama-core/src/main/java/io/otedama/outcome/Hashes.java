@@ -6,7 +6,7 @@ import io.otedama.chain.Work;
 final class Hashes {
     private Hashes() {}
 
-    /** Does not allocate. */
+    /** Converts work to a number of hashes. Does not allocate. */
     static double of(Work work) {
         return of(work.hi(), work.lo());
     }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param balances the accounts that are owed anything
  * @param open the payments that are not final
  * @param debited what payments since the previous reading have taken from each account
- * @param unpaidWork null if it was not asked for
- * @param coinbase whom the current job's coinbase pays; empty if it pays only the pool or the finder
+ * @param unpaidWork null if it was not requested
+ * @param coinbase the payments in the current job's coinbase; empty if it pays only the pool or the finder
  * @param unassigned what upstream pools have paid that matches no work
  * @param overdueWork the unpaid work at upstream pools whose payment is overdue
  */
@@ -44,10 +44,18 @@ record LedgerReading(
         long unassigned,
         UnsettledWork overdueWork) {
 
-    /** @param immature without what the coinbases of those blocks have paid directly */
+    /**
+     * One miner's balance.
+     *
+     * @param immature excludes what the coinbases of the immature blocks have paid directly
+     */
     record Balance(int account, String name, long payable, long immature) {}
 
-    /** @param amounts by account name */
+    /**
+     * A payment that is not final.
+     *
+     * @param amounts by account name
+     */
     record OpenPayment(long id, long sinceMillis, Map<String, Long> amounts) {}
 
     /**
@@ -60,7 +68,7 @@ record LedgerReading(
     /**
      * Takes the reading on the ledger's thread, in one pass over the accounts.
      *
-     * @param afterPaymentId the last payment that the previous reading knew
+     * @param afterPaymentId the id of the last payment in the previous reading
      * @param splitId the split of the current job's coinbase
      * @param isWorkInDoubt whether to read the unpaid work even if a scheme is in force; that takes a second pass
      */

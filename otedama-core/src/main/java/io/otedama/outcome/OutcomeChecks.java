@@ -31,7 +31,7 @@ public final class OutcomeChecks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
     private static final long PERIOD_MS = TimeUnit.MINUTES.toMillis(1);
 
-    /** The statistics take each period for independent evidence, so periods must not be much shorter than planned. */
+    /** The statistics treat each period as independent evidence, so periods must not be much shorter than planned. */
     private static final long MIN_PERIOD_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final long CLOSE_MS = 1_000;
@@ -68,7 +68,7 @@ public final class OutcomeChecks implements AutoCloseable {
         this(sources, clock, readersFor(sources.coins().size()));
     }
 
-    /** @param readers runs the calls that may hang; shut down with this object if it is a service */
+    /** @param readers runs the calls that may hang; shut down with this object if it is an {@code ExecutorService} */
     OutcomeChecks(Sources sources, PoolClock clock, Executor readers) {
         this.readers = readers;
         this.sources = sources;
@@ -85,7 +85,7 @@ public final class OutcomeChecks implements AutoCloseable {
         this.report = OutcomeReport.of(unevaluated(sources.coins()));
     }
 
-    /** One thread for the credit, and two for each coin, so that no call waits for another that hangs. */
+    /** Creates one thread for the credit check and two per coin, so that a hung call never blocks another. */
     private static Executor readersFor(int coins) {
         return Threads.pool("otedama-outcomes-read", 1 + 2 * coins, 1 + 2 * coins);
     }
@@ -107,7 +107,7 @@ public final class OutcomeChecks implements AutoCloseable {
     private void evaluateOrReport(ErrorHandler errors) {
         try {
             evaluate();
-        } catch (RuntimeException | Error e) { // either would end the schedule
+        } catch (RuntimeException | Error e) { // An uncaught exception or error would cancel the scheduled task.
             report = report.outdatedBy(e);
             errors.onError("outcome checks", e, false);
         }

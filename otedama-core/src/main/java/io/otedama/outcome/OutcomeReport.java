@@ -13,14 +13,17 @@ import java.util.stream.Collectors;
 /**
  * The results of one evaluation of all checks. Immutable.
  *
- * @param issuesByTicker what the affected miners are told, by coin and account
+ * @param issuesByTicker the issues shown to the affected miners, by coin and account
  * @param atStake by check, in base units of the primary coin
  */
 public record OutcomeReport(
         ComponentHealth health, Map<String, Map<String, List<AccountIssue>>> issuesByTicker, Map<Check, Long> atStake) {
     private static final String COMPONENT = "outcomes";
 
-    /** The component names no cause itself, so that each failed check is reported with its own. */
+    /**
+     * Combines the results into a report. The parent component has no cause of its own, so that each failed check is
+     * reported with its own cause.
+     */
     static OutcomeReport of(List<CheckResult> results) {
         List<ComponentHealth> parts = results.stream().map(CheckResult::health).toList();
         String failed = parts.stream()
@@ -48,7 +51,7 @@ public record OutcomeReport(
         return new OutcomeReport(health.withParts(parts), Map.copyOf(issues), atStake);
     }
 
-    /** Returns this report as the last one before an evaluation that failed. */
+    /** Returns a copy of this report, marked as outdated because a later evaluation failed. */
     OutcomeReport outdatedBy(Throwable failure) {
         ComponentHealth failed = health.saying(
                         ComponentHealth.Status.DEGRADED, "the last evaluation failed: " + failure)

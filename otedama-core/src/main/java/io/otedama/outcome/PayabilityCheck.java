@@ -19,12 +19,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every balance of one coin, and all unpaid work, has a way to its owner: a wallet, a coinbase or the
- * operator. Unpaid work is valued at what the next block or the upstreams would pay for it. Less than one minimum
- * payout in all is no finding. Not thread-safe.
+ * Checks that every balance of one coin, and all unpaid work, can be paid to its owner: by a wallet, a coinbase or the
+ * operator. Unpaid work is valued at what the next block or the upstreams would pay for it. A total below the minimum
+ * payout is not reported. Not thread-safe.
  */
 final class PayabilityCheck {
-    /** A job's coinbase lags behind the ledger, and an upstream's payment may be booked or matched a little later. */
+    /**
+     * Problems that may resolve by themselves: a job's coinbase lags behind the ledger, and an upstream's payment may
+     * be recorded or matched a little later.
+     */
     private static final Set<Problem> MAY_PASS =
             Set.of(Problem.NO_COINBASE_ROOM, Problem.UNASSIGNED, Problem.UPSTREAM_OVERDUE);
 
@@ -41,7 +44,7 @@ final class PayabilityCheck {
         this.payees = payees;
     }
 
-    /** Returns whether work that a scheme counts could lack a way to its owner. */
+    /** Returns whether work that a scheme counts might be impossible to pay to its owner. */
     boolean isWorkInDoubt() {
         return coin.payer() == Payer.WATCH_ONLY_WALLET || (coin.payer() != Payer.WALLET && !coin.manualPayments());
     }
@@ -62,7 +65,8 @@ final class PayabilityCheck {
             }
         });
 
-        if (ledger.unassigned() <= payees.threshold()) { // otherwise that money is the likely payment
+        // Otherwise the unassigned money is probably the overdue payment.
+        if (ledger.unassigned() <= payees.threshold()) {
             stranded.put(Problem.UPSTREAM_OVERDUE, ledger.overdueWork().byMiner());
         }
 
@@ -149,7 +153,10 @@ final class PayabilityCheck {
         return work == null ? Map.of() : work.upstream().byMiner();
     }
 
-    /** The money belongs to the miners whose work for upstreams is still unpaid. */
+    /**
+     * Creates the finding for unassigned upstream payments, attributing them to the miners whose upstream work is still
+     * unpaid.
+     */
     private Finding unassigned(long amount, Map<String, Long> upstreamWork) {
         long allWork = Math.max(1, Finding.total(upstreamWork));
         Map<String, AccountIssue> accounts = new HashMap<>();
@@ -161,7 +168,7 @@ final class PayabilityCheck {
         return new Finding(Problem.UNASSIGNED, detail, amount, accounts, true);
     }
 
-    /** Holds back what may pass by itself until the previous evaluation, too, was past the patience. */
+    /** Suppresses a transient problem until it had already outlasted the grace period at the previous evaluation. */
     private List<Finding> lasting(long nowNs, List<Finding> findings) {
         long confirmedNs = previousNs;
         previousNs = nowNs;

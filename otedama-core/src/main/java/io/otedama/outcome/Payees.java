@@ -9,9 +9,9 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Tells which accounts of one coin a wallet can pay, and from which amount. Not thread-safe. */
+/** Determines which accounts of one coin a wallet can pay, and their payout thresholds. Not thread-safe. */
 final class Payees {
-    /** Saves parsing every address in every evaluation. */
+    /** The size of the cache that avoids parsing every address in every evaluation. */
     private static final int MAX_KNOWN = 1_000_000;
 
     private final Network chain;

@@ -26,10 +26,16 @@ final class PaymentCheck {
     /** Shorter intervals count as this long, since a wallet may need hours for its change to become spendable. */
     private static final Duration MIN_INTERVAL = Duration.ofHours(1);
 
-    /** A payment does not get longer to confirm because runs are further apart than this. */
+    /**
+     * Caps the payout interval in the confirmation deadline, so that infrequent runs do not extend the deadline
+     * further.
+     */
     private static final Duration MAX_CONFIRMATION_INTERVAL = Duration.ofDays(1);
 
-    /** Without a wallet, a payment stays open until the operator's next command. Nodes forget it after this long. */
+    /**
+     * The confirmation deadline without a wallet, where a payment stays open until the operator's next command. Nodes
+     * drop an unconfirmed transaction after this long.
+     */
     private static final Duration MAX_UNTRACKED = Duration.ofDays(14);
 
     private final CheckedCoin coin;
@@ -54,7 +60,7 @@ final class PaymentCheck {
                 .multipliedBy(INTERVALS);
     }
 
-    /** Without a schedule, the operator has declared that they decide when to pay. */
+    /** Whether payouts are scheduled. Without a schedule the operator decides when to pay, so no balance is overdue. */
     private boolean hasSchedule() {
         return coin.payer() == Payer.WALLET && coin.policy().interval().compareTo(PaymentPolicy.ON_REQUEST) < 0;
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One worker's shares between two evaluations. Work is in expected hashes, at the difficulty that the miner was asked
- * for. Mutable and reused, because a large pool has one for every worker in every minute. Not thread-safe.
+ * One worker's shares between two evaluations. Work is in expected hashes, at the difficulty assigned to the miner.
+ * Mutable and reused, because a large pool has one for every worker in every minute. Not thread-safe.
  */
 final class Period {
     /** The number of valid shares, accepted or not. */
@@ -29,7 +29,7 @@ final class Period {
 
     ClientClass clientClass = ClientClass.STANDARD;
 
-    /** What the last share built on, among those whose job had no replacement; null if there was none. */
+    /** The previous block of the latest share whose job had not been replaced; null if there was none. */
     @Nullable
     Hash256 tip;
 

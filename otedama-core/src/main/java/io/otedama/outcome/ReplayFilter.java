@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Remembers rejected shares, which the pipeline's duplicate filter does not see, so that a miner cannot pass off one
- * share as much lost work. It is a bit set with one bit per hash: as it fills, it mistakes new shares for repeats, and
- * never the reverse. Thread-safe; allocates nothing per share.
+ * share as a large amount of lost work. It is a bit set with one bit per hash: as it fills, it mistakes new shares for
+ * repeats, and never the reverse. Thread-safe; allocates nothing per share.
  */
 final class ReplayFilter {
     /** 256 KiB. */

@@ -29,7 +29,7 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
                     .observeFromBefore(ledger -> isFrom(ledger, fromMillis), collector)
                     .close();
         } catch (JournalException e) {
-            return Optional.of(Map.of()); // the records are gone, as an in-memory journal's soon are
+            return Optional.of(Map.of()); // The records have been deleted, as soon happens with an in-memory journal.
         }
         return Optional.of(collector.lines);
     }
@@ -66,7 +66,9 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
             }
         }
 
-        /** A balance in the snapshot may have been credited just before it was taken. */
+        /**
+         * Treats the snapshot's balances as new credits, because they may have been credited just before it was taken.
+         */
         private void creditOpeningBalances(Accounting ledger, RecordView first) {
             EntryEvent opening = new EntryEvent(first.epochMillis(), first.sequence(), EntryKind.CORRECTION, "", 0, "");
             for (String name : lines.keySet()) {

@@ -26,11 +26,11 @@ public final class ShareEvidence implements ShareObserver {
     private final Map<String, UpstreamTally> upstreams = new ConcurrentHashMap<>();
     private final ReplayFilter replays = new ReplayFilter();
 
-    // guarded by this
+    // Guarded by this.
     private Map<Worker, WorkerTally> newWorkers = new LinkedHashMap<>();
     private int trackedWorkers;
 
-    /** @param maxWorkers how many workers are tracked at a time; the shares of further ones are ignored */
+    /** @param maxWorkers the maximum number of workers tracked at a time; the shares of further workers are ignored */
     public ShareEvidence(int maxWorkers) {
         this.maxWorkers = maxWorkers;
     }
@@ -78,7 +78,7 @@ public final class ShareEvidence implements ShareObserver {
         }
     }
 
-    /** Returns null if the share is the miner's own loss, or no loss at all. */
+    /** Returns the kind of loss, or null if the miner is at fault or no work was lost. */
     private static @Nullable Loss lossOf(ShareVerdict verdict, boolean isNewestWork) {
         return switch (verdict) {
             case DUPLICATE, LOW_DIFFICULTY, WRONG_RESULT, UNAUTHORIZED, STOPPING -> null;
@@ -133,7 +133,7 @@ public final class ShareEvidence implements ShareObserver {
         trackedWorkers--;
     }
 
-    /** Makes room in the replay filter. Call it when the pool has moved on to another block. */
+    /** Clears the replay filter. Call it when the pool switches to a new block. */
     void onNewBlock() {
         replays.clear();
     }

@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
  * than chance allows.
  */
 final class TipCheck {
-    /** Longer than a block takes to propagate, and than a failover. */
+    /** Longer than both block propagation and a failover. */
     private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
     /** How long a worker counts as being on an outdated block after its last share there. */
     private static final long SILENCE_NS = TimeUnit.MINUTES.toNanos(30);
 
-    /** One block in 22,000 lasts for this many average block intervals. */
+    /** Only one block in 22,000 remains the tip for this many average block intervals. */
     private static final int IMPROBABLE_INTERVALS = 10;
 
     /** Test chains and fast chains have longer gaps than their block interval suggests. */
     private static final long MIN_IMPROBABLE_AGE_NS = TimeUnit.HOURS.toNanos(1);
 
-    /** An upstream that claims a greater lead mines another chain. */
+    /** An upstream that claims a greater lead is taken to be mining another chain. */
     private static final int MAX_CLAIMED_LEAD = 1_000;
 
     private static final int REMEMBERED_TIPS = 64;
@@ -52,7 +52,11 @@ final class TipCheck {
 
     private record Observation(long atNs, View view) {}
 
-    /** @param work done on outdated blocks since the worker fell behind */
+    /**
+     * A worker's outdated tip.
+     *
+     * @param work the work done on outdated blocks since the worker fell behind
+     */
     private record Lag(ChainTip tip, double work) {}
 
     TipCheck(CheckedCoin coin, ActiveWorkers workers) {
@@ -62,7 +66,7 @@ final class TipCheck {
         this.improbableAgeNs = Math.max(MIN_IMPROBABLE_AGE_NS, IMPROBABLE_INTERVALS * intervalNs);
     }
 
-    /** Judges the workers' latest period, which began with the previous call. */
+    /** Evaluates the workers' latest period, which started with the previous call. */
     List<Finding> evaluate(long nowNs, View view) {
         Observation now = new Observation(nowNs, view);
         Observation settled = settledBeforePeriod();
@@ -111,7 +115,8 @@ final class TipCheck {
     private boolean isLate(ChainTip tip, @Nullable Observation settled, Observation now) {
         firstMinedNs.putIfAbsent(tip.block(), now.atNs());
         return settled != null
-                && settled.view().rollbacks() == now.view().rollbacks() // or else its best tip may be invalid
+                && settled.view().rollbacks()
+                        == now.view().rollbacks() // After a rollback, the earlier best tip may be invalid.
                 && leader(tip, settled) != null
                 && leader(tip, now) != null;
     }

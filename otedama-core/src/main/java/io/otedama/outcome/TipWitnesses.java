@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the chain tips that the pool's nodes, peer pools and upstreams show. Thread-safe.
+ * Collects the chain tips that the pool's nodes, peer pools and upstreams report. Thread-safe.
  *
  * <p>A node has validated its tip, and a peer pool's counts only once its proof of work has been verified. An upstream
- * merely claims its tip, so {@link TipCheck} asks for more before it relies on one.
+ * merely claims its tip, so {@link TipCheck} requires further evidence before relying on it.
  */
 public final class TipWitnesses {
     private static final int REMEMBERED_BLOCKS = 1_024;
@@ -29,17 +29,17 @@ public final class TipWitnesses {
     private @Nullable ChainTip templateTip;
     private long rollbacks;
 
-    /** Somebody's tip. */
+    /** A named source and the tip that it reports. */
     record Witness(String name, ChainTip tip) {}
 
     /**
-     * All that is known at one time.
+     * A snapshot of all known tips.
      *
      * @param best the highest validated or proven tip; null if there is none
-     * @param heights of the blocks that the nodes' templates have built on
-     * @param replaced those of them that the templates have moved on from
+     * @param heights the heights of the blocks that the nodes' templates have built on
+     * @param replaced those of these blocks that the templates no longer build on
      * @param claims the upstreams' tips
-     * @param rollbacks how often the templates have gone back to a lower height, or to a block that they had left
+     * @param rollbacks how often the templates have returned to a lower height, or to a block that they had left
      */
     record View(
             @Nullable Witness best,
@@ -89,7 +89,8 @@ public final class TipWitnesses {
                     .parts()
                     .forEach(part -> tipOf(part).ifPresent(tip -> proven.add(new Witness(part.component(), tip))));
         }
-        // After a reorganisation to a shorter chain, a witness that is still on the old one is higher and yet wrong.
+        // After a reorganisation to a shorter chain, a witness that is still on the old chain has a higher but wrong
+        // tip.
         Witness best = proven.stream()
                 .filter(witness -> !replaced.contains(witness.tip().block()))
                 .max(Comparator.comparingInt(witness -> witness.tip().height()))
@@ -105,7 +106,7 @@ public final class TipWitnesses {
                     ? Optional.empty()
                     : Optional.of(new ChainTip(Hash256.ofDisplay(block), Integer.parseInt(height)));
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // an application's own node may give these facts another meaning
+            return Optional.empty(); // An application's own node implementation may give these facts another meaning.
         }
     }
 

@@ -18,7 +18,7 @@ final class UpstreamCredit {
     /** Stratum V2 acknowledges in batches, so this many shares may lack a response without being lost. */
     private static final int IN_FLIGHT = 32;
 
-    /** The parts of the expected shares that the Poisson test weighs against each other. */
+    /** The two hypotheses of the Poisson test, as fractions of the expected shares. */
     private static final double ORDINARY_YIELD = 0.97;
 
     private static final double FAULTY_YIELD = 0.7;
@@ -53,7 +53,10 @@ final class UpstreamCredit {
         unconfirmed = unconfirmedNow;
     }
 
-    /** An acknowledgement also covers the earlier shares of its batch, for which the client has stopped waiting. */
+    /**
+     * Returns the newly accepted shares, including the earlier shares of their batch: an acknowledgement also covers
+     * those, although the client has timed out on them.
+     */
     private long withTheirBatch(long newlyAccepted, long newlyUnconfirmed) {
         inOpenBatch = Math.min(IN_FLIGHT, inOpenBatch + newlyUnconfirmed);
         long covered = newlyAccepted > 0 ? inOpenBatch : 0;
@@ -61,7 +64,10 @@ final class UpstreamCredit {
         return newlyAccepted + covered;
     }
 
-    /** The pool also forwards shares that were not due, such as stale blocks, and their rejection is no loss. */
+    /**
+     * Compares the responses with the shares that were due. The pool also forwards shares that were not due, such as
+     * stale blocks, and their rejection is not a loss.
+     */
     private void compareResponses(long nowNs, UpstreamTally.Period period, long newlyAccepted, long newlyFailed) {
         outstanding = Math.max(-IN_FLIGHT, outstanding + period.due() - newlyAccepted);
         long lost = Math.max(Math.min(newlyFailed, Math.max(0, outstanding)), outstanding - IN_FLIGHT);

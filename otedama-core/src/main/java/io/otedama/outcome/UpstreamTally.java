@@ -9,8 +9,8 @@ final class UpstreamTally {
     /**
      * One period, in shares at the upstream's difficulty.
      *
-     * @param expected how many the credited work yields on average
-     * @param due how many it did yield
+     * @param expected the number of shares that the credited work yields on average
+     * @param due the number that it actually yielded
      * @param shareWork the expected hashes of one such share
      */
     record Period(double expected, long due, double shareWork) {}

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
  * the shares are taken to prove 1/f times their work.
  */
 final class WorkerCredit {
-    /** A hash above this fraction of its target shows that no floor of any consequence applies. */
+    /** A hash above this fraction of its target shows that the miner has no significant difficulty floor. */
     private static final double NO_FLOOR = 0.8;
 
-    /** Keeps a few lucky hashes from passing for a floor. */
+    /** Keeps a few lucky hashes from being mistaken for a difficulty floor. */
     private static final int MIN_FLOOR_SHARES = 8;
 
-    /** A smaller part of the accepted work is a rounding error. */
+    /** A shortfall below this fraction of the accepted work is a rounding error. */
     private static final double ROUNDING = 1e-9;
 
     private final GapTest gap = new GapTest();
     private Map<Problem, Double> losses = Map.of();
     private double proven;
 
-    // the ledger's total at the last reading
+    // The ledger's total at the last reading.
     private boolean isCreditKnown;
     private long creditedHi;
     private long creditedLo;
@@ -83,7 +83,7 @@ final class WorkerCredit {
         double credited = Hashes.of(total.hi() - creditedHi - borrow, total.lo() - creditedLo);
         creditedHi = total.hi();
         creditedLo = total.lo();
-        // The first total may include work from before this start, so it only serves as the baseline.
+        // The first total may include work from before the pool started, so it only serves as the baseline.
         uncredited = isCreditKnown ? uncredited - credited : 0;
         isCreditKnown = true;
         double missing = uncredited > ROUNDING * period.accepted ? uncredited : 0;
@@ -100,7 +100,7 @@ final class WorkerCredit {
         return proven;
     }
 
-    /** Returns what was lost of it. */
+    /** Returns the lost part of the last period's work, by problem. */
     Map<Problem, Double> losses() {
         return losses;
     }

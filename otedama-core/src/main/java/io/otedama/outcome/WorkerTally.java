@@ -54,7 +54,7 @@ final class WorkerTally {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // only spares a write
+    @SuppressWarnings("ReferenceEquality") // The identity comparison only avoids a redundant write.
     synchronized void onNewestWork(Job job) {
         if (tip != job.previousBlock()) {
             tip = job.previousBlock();
@@ -62,7 +62,7 @@ final class WorkerTally {
         height = job.height() - 1;
     }
 
-    @SuppressWarnings("EnumOrdinal") // an EnumMap would box every sum
+    @SuppressWarnings("EnumOrdinal") // An EnumMap would box every sum.
     synchronized void onLost(Loss reason, double work) {
         lostShares++;
         droppedShares += reason == Loss.DROPPED ? 1 : 0;

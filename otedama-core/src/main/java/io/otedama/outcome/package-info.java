@@ -1,5 +1,5 @@
 /**
- * The outcome checks, which ask whether miners get what they work for. They compare what miners send with the ledger,
+ * The outcome checks, which verify that miners get what they work for. They compare what miners send with the ledger,
  * and use neither the verdicts nor the threads of the components that do the work. Not exported.
  *
  * <pre>

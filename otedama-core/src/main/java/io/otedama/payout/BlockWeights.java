@@ -16,10 +16,10 @@ import java.util.function.ObjIntConsumer;
  * Immutable, and stored compactly because hundreds of immature blocks may each hold thousands of accounts.
  */
 public final class BlockWeights {
-    /** Ascending. */
+    /** The account numbers, in ascending order. */
     private final int[] accounts;
 
-    /** In the order of the accounts, so many bytes each, the greatest first. */
+    /** The weights in the order of the accounts, as big-endian integers of {@code width} bytes each. */
     private final byte[] weights;
 
     private final int width;
@@ -33,8 +33,10 @@ public final class BlockWeights {
     }
 
     /**
-     * @param accounts ascending; changed here
-     * @param weights in the same order; changed here
+     * Packs the positive weights. Both arrays are modified.
+     *
+     * @param accounts the account numbers in ascending order
+     * @param weights their weights in the same order
      */
     private static BlockWeights of(int[] accounts, BigInteger[] weights, BigInteger retained) {
         if (retained.signum() < 0) {
@@ -65,8 +67,10 @@ public final class BlockWeights {
     }
 
     /**
+     * Creates weights from a map.
+     *
      * @param byAccount weights by account number; zeros are left out
-     * @param retained weight of what nobody has earned and the reserve keeps
+     * @param retained the weight that no miner has earned, which goes to the reserve
      * @throws IllegalArgumentException for a negative weight
      */
     public static BlockWeights of(Map<Integer, BigInteger> byAccount, BigInteger retained) {
@@ -96,9 +100,9 @@ public final class BlockWeights {
     }
 
     /**
-     * The sums, but for a part of one of them.
+     * Returns weights equal to each account's sum of work, with one account's sum reduced.
      *
-     * @param cut what does not count of that account's
+     * @param cut the part of that account's work that does not count
      */
     static BlockWeights of(WorkSums sums, int account, BigInteger cut, BigInteger retained) {
         if (retained.signum() < 0) {
@@ -146,14 +150,17 @@ public final class BlockWeights {
         return new BigInteger(1, weights, place * width, width);
     }
 
-    /** Weights by account number, ascending, all positive; a copy. */
+    /** Returns a copy of the weights by account number, in ascending order of accounts. All weights are positive. */
     public Map<Integer, BigInteger> byAccount() {
         TreeMap<Integer, BigInteger> all = new TreeMap<>();
         forEach((weight, account) -> all.put(account, weight));
         return all;
     }
 
-    /** Every weight with its account number, ascending by account, all positive. */
+    /**
+     * Passes every weight and its account number to the action, in ascending order of accounts. All weights are
+     * positive.
+     */
     public void forEach(ObjIntConsumer<BigInteger> action) {
         for (int i = 0; i < accounts.length; i++) {
             action.accept(weightAt(i), accounts[i]);
@@ -188,7 +195,7 @@ public final class BlockWeights {
         void accept(int account, long hi, long lo);
     }
 
-    /** How many accounts there are. */
+    /** Returns the number of accounts. */
     public int size() {
         return accounts.length;
     }

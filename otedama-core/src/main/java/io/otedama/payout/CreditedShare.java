@@ -23,7 +23,11 @@ public final class CreditedShare {
         this(workerId -> "");
     }
 
-    /** @param workerNames resolves the journal's worker ids; called only when a scheme asks for a name */
+    /**
+     * Creates an instance that can resolve worker names.
+     *
+     * @param workerNames resolves the journal's worker ids; called only when a scheme requests a name
+     */
     public CreditedShare(IntFunction<String> workerNames) {
         this.workerNames = workerNames;
     }
@@ -32,14 +36,14 @@ public final class CreditedShare {
      * Loads the values of a share record.
      *
      * @param accountId the account that is credited
-     * @param jobSubsidy the block subsidy of its job, base units; 0 when it is not known
+     * @param jobSubsidy the block subsidy of the share's job in base units; 0 if it is unknown
      */
     public CreditedShare set(ShareRecord share, int accountId, long jobSubsidy) {
         return set(share.sequence(), accountId, share.workHi(), share.workLo(), share.bits(), jobSubsidy)
                 .by(share.workerId(), share.epochMillis());
     }
 
-    /** Leaves worker and time as they are: see {@link #by}. */
+    /** Sets the share's values, except for the worker and the time, which {@link #by} sets. */
     public CreditedShare set(long sequenceNumber, int accountId, long hi, long lo, int compactBits, long jobSubsidy) {
         sequence = sequenceNumber;
         account = accountId;
@@ -63,12 +67,12 @@ public final class CreditedShare {
                 .by(other.workerId, other.epochMillis);
     }
 
-    /** Place in the journal. */
+    /** Returns the share's journal sequence. */
     public long sequence() {
         return sequence;
     }
 
-    /** Account number. */
+    /** Returns the number of the credited account. */
     public int account() {
         return account;
     }
@@ -92,7 +96,7 @@ public final class CreditedShare {
         return epochMillis;
     }
 
-    /** Upper half of the credited work (expected hashes, unsigned 128 bit). */
+    /** Returns the upper 64 bits of the credited work, an unsigned 128-bit number of expected hashes. */
     public long workHi() {
         return workHi;
     }
@@ -101,7 +105,7 @@ public final class CreditedShare {
         return workLo;
     }
 
-    /** Compact network target of the share's job. */
+    /** Returns the compact network target of the share's job. */
     public int bits() {
         return bits;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public sealed interface EarningsRule {
 
-    /** {@code daily} with its defaults. */
+    /** The {@code daily} rule with its default parameters. */
     EarningsRule DEFAULT = new Daily(0, 10, 3);
 
     /**
@@ -23,7 +23,11 @@ public sealed interface EarningsRule {
      * @param overdueDays how long a day may stay unsettled before an alarm is raised
      */
     record Daily(int cutoffHour, int tolerancePercent, int overdueDays) implements EarningsRule {
-        /** @throws ConfigurationException if a value is out of range */
+        /**
+         * Validates the parameters.
+         *
+         * @throws ConfigurationException if a value is out of range
+         */
         public Daily {
             requireRange("cutoff", cutoffHour, 0, 23);
             requireRange("tolerance", tolerancePercent, 1, 90);
@@ -43,7 +47,11 @@ public sealed interface EarningsRule {
      * @param window the length of the upstream's payout window, in blocks' worth of work
      */
     record Blocks(int window) implements EarningsRule {
-        /** @throws ConfigurationException if the window is out of range */
+        /**
+         * Validates the window.
+         *
+         * @throws ConfigurationException if it is out of range
+         */
         public Blocks {
             requireRange("window", window, 1, 1_000);
         }

@@ -9,7 +9,7 @@ import io.otedama.ledger.StateWriter;
  * calls must give the same results on any host at any time.
  */
 public interface PayoutBook {
-    /** A share was credited. Must not allocate in steady state. */
+    /** Called for each credited share. Must not allocate in steady state. */
     void onShare(CreditedShare share);
 
     /**
@@ -17,7 +17,7 @@ public interface PayoutBook {
      * share if that was credited. A {@linkplain #isRoundBased() round-based} scheme starts a new round here. Any other
      * scheme must not change its state, because this is also called for forecasts, which a replay does not repeat.
      *
-     * @param finder account number of who found it
+     * @param finder the account number of the block's finder
      */
     BlockWeights weigh(int finder);
 
@@ -78,7 +78,7 @@ public interface PayoutBook {
         return 0;
     }
 
-    /** Whether coinbases pay accounts directly. */
+    /** Returns which accounts coinbases pay directly. */
     default DirectPayment direct() {
         return DirectPayment.NONE;
     }
@@ -98,7 +98,7 @@ public interface PayoutBook {
 
     /** Which accounts a coinbase pays directly. */
     enum DirectPayment {
-        /** The pool alone. */
+        /** The coinbase pays only the pool. */
         NONE,
         /**
          * The accounts that {@link #weigh} returns, largest first, as many as fit. It is then called for every job, so

@@ -28,7 +28,7 @@ public interface PayoutScheme {
     /**
      * Returns a new, empty state for this scheme.
      *
-     * @param parameters read every one that the scheme knows, then call {@link SchemeParameters#finish()}
+     * @param parameters read every parameter that the scheme supports, then call {@link SchemeParameters#finish()}
      * @throws io.otedama.error.ConfigurationException listing every error in the parameters
      */
     PayoutBook open(SchemeParameters parameters, SchemeContext context);

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Thread-safe.
  */
 public final class PayoutSchemes {
-    /** The setting that a message about a scheme names. */
+    /** The settings key to use in error messages about schemes. */
     private static final String KEY = "payout";
 
     private static final List<PayoutScheme> BUILT_IN =
@@ -82,6 +82,8 @@ public final class PayoutSchemes {
     }
 
     /**
+     * Returns the scheme with this name.
+     *
      * @throws ConfigurationException if no scheme or more than one has that name; the message lists the available
      *     schemes
      */
@@ -115,7 +117,7 @@ public final class PayoutSchemes {
         return all;
     }
 
-    /** A registered object takes the place of a plug-in of the same class. */
+    /** Returns all available schemes. A registered object takes the place of a plug-in of the same class. */
     private static List<PayoutScheme> everyone() {
         Map<String, PayoutScheme> objects = REGISTERED.byName();
         List<PayoutScheme> all = onClassPath();

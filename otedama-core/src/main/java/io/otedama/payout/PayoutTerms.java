@@ -35,7 +35,7 @@ public record PayoutTerms(
         int feeBasisPoints,
         int donationBasisPoints,
         String donationAccount) {
-    /** All of a block. */
+    /** The basis points of a whole block reward (100%). */
     public static final int ALL_BASIS_POINTS = 10_000;
 
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,2})?) ?%");
@@ -44,14 +44,14 @@ public record PayoutTerms(
     private static final String DONATION = "donation";
     private static final String DONATION_TO = "donation-to";
 
-    /** Keys that no scheme has to know. */
+    /** The keys that every scheme accepts without having to read them itself. */
     static final String OF_EVERY_SCHEME = String.join(", ", FEE, DONATION, DONATION_TO);
 
     public PayoutTerms {
         parameters = Map.copyOf(parameters);
     }
 
-    /** A scheme without parameters and fees. */
+    /** Returns the terms for a scheme without parameters or fees. */
     public static PayoutTerms of(String scheme) {
         return ExplicitValues.none(new PayoutTerms(scheme, Map.of(), 0, 0, ""));
     }
@@ -62,8 +62,8 @@ public record PayoutTerms(
     }
 
     /**
-     * From {@code NAME[:key=value,…]}. Every scheme takes {@code fee} and {@code donation} (basis points) and {@code
-     * donation-to}; the other keys are its own.
+     * Parses {@code NAME[:key=value,…]}. Every scheme takes {@code fee} and {@code donation} (basis points) and
+     * {@code donation-to}; the other keys are specific to the scheme.
      *
      * @throws ConfigurationException listing every error, including those in the scheme's own parameters
      */
@@ -129,7 +129,7 @@ public record PayoutTerms(
         return "payout." + scheme + "." + DONATION_TO;
     }
 
-    /** {@code floor(value·basisPoints/10000)}, exact; base units. */
+    /** Returns {@code floor(value·basisPoints/10000)} in base units, computed exactly. */
     public static long part(long value, int basisPoints) {
         return BigInteger.valueOf(value)
                 .multiply(BigInteger.valueOf(basisPoints))
@@ -137,12 +137,12 @@ public record PayoutTerms(
                 .longValueExact();
     }
 
-    /** What is left of a block when fee and donation are taken; base units. */
+    /** Returns what is left of a block reward after the fee and the donation, in base units. */
     public long minersPart(long value) {
         return value - part(value, feeBasisPoints) - part(value, donationBasisPoints);
     }
 
-    /** The parameters as the journal keeps them: {@code key=value,key=value} in the order of the keys. */
+    /** Returns the parameters as the journal stores them: {@code key=value,key=value}, sorted by key. */
     public String parameterText() {
         return new SchemeParameters(scheme, parameters).canonicalText();
     }
@@ -151,7 +151,7 @@ public record PayoutTerms(
      * Whether both count shares identically: the same scheme with equivalent parameters, whether explicit or default.
      * Fee, donation and direct payment apply to blocks and are ignored here.
      *
-     * @throws ConfigurationException when one of the schemes is not there, or does not take its parameters
+     * @throws ConfigurationException if one of the schemes is unknown or rejects its parameters
      */
     public boolean countsLike(PayoutTerms other) {
         return scheme.equals(other.scheme) && meaning().equals(other.meaning());
@@ -167,12 +167,15 @@ public record PayoutTerms(
         return book().direct() != PayoutBook.DirectPayment.NONE;
     }
 
-    /** Whether earlier shares decide how a block is shared. */
+    /** Whether earlier shares affect how a block reward is divided. */
     public boolean weighsShares() {
         return book().weighsShares();
     }
 
-    /** What the operator has put into the reserve of a scheme that {@link #bearsRisk}, base units. */
+    /**
+     * Returns the operator's deposit in the reserve of a scheme that {@linkplain #bearsRisk bears the risk}, in base
+     * units.
+     */
     public long deposit() {
         return book().deposit();
     }
@@ -195,13 +198,13 @@ public record PayoutTerms(
      * Returns a copy with the defaults filled in for the parameters that affect how shares count, and with numbers in
      * canonical form.
      *
-     * @throws ConfigurationException when the scheme is not there, or does not take its parameters
+     * @throws ConfigurationException if the scheme is unknown or rejects its parameters
      */
     public PayoutTerms withDefaults() {
         return with(meaning());
     }
 
-    /** With these parameters, beside or in place of its own. */
+    /** Returns a copy with these parameters added or replaced. */
     PayoutTerms with(Map<String, String> changed) {
         Map<String, String> all = new TreeMap<>(parameters);
         all.putAll(changed);

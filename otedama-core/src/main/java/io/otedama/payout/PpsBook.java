@@ -15,19 +15,19 @@ final class PpsBook implements PayoutBook {
     private final long deposit;
     private final BigInteger keep;
 
-    /** Work since difficulty or subsidy changed. */
+    /** The work since the difficulty or subsidy last changed. */
     private final WorkSums work = new WorkSums();
 
-    /** Base units that were credited for {@link #work} already; less what late shares have earned beside it. */
+    /** The base units already credited for {@link #work}, minus what late shares have earned in addition. */
     private long[] settled = new long[64];
 
-    /** What accounts have left from before, in 2^-64 base units. */
+    /** The fraction of a base unit that each account carries over, in units of 2^-64. */
     private long[] fraction = new long[64];
 
     private int bits;
     private long subsidy;
 
-    /** The reserve pays for this much of {@link #work}. */
+    /** The amount of {@link #work} that the reserve can pay for. */
     private Work affordable = Work.ZERO;
 
     private boolean hasTerms;
@@ -46,7 +46,9 @@ final class PpsBook implements PayoutBook {
         }
     }
 
-    /** A share on a job of other difficulty or subsidy than the newest: rare, so that it may allocate. */
+    /**
+     * Adds a share whose job has a different difficulty or subsidy than the newest. This is rare, so it may allocate.
+     */
     private void addLate(CreditedShare share) {
         int account = share.account();
         work.add(account, 0, 0);
@@ -107,7 +109,7 @@ final class PpsBook implements PayoutBook {
         return value(account, work.get(account), bits, subsidy);
     }
 
-    /** In 2^-64 base units, with what the account has left from before. */
+    /** Returns the value of some work plus the account's carried-over fraction, in 2^-64 base units. */
     private BigInteger value(int account, BigInteger worked, int jobBits, long jobSubsidy) {
         return worked.multiply(BigInteger.valueOf(jobSubsidy))
                 .multiply(keep)
@@ -180,7 +182,10 @@ final class PpsBook implements PayoutBook {
         }
     }
 
-    /** One more than the last account that has anything; the size of the arrays is chance. */
+    /**
+     * Returns the highest account number with a non-zero entry, plus one. The arrays' capacity is arbitrary and must
+     * not be serialised.
+     */
     private int highest() {
         int accounts = settled.length;
         while (accounts > 0 && settled[accounts - 1] == 0 && fraction[accounts - 1] == 0) {

@@ -17,7 +17,11 @@ final class RegisteredSchemes {
     /** One entry per open registration. */
     private final List<PayoutScheme> schemes = new ArrayList<>();
 
-    /** @throws ConfigurationException if a scheme that may behave differently is registered under the same name */
+    /**
+     * Registers a scheme.
+     *
+     * @throws ConfigurationException if a scheme that may behave differently is registered under the same name
+     */
     synchronized void add(PayoutScheme scheme) {
         PayoutScheme other = byName().get(scheme.name());
         if (other != null && !isInterchangeable(scheme, other)) {

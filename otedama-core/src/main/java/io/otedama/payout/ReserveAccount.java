@@ -5,6 +5,9 @@ public interface ReserveAccount {
     /** Returns the immature plus the payable balance in base units. It is negative if the reserve is overdrawn. */
     long balance();
 
-    /** Moves an amount from the reserve to an account's payable part; base units, greater than 0. */
+    /**
+     * Moves an amount from the reserve to an account's payable balance. The amount is in base units and must be
+     * positive.
+     */
     void credit(int account, long amount);
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * any problem with it; {@link #finish()} then reports all problems and all unknown keys together. Not thread-safe.
  */
 public final class SchemeParameters {
-    /** The journal keeps no other characters. */
+    /** The journal stores only ASCII characters. */
     private static final int MAX_ASCII = 127;
 
     private final TreeMap<String, String> given;
@@ -25,8 +25,10 @@ public final class SchemeParameters {
     private final ConfigChecks checks;
 
     /**
-     * @param scheme name of the scheme, for messages
-     * @param given values by key
+     * Creates the parameters of one scheme.
+     *
+     * @param scheme the scheme's name, for messages
+     * @param given the values by key
      */
     public SchemeParameters(String scheme, Map<String, String> given) {
         this.checks = new ConfigChecks("payout." + scheme + ".");
@@ -34,12 +36,12 @@ public final class SchemeParameters {
         this.unread = new TreeMap<>(given);
     }
 
-    /** A decimal number from {@code min} to {@code max}. */
+    /** Reads a decimal number from {@code min} to {@code max}. */
     public BigDecimal decimal(String key, String byDefault, String min, String max) {
         return number(key, byDefault, BigDecimal::new, "a number", min, max);
     }
 
-    /** A whole number from {@code min} to {@code max}. */
+    /** Reads an integer from {@code min} to {@code max}. */
     public long whole(String key, long byDefault, long min, long max) {
         Function<String, BigDecimal> parser = text -> BigDecimal.valueOf(Long.parseLong(text));
         return number(key, Long.toString(byDefault), parser, "a whole number", Long.toString(min), Long.toString(max))
@@ -56,13 +58,13 @@ public final class SchemeParameters {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // reported below, as a number that is out of range
+            // Reported below, like a number that is out of range.
         }
         problem(key, text, kind + " from " + min + " to " + max);
         return new BigDecimal(byDefault);
     }
 
-    /** One of several words; the first is the default. */
+    /** Reads one of several words; the first is the default. */
     public String choice(String key, String... words) {
         String text = take(key, words[0]);
         if (List.of(words).contains(text)) {
@@ -86,7 +88,8 @@ public final class SchemeParameters {
     private String take(String key, String byDefault) {
         known.add(key);
         String text = unread.remove(key);
-        if (text != null && text.chars().anyMatch(c -> c > MAX_ASCII)) { // digits of other scripts are numbers, too
+        // Java's number parsers would also accept non-ASCII digits.
+        if (text != null && text.chars().anyMatch(c -> c > MAX_ASCII)) {
             problem(key, text, "plain ASCII letters and digits");
             return byDefault;
         }
@@ -98,7 +101,7 @@ public final class SchemeParameters {
     }
 
     /**
-     * To be called when every known key has been read.
+     * Reports all problems and unknown keys. Call it after reading every supported key.
      *
      * @throws ConfigurationException listing every error
      */
@@ -113,12 +116,15 @@ public final class SchemeParameters {
         checks.throwIfAny();
     }
 
-    /** How shares count: every parameter that says so, those that were left out with their defaults. Equal when it means the same. */
+    /**
+     * Returns the parameters that affect how shares count, in canonical form and with defaults filled in. Equivalent
+     * settings give equal maps.
+     */
     Map<String, String> meaning() {
         return meant;
     }
 
-    /** {@code key=value,key=value} in the order of the keys: what the journal remembers. */
+    /** Returns the parameters as the journal stores them: {@code key=value,key=value}, sorted by key. */
     public String canonicalText() {
         return given.entrySet().stream()
                 .map(e -> e.getKey() + "=" + e.getValue())

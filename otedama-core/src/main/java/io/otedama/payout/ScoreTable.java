@@ -10,23 +10,23 @@ import java.util.Arrays;
  * pool uses few distinct difficulties. Nothing is evicted until the table is full. Not thread-safe.
  */
 final class ScoreTable {
-    /** A share that is a block has a score of one; everything else less. */
+    /** A share at the network difficulty has a score of one, scaled by 2^96; easier shares score less. */
     static final int SCALE_BITS = 96;
 
     private static final int SLOTS = 4096;
 
-    /** Results kept; one more and all are forgotten. */
+    /** The maximum number of cached scores. One more clears the table. */
     static final int MAX_RESULTS = SLOTS / 4 * 3;
 
     private final long[] workHi = new long[SLOTS];
     private final long[] workLo = new long[SLOTS];
-    private final int[] bits = new int[SLOTS]; // 0 is no valid target: the slot is empty
+    private final int[] bits = new int[SLOTS]; // 0 is not a valid target, so it marks an empty slot.
     private final long[] scoreHi = new long[SLOTS];
     private final long[] scoreLo = new long[SLOTS];
     private int results;
     private int found;
 
-    /** Computes the score that {@link #hi()} and {@link #lo()} then give. */
+    /** Looks up or computes a share's score, which {@link #hi()} and {@link #lo()} then return. */
     void look(CreditedShare share) {
         long mixed = (share.workLo() * 0x9E3779B97F4A7C15L + share.workHi()) * 0xBF58476D1CE4E5B9L + share.bits();
         int slot = (int) (mixed ^ mixed >>> 32) & SLOTS - 1;

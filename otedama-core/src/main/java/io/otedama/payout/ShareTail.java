@@ -5,14 +5,14 @@ package io.otedama.payout;
  * it only on the ledger's thread; in a running pool the shares are usually prefetched.
  */
 public interface ShareTail {
-    /** The next share will be the first one with this sequence or a later one. */
+    /** Positions the cursor so that {@link #next} returns the first share with this sequence or a later one. */
     void seek(long sequence);
 
     /**
-     * The next share.
+     * Reads the next share.
      *
      * @return the same object every time, valid until the next call
-     * @throws io.otedama.error.JournalException when the journal does not hold it any more, or not yet
+     * @throws io.otedama.error.JournalException if the journal no longer holds the share, or does not hold it yet
      */
     CreditedShare next();
 }

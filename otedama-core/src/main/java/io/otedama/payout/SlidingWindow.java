@@ -32,14 +32,14 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     private final @Nullable ScoreTable scores;
     private @Nullable WorkerSums workers;
 
-    /** Sequence of the oldest share inside, 0 before the first. */
+    /** The sequence of the oldest share in the window; 0 before the first share. */
     long tailSequence;
 
-    // what the share counts that was measured last
+    // The weight of the share that was measured last.
     long weightHi;
     long weightLo;
 
-    // the oldest share, once it was read again
+    // The oldest share, once it has been re-read from the journal.
     private boolean tailKnown;
     private int tailAccount;
     private String tailWorker = "";
@@ -47,9 +47,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     long tailHi;
     long tailLo;
 
-    /**
-     * @param scores null when a share counts its work
-     */
+    /** @param scores null to weigh shares by their work */
     SlidingWindow(SchemeContext context, @Nullable ScoreTable scores) {
         this.tail = context.openTail();
         this.scores = scores;
@@ -73,9 +71,9 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /**
-     * Returns a window of the shares younger than {@code length}. Age is the sum of the forward steps of {@link
-     * CreditedShare#epochMillis()} from share to share, so a clock that steps back neither rejuvenates shares nor
-     * stops the window. A forward jump cannot be told from a pause, and counts as one.
+     * Returns a window of the shares younger than {@code length}. Age is the sum of the forward steps of
+     * {@link CreditedShare#epochMillis()} from share to share, so a clock that steps back neither makes shares younger
+     * nor stops the window. A forward jump cannot be distinguished from a pause, and counts as one.
      */
     public static SlidingWindow byTime(SchemeContext context, Duration length) {
         return new TimeWindow(context, length);
@@ -96,8 +94,8 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /**
-     * The weights by account. If a window by work or score is not full, the missing weight is {@link
-     * BlockWeights#retained()}.
+     * Returns the weights by account. If a window by work or score is not full, the missing weight is
+     * {@link BlockWeights#retained()}.
      */
     public final BlockWeights weights() {
         return weights(room().max(BigInteger.ZERO));
@@ -117,9 +115,9 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /**
-     * Weights of the workers with shares in the window, all positive; a copy.
+     * Returns a copy of the weights of the workers with shares in the window. All are positive.
      *
-     * @throws IllegalStateException without {@link #perWorker()}
+     * @throws IllegalStateException unless {@link #perWorker()} was called
      */
     public final SortedMap<Worker, BigInteger> byWorker() {
         if (workers == null) {
@@ -132,7 +130,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         return weights;
     }
 
-    /** What is outside of the oldest share. */
+    /** Returns the part of the oldest share's weight that lies outside the window. */
     private BigInteger cut() {
         BigInteger excess = room().negate().max(BigInteger.ZERO);
         if (excess.signum() > 0) {
@@ -141,7 +139,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         return excess;
     }
 
-    /** The weight that would still fit; negative when the oldest share reaches out. */
+    /** Returns the weight that would still fit; negative if the oldest share fits only in part. */
     abstract BigInteger room();
 
     final void measure(CreditedShare share) {
@@ -155,7 +153,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         }
     }
 
-    /** Takes in the share that was measured last. */
+    /** Adds the share that was measured last to the window. */
     final void enter(CreditedShare share) {
         sums.add(share.account(), weightHi, weightLo);
         if (workers != null) {
@@ -163,7 +161,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         }
     }
 
-    /** The oldest share is this one from now on. */
+    /** Makes the share with this sequence the oldest in the window. */
     final void moveTail(long sequence) {
         tailSequence = sequence;
         tailKnown = false;
@@ -184,7 +182,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         }
     }
 
-    /** Lets go of the share that {@link #readTail} has read. */
+    /** Removes the share that {@link #readTail} has read from the window. */
     final void dropTail() {
         sums.subtract(tailAccount, tailHi, tailLo);
         if (workers != null) {

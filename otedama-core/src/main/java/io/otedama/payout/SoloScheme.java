@@ -32,7 +32,7 @@ public final class SoloScheme implements PayoutScheme {
     private record Book(boolean paysDirectly) implements PayoutBook {
         @Override
         public void onShare(CreditedShare share) {
-            // only blocks count
+            // Only blocks count.
         }
 
         @Override
@@ -52,12 +52,12 @@ public final class SoloScheme implements PayoutScheme {
 
         @Override
         public void write(StateWriter out) {
-            // nothing is remembered
+            // There is no state to save.
         }
 
         @Override
         public void read(StateReader in) {
-            // nothing was remembered
+            // There is no state to restore.
         }
     }
 }

@@ -14,7 +14,7 @@ final class TimeWindow extends SlidingWindow {
     private final long lengthMillis;
     private long headMillis;
 
-    /** Age of the oldest share. */
+    /** The age of the oldest share. */
     private long spanMillis;
 
     TimeWindow(SchemeContext context, Duration length) {
@@ -30,7 +30,8 @@ final class TimeWindow extends SlidingWindow {
         long step = step(headMillis, share.epochMillis());
         headMillis = share.epochMillis();
         spanMillis += step;
-        if (tailSequence == 0 || step >= lengthMillis) { // all leave at once, without being read
+        // All earlier shares expire at once, so they need not be re-read.
+        if (tailSequence == 0 || step >= lengthMillis) {
             dropAll();
             moveTail(share.sequence());
             spanMillis = 0;

@@ -9,7 +9,7 @@ import java.util.Collections;
 
 /**
  * An index of journal positions by cumulative work. When the network difficulty rises, a payout window that is measured
- * in blocks' worth of work must take in older shares again; this index finds them. Not thread-safe.
+ * in blocks' worth of work must include older shares again; this index finds them. Not thread-safe.
  *
  * <p>It records a position (a mark) at a fixed interval of shares. The marks cover {@value #GROWTH} times the largest
  * of the last {@value #LIMITS} window sizes, including the current one, and at most one interval more. Nothing before
@@ -22,13 +22,13 @@ import java.util.Collections;
  * doubles.
  */
 final class WindowHistory {
-    /** Shares between two marks at first. */
+    /** The initial number of shares between two marks. */
     static final int STEP = 1_024;
 
-    /** A window may grow by this factor at once; the retarget rule of the family allows no more. */
+    /** The factor by which a window may grow at once. The retarget rule of Bitcoin-like chains allows no more. */
     static final int GROWTH = 4;
 
-    /** Limits that are remembered: half a year of retargets, where one is every two weeks. */
+    /** The number of recent window limits that are kept: half a year, at one retarget every two weeks. */
     static final int LIMITS = 16;
 
     static final int MAX_MARKS = 4_096;
@@ -41,10 +41,10 @@ final class WindowHistory {
     private long totalHi;
     private long totalLo;
 
-    /** Work before the share that {@link #isInside} will be asked about next. */
+    /** The cumulative work before the share that is passed to {@link #isInside} next. */
     private BigInteger walked = BigInteger.ZERO;
 
-    /** The window has this limit from now on. */
+    /** Records the window's new limit. */
     void onLimit(Work limit) {
         limits.add(limit);
         if (limits.size() > LIMITS) {
@@ -69,7 +69,9 @@ final class WindowHistory {
         return new Work(totalHi, totalLo).toBigInteger();
     }
 
-    /** Sequence of the last mark at or before the begin of a window of that size; 0 when there are no shares. */
+    /**
+     * Returns the sequence of the last mark at or before the start of a window of this size; 0 if there are no shares.
+     */
     long positionFor(Work limit) {
         BigInteger begin = total().subtract(limit.toBigInteger());
         Mark best = marks.peekFirst();
@@ -83,13 +85,16 @@ final class WindowHistory {
         return best == null ? 0 : best.sequence;
     }
 
-    /** Whether the next share on the way from {@link #positionFor} reaches into a window of that size. */
+    /**
+     * Advances by one share from {@link #positionFor}, and returns whether any part of that share is inside a window of
+     * this size.
+     */
     boolean isInside(Work limit, long workHi, long workLo) {
         walked = walked.add(new Work(workHi, workLo).toBigInteger());
         return walked.compareTo(total().subtract(limit.toBigInteger())) > 0;
     }
 
-    /** Forgets what no window will reach; nothing before the first limit is known. */
+    /** Drops the marks that no window can reach. Drops nothing until the first limit is known. */
     private void forget() {
         if (limits.isEmpty()) {
             return;
@@ -105,9 +110,9 @@ final class WindowHistory {
 
     private void thin() {
         if (marks.size() > MAX_MARKS) {
-            for (int i = marks.size(); i > 0; i--) { // once around
+            for (int i = marks.size(); i > 0; i--) { // Rotate through the deque once.
                 Mark mark = marks.removeFirst();
-                if (i % 2 == 1) { // the first one stays: they are one more than an even number
+                if (i % 2 == 1) { // The number of marks is odd, so this keeps the first one.
                     marks.addLast(mark);
                 }
             }
@@ -116,13 +121,13 @@ final class WindowHistory {
         }
     }
 
-    /** First sequence that a growing window may want to read. */
+    /** Returns the first sequence that a growing window may need to read. */
     long firstSequence() {
         Mark first = marks.peekFirst();
         return first == null ? Long.MAX_VALUE : first.sequence;
     }
 
-    /** Marks that are kept. */
+    /** Returns the number of marks. */
     int marks() {
         return marks.size();
     }

@@ -16,19 +16,22 @@ import org.jspecify.annotations.Nullable;
 final class WorkWindow extends SlidingWindow {
     private final BigDecimal blocks;
 
-    /** Remembers what was before the window, so that the limit can grow; null for scores, whose limit is fixed. */
+    /**
+     * Indexes the shares before the window, so that the limit can grow. Null for a window by score, whose limit is
+     * fixed.
+     */
     private final @Nullable WindowHistory history;
 
     private final boolean keepsUnfilled;
     private final DirectPayment direct;
     private int bits;
 
-    // no limit until the first job says how much work a block is
+    // There is no limit until the first job provides the work of a block.
     private long limitHi = -1;
     private long limitLo = -1;
 
     /**
-     * @param keepsUnfilled whether the reserve has the part of a block for which there are no shares yet
+     * @param keepsUnfilled whether the reserve keeps the part of a block reward for which the window has no shares yet
      */
     WorkWindow(
             SchemeContext context,
@@ -70,7 +73,7 @@ final class WorkWindow extends SlidingWindow {
         shrink();
     }
 
-    /** Drops shares as long as the window is full without them. */
+    /** Drops the oldest shares as long as the window is full without them. */
     private void shrink() {
         while (!WorkSums.less(sums.totalHi(), sums.totalLo(), limitHi, limitLo)) {
             readTail();
@@ -82,7 +85,10 @@ final class WorkWindow extends SlidingWindow {
         }
     }
 
-    /** A smaller limit drops shares; a larger one takes back what is still known. */
+    /**
+     * Adjusts the limit to a new difficulty. A smaller limit drops shares; a larger one re-adds the older shares that
+     * the history still covers.
+     */
     @Override
     public void onTerms(JobTerms terms, ReserveAccount reserve) {
         if (history == null || terms.bits() == bits) {
@@ -100,8 +106,8 @@ final class WorkWindow extends SlidingWindow {
     }
 
     /**
-     * Reads what comes back on the ledger's thread, which waits for it; the tail is read ahead meanwhile. As rare as a rise of
-     * the difficulty.
+     * Re-adds older shares after the limit has grown. The ledger's thread blocks while they are read, with the tail
+     * prefetching meanwhile. This happens only when the difficulty rises.
      */
     private void takeBack(WindowHistory known, Work limit) {
         long from = known.positionFor(limit);

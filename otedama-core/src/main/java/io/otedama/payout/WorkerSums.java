@@ -21,10 +21,10 @@ import org.agrona.collections.Object2IntHashMap;
 final class WorkerSums {
     private static final int NEW = -1;
 
-    /** Workers that it may know in any case. */
+    /** The minimum number of workers that are tracked before any is evicted. */
     private static final int LEAST_ROOM = 1_024;
 
-    /** Room for each worker that is inside: one that only pauses keeps its place. */
+    /** The capacity per worker in the window, so that a worker that merely pauses keeps its index. */
     private static final int ROOM_FACTOR = 4;
 
     private final WorkSums sums = new WorkSums();
@@ -72,7 +72,7 @@ final class WorkerSums {
         return number;
     }
 
-    /** Of those that are inside. */
+    /** Returns the weights of the workers with shares in the window. */
     SortedMap<Worker, BigInteger> weights() {
         SortedMap<Worker, BigInteger> weights = new TreeMap<>();
         for (int i = 0; i < workers.size(); i++) {

@@ -88,10 +88,10 @@ final class AccountStage implements Stage {
         if (!isDeferred(true)) {
             applyRecord(record, recorded);
         } else if (recorded == null || record.type() == RecordType.JOB) {
-            // The ledger never rejects a job, so miners need not wait for it to get work.
+            // The ledger never rejects a job, so miners need not wait for the ledger to get work.
             backlog.add(() -> applyRecord(record, null), null);
         } else {
-            event.recorded = null; // or the reply stage would confirm a record that the ledger may still reject
+            event.recorded = null; // Otherwise the reply stage would confirm a record that the ledger may still reject.
             backlog.add(
                     () -> {
                         applyRecord(record, recorded);
@@ -109,7 +109,10 @@ final class AccountStage implements Stage {
         }
     }
 
-    /** Reads the ledgers only after it has seen that the backlog does not own them. */
+    /**
+     * Whether work must go to the backlog. The ledgers are read only after checking that the backlog's thread does not
+     * own them.
+     */
     private boolean isDeferred(boolean mayBeSlow) {
         return !backlog.isEmpty() || (mayBeSlow && hasLargeLedger());
     }
@@ -132,7 +135,11 @@ final class AccountStage implements Stage {
         refusals.onBooks(accounting, ofShare);
     }
 
-    /** @param recorded is failed if a ledger rejects the record */
+    /**
+     * Applies a record to all ledgers.
+     *
+     * @param recorded completed exceptionally if a ledger rejects the record
+     */
     private void applyRecord(RecordView record, @Nullable CompletableFuture<Long> recorded) {
         apply(record);
         if (recorded != null && isRefused(record.sequence())) {
@@ -146,7 +153,7 @@ final class AccountStage implements Stage {
 
     private void apply(RecordView record) {
         accounting.apply(record);
-        for (int i = 0; i < merged.size(); i++) { // an iterator for each share would be garbage
+        for (int i = 0; i < merged.size(); i++) { // An indexed loop avoids allocating an iterator for each share.
             merged.get(i).apply(record);
         }
     }

@@ -20,15 +20,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class BestShareRecords {
     /**
-     * Records of one worker and day that honest work never reaches. A miner that sorts its shares does: from then on a share has to be
-     * twice as good as the last, which its work soon cannot give.
+     * A number of records per worker and day that honest mining never reaches, but a miner that sorts its shares does.
+     * Beyond it, a share must be twice as good as the previous best, which the miner soon cannot achieve.
      */
     static final int MAX_A_DAY = 64;
 
-    /** The difficulty of a proof of work of 2^256. */
+    /** The difficulty of a proof-of-work hash of 2^256. */
     private final double unit;
 
-    /** What a worker's statistics learn only when the batch is durable, by worker id. */
+    /**
+     * The best shares appended so far, by worker id. A worker's statistics are updated only once the batch is durable.
+     */
     private final Int2ObjectHashMap<Written> written = new Int2ObjectHashMap<>();
 
     private boolean allowed;
@@ -42,14 +44,15 @@ final class BestShareRecords {
         unit = Target.DIFFICULTY_1.toBigInteger().doubleValue() * 0x1p-256 * shareMultiplier;
     }
 
-    /** Machines of an older version may share the journal: its format says whether all of them know these records. */
+    /**
+     * Enables these records if the journal's format allows them. Cluster nodes of an older version may share the
+     * journal, and its format shows whether all of them support these records.
+     */
     void onBoot(RecordView boot) {
         allowed = ((BootRecord) new BootRecord().wrap(boot)).keepsBestShares();
     }
 
-    /**
-     * @return null for all but a new best
-     */
+    /** Returns a record if the share is the worker's new best of the day, or else null. */
     @Nullable
     RecordView of(Worker worker, ShareCandidate share, long nowMillis) {
         double difficulty = unit / ProofHashes.fraction(share);
@@ -72,7 +75,7 @@ final class BestShareRecords {
                         Difficulty.of(BigDecimal.valueOf(difficulty)));
     }
 
-    /** The journal has not kept a share of this worker, which may come again. */
+    /** Discards the worker's entry after the journal failed to store one of its shares, which may be resubmitted. */
     void takeBack(Worker worker) {
         written.remove(worker.id());
     }

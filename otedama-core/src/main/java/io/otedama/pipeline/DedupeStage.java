@@ -18,7 +18,7 @@ final class DedupeStage implements Stage {
     private final SourceTips tips;
     private final Refusals refusals;
 
-    /** The latest chain tip for which the filter has had no room. */
+    /** The latest chain tip for which the duplicate filter was full. */
     private Hash256 fullTip = Hash256.ZERO;
 
     /**
@@ -70,7 +70,7 @@ final class DedupeStage implements Stage {
         String worker = Objects.requireNonNull(event.worker).name();
         boolean wanted =
                 upstream.onShare(worker, Objects.requireNonNull(share.target), share.proofHigh, share.proofLow);
-        if (wanted && !share.isBlock) { // a block went out when it was validated
+        if (wanted && !share.isBlock) { // A block was already forwarded when it was validated.
             upstream.forward(
                     share.extranonce(), share.version(job), share.ntime, share.nonce, share.proofHigh, share.proofLow);
         }

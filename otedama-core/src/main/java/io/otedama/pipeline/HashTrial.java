@@ -22,12 +22,12 @@ import org.slf4j.event.Level;
 public final class HashTrial {
     private static final Logger LOG = LoggerFactory.getLogger(HashTrial.class);
 
-    /** The compiler needs the first hundreds. */
+    /** The first few hundred rounds only warm up the JIT compiler. */
     private static final int ROUNDS = 1_000;
 
     private static final long MOST_NS = 15_000_000_000L;
 
-    /** From here on half of the lanes are enough to be quicker. */
+    /** The minimum speedup for using SIMD. At this gain it is faster even with only half of its lanes filled. */
     private static final double LEAST_GAIN = 2;
 
     private final PowHasher single;
@@ -70,7 +70,10 @@ public final class HashTrial {
         }
     }
 
-    /** Compares the fastest runs, so that other load on the host does not distort the result. */
+    /**
+     * Returns the speedup of SIMD over scalar hashing. It compares the fastest runs, so that other load on the host
+     * does not distort the result.
+     */
     private double gain() {
         Random random = new Random();
         long wideNs = Long.MAX_VALUE;

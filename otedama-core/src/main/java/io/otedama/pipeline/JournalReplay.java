@@ -55,7 +55,7 @@ public final class JournalReplay {
     /**
      * Replays the whole journal into an empty ledger.
      *
-     * @return how many records there were
+     * @return the number of records read
      */
     public long run(ShareJournal journal) {
         return run(journal, journal.firstSequence());
@@ -66,7 +66,7 @@ public final class JournalReplay {
      * last one; earlier records supply just header hashes, difficulties and hashrates.
      *
      * @param from the {@link io.otedama.spi.LedgerSnapshot#replayFrom()} of that snapshot
-     * @return how many records there were
+     * @return the number of records read
      * @throws IllegalStateException if the ledger differs from a checkpoint in the journal
      */
     public long run(ShareJournal journal, long from) {
@@ -97,7 +97,10 @@ public final class JournalReplay {
         }
     }
 
-    /** A replay that began later has not seen every share. */
+    /**
+     * Restores the workers' totals from the ledger, because a replay that started at a snapshot has not seen every
+     * share.
+     */
     private void recallCounts() {
         byId.forEach((id, worker) -> {
             Work work = accounting.credits().work(id);
@@ -106,7 +109,7 @@ public final class JournalReplay {
         });
     }
 
-    /** A name that was forgotten and came back has several ids. */
+    /** Restores the workers' best shares. A worker that was evicted and returned has several ids. */
     private void recallBestShares() {
         byId.forEach((id, known) -> {
             Worker worker = workers.find(known.name());
@@ -127,7 +130,7 @@ public final class JournalReplay {
         }
         switch (record.type()) {
             case BOOT -> {
-                previousBlocks.clear(); // job numbers start again
+                previousBlocks.clear(); // Job numbers restart with each boot.
                 lastJob = -1;
             }
             case WORKER -> {
@@ -143,12 +146,15 @@ public final class JournalReplay {
             }
             case SHARE -> applyShare(record);
             default -> {
-                // the books know
+                // Other records concern only the ledger.
             }
         }
     }
 
-    /** Null for a job that is no longer remembered. Most shares are of the same job as the one before. */
+    /**
+     * Returns a job's previous block, or null if the job was evicted. The last result is cached, because most shares
+     * are for the same job as the one before.
+     */
     private @Nullable Hash256 previousOf(long jobNumber) {
         if (jobNumber != lastJob) {
             lastPrevious = previousBlocks.get(jobNumber);
@@ -161,12 +167,12 @@ public final class JournalReplay {
         share.wrap(record);
         share.headerHash(hash);
         Hash256 previous = previousOf(share.jobNumber());
-        if (previous != null && share.hasWholeHash()) { // one that is cut cannot be sent again
+        if (previous != null && share.hasWholeHash()) { // A share whose hash was truncated cannot be resubmitted.
             filter.add(previous, hash);
         }
         long at = share.epochMillis();
         poolHashrate.add(at, share.workHi(), share.workLo());
-        workers.reserve(share.workerId()); // also when the record with the name is no longer held
+        workers.reserve(share.workerId()); // Reserve the id even if the record with the worker's name has been pruned.
         Worker worker = byId.get(share.workerId());
         if (worker != null) {
             worker.statistics().accepted(at, share.workHi(), share.workLo(), share.bits(), share.meetsNetworkTarget());

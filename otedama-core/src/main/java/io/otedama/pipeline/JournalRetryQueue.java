@@ -15,7 +15,7 @@ import java.util.Iterator;
  * miners already have these jobs, and nodes already have these blocks. Journal thread only.
  */
 final class JournalRetryQueue {
-    /** Records that may wait: days of blocks in the largest pool, and far more jobs than miners can still work on. */
+    /** The queue's capacity: days of blocks in the largest pool, and far more jobs than miners can still work on. */
     static final int MAX_WAITING = 1 << 14;
 
     private final ErrorHandler errors;
@@ -25,7 +25,7 @@ final class JournalRetryQueue {
         this.errors = errors;
     }
 
-    /** Appends all that wait, in front of the event's own record; stops at the first that the journal refuses. */
+    /** Appends all queued records ahead of the event's own record. Stops at the first that the journal rejects. */
     void appendTo(ShareJournal journal, ShareEvent event) {
         for (RecordView record = waiting.peek(); record != null; record = waiting.peek()) {
             record.assignSequence(journal.append(record));
@@ -34,7 +34,7 @@ final class JournalRetryQueue {
         }
     }
 
-    /** The youngest. False when a record of this type is not kept. */
+    /** Adds a record at the end of the queue. Returns false if records of this type are not retried. */
     boolean add(RecordView record) {
         if (!isKept(record)) {
             return false;
@@ -44,7 +44,10 @@ final class JournalRetryQueue {
         return true;
     }
 
-    /** Taken back from the journal: older than all that wait. False when a record of this type is not kept. */
+    /**
+     * Adds a record that the journal rolled back, and that is therefore older than all queued ones. Returns false if
+     * records of this type are not retried.
+     */
     boolean addFirst(RecordView record) {
         if (!isKept(record)) {
             return false;
@@ -59,8 +62,8 @@ final class JournalRetryQueue {
     }
 
     /**
-     * Introductions come again with the worker's next share; no job uses a coinbase split that was refused; a boot that could not be
-     * recorded ends the start.
+     * Whether a record is retried. The others need not be: a worker's registration is written again with its next
+     * share, no job uses a rejected coinbase split, and a failed boot record aborts the startup.
      */
     private static boolean isKept(RecordView record) {
         return switch (plain(record).type()) {
@@ -73,7 +76,7 @@ final class JournalRetryQueue {
         return record.type() == RecordType.MERGED ? ((MergedRecord) new MergedRecord().wrap(record)).record() : record;
     }
 
-    /** Nothing is written any more: says which blocks the journal never got. */
+    /** Reports the blocks that never reached the journal. Called when writing has stopped. */
     void end() {
         for (RecordView record : waiting) {
             RecordView plain = plain(record);
@@ -90,7 +93,10 @@ final class JournalRetryQueue {
         }
     }
 
-    /** The oldest job leaves, on which nobody works any more. A block does only where no job waits, and that is reported. */
+    /**
+     * Drops the oldest job, on which nobody works any more, if the queue is over its limit. A block is dropped only if
+     * no job is queued, and that is reported.
+     */
     private void keepWithinLimit() {
         if (waiting.size() <= MAX_WAITING) {
             return;
@@ -101,7 +107,7 @@ final class JournalRetryQueue {
                 return;
             }
         }
-        RecordView lost = waiting.remove(); // later ones of the same block say all that it said
+        RecordView lost = waiting.remove(); // Later records of the same block contain everything that this one did.
         errors.onError(
                 "journal",
                 new JournalException("journal retry queue overflowed (" + MAX_WAITING

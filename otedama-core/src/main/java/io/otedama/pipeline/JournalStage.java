@@ -48,20 +48,25 @@ final class JournalStage implements Stage {
     private final BestShareRecords bests;
     private final PipelineMetrics metrics;
 
-    /** Blocks of merged chains: one share solves each, others may repeat it. */
+    /** The merge-mined blocks already recorded. Each is recorded once, although further shares may solve it too. */
     private final Set<Hash256> solvedAlong = RecentMap.sharedSet(REMEMBERED_BLOCKS);
 
-    /** Slots of the ring, which are never given up: those from {@code count} on are left over from larger batches. */
+    /**
+     * The events of the current batch. They are ring buffer slots and are never cleared, so entries from {@code count}
+     * on are left over from larger batches.
+     */
     private final ShareEvent[] unflushed;
 
     private int count;
     private long batchMillis;
     private boolean reported;
 
-    /** Every event of the batch has its verdict since then: the stage before has finished all of them. */
+    /**
+     * The time by which every event of the batch had its verdict, because the previous stage had finished all of them.
+     */
     private long verdictNs;
 
-    /** When the oldest share of the batch was decoded; meaningful while {@link #hasShares}. */
+    /** When the oldest share of the batch was decoded; valid only while {@link #hasShares} is true. */
     private long oldestNs;
 
     private boolean hasShares;
@@ -94,7 +99,8 @@ final class JournalStage implements Stage {
         if (count == 0) {
             begin();
         }
-        unflushed[count++] = event; // also when it is refused: what precedes it may be in the journal
+        // Track the event even if it is rejected, because its preceding records may be in the journal.
+        unflushed[count++] = event;
         try {
             late.appendTo(journal, event);
             if (record == null) {
@@ -115,7 +121,7 @@ final class JournalStage implements Stage {
         }
     }
 
-    /** Two readings of the clock here and two at the flush, none for a share. */
+    /** Starts a batch. The clock is read twice here and twice at the flush, never per share. */
     private void begin() {
         batchMillis = clock.epochMillis();
         verdictNs = clock.nanoTime();
@@ -224,9 +230,10 @@ final class JournalStage implements Stage {
         }
     }
 
-    /** Nothing after {@code durable} is in the journal: it is as if it had never been appended. */
+    /** Rolls back everything after {@code durable}, as if it had never been appended. */
     private void takeBack(long durable, JournalException cause) {
-        for (int i = count - 1; i >= 0; i--) { // backwards: the late ones queue up in their old order
+        // Iterate backwards, so that the records enter the retry queue in their original order.
+        for (int i = count - 1; i >= 0; i--) {
             ShareEvent event = unflushed[i];
             if (event.journalSequence > durable) {
                 refuse(event, cause);
@@ -246,7 +253,7 @@ final class JournalStage implements Stage {
         }
     }
 
-    /** Once per batch: a full disk must not become a flood of reports. */
+    /** Reports a failure once per batch, so that a full disk does not cause a flood of reports. */
     private void report(JournalException e) {
         if (!reported) {
             reported = true;
@@ -262,7 +269,8 @@ final class JournalStage implements Stage {
                 bests.takeBack(event.worker);
             }
             Job job = event.candidate.job;
-            if (job != null && job.upstream() == null) { // a forwarded share must not be forwarded again
+            // A share that was forwarded upstream stays in the filter, so that it is not forwarded again.
+            if (job != null && job.upstream() == null) {
                 filter.remove(job.previousBlock(), event.candidate.headerHash);
             }
         } else if (event.recorded != null) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * that throws is never counted as done, so nobody uses the ledger afterwards.
  */
 final class LedgerBacklog {
-    /** Nearly a second of the shares of 100,000 miners, in 1.7 MB. When it is full, the pipeline waits. */
+    /** Nearly one second of shares from 100,000 miners, in 1.7 MB. When the queue is full, the pipeline blocks. */
     static final int CAPACITY = 16_384;
 
     private static final long FULL_PAUSE_NS = 100_000;
@@ -27,7 +27,7 @@ final class LedgerBacklog {
     private final Consumer<Throwable> onFailure;
     private final Thread thread = Threads.of("otedama-ledger", this::run);
 
-    /** Null in the slots of shares. */
+    /** The queued tasks; null in the slots that hold shares. */
     private @Nullable Task[] tasks = new Task[0];
 
     private ByteBuffer shares = LittleEndian.bytes(0);
@@ -60,7 +60,11 @@ final class LedgerBacklog {
         publishSlot();
     }
 
-    /** @param result is failed by {@link #close} if the work never finishes */
+    /**
+     * Queues a task.
+     *
+     * @param result completed exceptionally by {@link #close} if the work never finishes
+     */
     void add(Runnable work, @Nullable CompletableFuture<?> result) {
         int slot = claimSlot();
         tasks[slot] = new Task(work, result);
@@ -82,7 +86,7 @@ final class LedgerBacklog {
         return slotOf(added);
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is a single writer.
     private void publishSlot() {
         added++;
         LockSupport.unpark(thread);
@@ -92,7 +96,7 @@ final class LedgerBacklog {
         return (int) (position % CAPACITY);
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is a single writer.
     private void run() {
         ShareRecord share = new ShareRecord();
         try {
@@ -122,8 +126,8 @@ final class LedgerBacklog {
     }
 
     /**
-     * Waits for the queued work, ends the thread, and fails the results of work that did not finish. Call it after the
-     * pipeline's threads have ended.
+     * Waits for the queued work, stops the thread, and fails the results of work that did not finish. Call it after the
+     * pipeline's threads have stopped.
      */
     void close(long waitMs) {
         closing = true;

@@ -17,7 +17,10 @@ public final class MergedGate implements BooksGate {
     private final MergedBooks merged;
 
     /**
-     * @param merged which the pipeline keeps up: {@link SharePipeline#merged}
+     * Creates the gate for one coin.
+     *
+     * @param merged the coin's ledger, which must be registered with {@link SharePipeline#merged} so that the pipeline
+     *     updates it
      */
     public MergedGate(SharePipeline pipeline, MergedBooks merged) {
         this.pipeline = pipeline;

@@ -22,38 +22,41 @@ final class PatientWaitStrategy implements WaitStrategy {
     private static final int SPINS = 100;
     private static final long NAP_NS = 20_000;
 
-    /** How long a batch waits for company. With the system's timer slack it is half as much again. */
+    /** How long a batch waits for more events. The system's timer slack adds about half as much again. */
     private static final long GATHER_NS = 100_000;
 
-    /** A batch after one that was at least as large waits; a pool with little to do answers at once. */
+    /**
+     * A batch waits only if the previous one had at least this many events, so that a lightly loaded pool responds at
+     * once.
+     */
     private static final long BUSY_BATCH = 4;
 
-    /** A batch that is larger waits no longer. */
+    /** A batch of this size does not wait for more events. */
     private static final long ENOUGH = 64;
 
     private final Object published = new Object();
     private final AtomicInteger holds = new AtomicInteger();
 
-    /** Threads in {@link #published}'s wait, or about to be; changed under its lock. */
+    /** The number of threads that wait on {@link #published} or are about to. Changed only under its lock. */
     private volatile int sleepers;
 
     private volatile boolean gathers;
     private long batchStart;
 
     /**
-     * From now on the first stage waits a moment before it takes a batch that is small for how much is going on: one flush
-     * to disk then does for more. Only when that stage has one thread.
+     * Makes the first stage wait briefly before it takes a small batch under load, so that one fsync covers more
+     * events. Use it only if that stage has a single thread.
      */
     void gatherBatches() {
         gathers = true;
     }
 
-    /** Nobody is woken until {@link #release}, which must follow soon. Any thread, any number of times. */
+    /** Suppresses wake-ups until {@link #release}, which must follow soon. Thread-safe; holds may overlap. */
     void hold() {
         holds.incrementAndGet();
     }
 
-    /** Ends one hold and wakes who sleeps. */
+    /** Releases one hold and wakes the sleeping consumers. */
     void release() {
         holds.decrementAndGet();
         wake();
@@ -81,7 +84,7 @@ final class PatientWaitStrategy implements WaitStrategy {
         return available;
     }
 
-    /** One thread: the stage that writes to disk. */
+    /** Waits briefly for a larger batch under load. Called by a single thread: the stage that writes to disk. */
     private void gather(long sequence, Sequence cursor) {
         boolean busy = sequence - batchStart >= BUSY_BATCH;
         batchStart = sequence;
@@ -90,11 +93,11 @@ final class PatientWaitStrategy implements WaitStrategy {
         }
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // under the lock
+    @SuppressWarnings("NonAtomicVolatileUpdate") // The counter is updated under the lock.
     private void sleep(long sequence, Sequence cursor, SequenceBarrier barrier)
             throws AlertException, InterruptedException {
         synchronized (published) {
-            sleepers++; // before the cursor is looked at again: a publisher does the two in the other order
+            sleepers++; // Increment before re-reading the cursor. A publisher does the two in the opposite order.
             try {
                 VarHandle.fullFence();
                 while (cursor.get() < sequence) {
@@ -114,7 +117,7 @@ final class PatientWaitStrategy implements WaitStrategy {
         }
     }
 
-    /** Wakes who sleeps, held or not. */
+    /** Wakes the sleeping consumers, regardless of holds. */
     void wake() {
         VarHandle.fullFence();
         if (sleepers > 0) {

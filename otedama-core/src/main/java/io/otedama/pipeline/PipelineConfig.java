@@ -30,7 +30,7 @@ public record PipelineConfig(
         int duplicateCapacity,
         int maxSharesPerBlock,
         int maxBatch) {
-    /** The default of {@link #maxBatch}: a commit never waits for a whole ring. */
+    /** The default of {@link #maxBatch}. It keeps a commit from waiting for a whole ring buffer of shares. */
     public static final int MAX_BATCH = 512;
 
     private static final int FEW_CORES = 4;
@@ -40,7 +40,7 @@ public record PipelineConfig(
     public enum WaitMode {
         /** Blocks on a lock. Uses the least CPU, which suits shared hosts. */
         BLOCKING,
-        /** Spins, yields, then naps about 100 µs. */
+        /** Spins, yields, then sleeps for about 100 µs. */
         SLEEPING,
         /** Spins and yields: uses a core even when idle. */
         YIELDING,
@@ -72,7 +72,7 @@ public record PipelineConfig(
         checks.throwIfAny();
     }
 
-    /** With the default {@link #maxBatch}. */
+    /** Creates a configuration with the default {@link #maxBatch}. */
     public PipelineConfig(
             int ringSize,
             WaitMode waitMode,

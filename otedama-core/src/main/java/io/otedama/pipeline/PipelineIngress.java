@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class PipelineIngress implements MinerIngress {
-    // what all lanes share
+    // State shared by all lanes.
     final SharePipeline pipeline;
     final SessionTerms terms;
     final JobTable jobs;
@@ -63,7 +63,7 @@ public final class PipelineIngress implements MinerIngress {
         this.metrics = metrics;
     }
 
-    /** Before the first front end is attached: the guard of the pool. */
+    /** Sets the pool's guard (rate limiter and ban manager). Call before the first front end is attached. */
     public void protect(Guard poolGuard) {
         guard = poolGuard;
     }
@@ -74,7 +74,7 @@ public final class PipelineIngress implements MinerIngress {
         return own == null ? MinerIngress.super.guard() : own;
     }
 
-    /** Before the first front end is attached: miners may bring work of their own. */
+    /** Allows miners to submit custom jobs of their own. Call before the first front end is attached. */
     public void offer(@Nullable CustomJobs jobs) {
         customJobs = jobs;
     }
@@ -84,7 +84,7 @@ public final class PipelineIngress implements MinerIngress {
         return customJobs;
     }
 
-    /** Grants no extranonce that would lengthen the coinbase. Call before the first front end is attached. */
+    /** Disallows extranonces that would lengthen the coinbase. Call before the first front end is attached. */
     public void refuseWideExtranonces() {
         wideExtranonces = false;
     }
@@ -125,7 +125,7 @@ public final class PipelineIngress implements MinerIngress {
         listeners.add(listener);
     }
 
-    /** Tells every front end, whatever one of them throws; job thread only. */
+    /** Notifies every front end of a job, even if one of them throws. Call it only on the job thread. */
     public void announce(Job job) {
         for (JobListener listener : listeners) {
             try {
@@ -141,7 +141,7 @@ public final class PipelineIngress implements MinerIngress {
         stopping = true;
     }
 
-    /** Waits until the event loops have brought every parked share into the ring; false when that took longer. */
+    /** Waits until the event loops have moved every parked share into the ring buffer. Returns false on timeout. */
     public boolean awaitUnparked(long timeoutMs) {
         return SharePipeline.await(() -> parked() <= 0 || pipeline.isStopped(), timeoutMs);
     }
@@ -152,12 +152,12 @@ public final class PipelineIngress implements MinerIngress {
         return parked.get() + (puzzles == null ? 0 : puzzles.unfinished());
     }
 
-    /** Sessions open now, by what their clients say they are. */
+    /** Returns the counts of open sessions by the client software that they report. */
     public ClientCensus clients() {
         return clients;
     }
 
-    /** Sessions open now. */
+    /** Returns the number of open sessions. */
     public int connections() {
         return pipeline.sessions.get();
     }

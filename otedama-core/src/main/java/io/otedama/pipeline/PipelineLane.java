@@ -96,7 +96,7 @@ final class PipelineLane implements IngressLane {
         }
         try {
             return verdict.isAccepted() ? enter(session, s, receivedNs) : rejectHashed(session, s.worker, verdict);
-        } finally { // a block goes out whatever fails, but behind its share: the books have to see that first
+        } finally { // Submit a block whatever else fails, but only after its share, which the ledger has to see first.
             ValidateStage.handOver(scratch);
         }
     }
@@ -110,7 +110,7 @@ final class PipelineLane implements IngressLane {
 
     private ShareVerdict enter(MinerSession session, ShareSubmission s, long receivedNs) {
         if (session.isParked()) {
-            // One share may wait; the front end should not have read on.
+            // Only one share per session may be parked; the front end should have stopped reading.
             return validator == null
                     ? refused(s.worker, ShareVerdict.OVERLOADED)
                     : rejectHashed(session, s.worker, ShareVerdict.OVERLOADED);
@@ -135,7 +135,7 @@ final class PipelineLane implements IngressLane {
         }
     }
 
-    /** Fills the scratch candidate; a reason when no header can be built at all. */
+    /** Fills the scratch candidate. Returns a rejection if no header can be built at all, or else null. */
     private @Nullable ShareVerdict take(MinerSession session, ShareSubmission s) {
         Job custom = s.customJob;
         int size = custom == null ? session.extranonce2Size() : CustomJobs.EXTRANONCE2_BYTES;
@@ -169,7 +169,10 @@ final class PipelineLane implements IngressLane {
         return null;
     }
 
-    /** A whole version is put into the header as it is: whatever the rules say of its bits, it may solve a block. */
+    /**
+     * Returns the mask for the submitted version bits. A full version goes into the header unchanged, because it may
+     * solve a block even if its bits violate the mask.
+     */
     private static int versionMask(MinerSession session, ShareSubmission s) {
         if (s.isWholeVersion) {
             return ALL_BITS;
@@ -194,7 +197,9 @@ final class PipelineLane implements IngressLane {
         return ingress.stopping ? ShareVerdict.STOPPING : null;
     }
 
-    /** The wall clock, which two hours of leeway need not look at for every share. */
+    /**
+     * Returns the cached wall-clock time. With two hours of tolerance for ntime, it need not be read for every share.
+     */
     private long wallSeconds(long nowNs) {
         if (wallSeconds == 0 || nowNs - wallReadNs >= WALL_READ_NS) {
             wallReadNs = nowNs;
@@ -263,7 +268,10 @@ final class PipelineLane implements IngressLane {
         return true;
     }
 
-    /** The miner is gone before there was room for this share. Nobody is owed an answer, but it may be a block. */
+    /**
+     * Drops a parked share whose miner disconnected before a slot was free. No response is due, but the share may be a
+     * block.
+     */
     private void abandon(@Nullable ParkedShare share) {
         if (share == null) {
             return;

@@ -18,20 +18,26 @@ final class PipelineMetrics {
     final Counter parked;
     final Counter records;
 
-    /** Waiting time of the oldest share of each batch, from decoding to its verdict: one sample per batch, the longest. */
+    /** The time from decoding a share to its verdict. One sample per batch, for its oldest share. */
     final LatencyRecorder verdictLatency;
 
-    /** From the verdicts of a batch to their records being durable: the same for all of it, so one sample per batch. */
+    /**
+     * The time from a batch's verdicts until its records are durable. It is the same for the whole batch, so there is
+     * one sample per batch.
+     */
     final LatencyRecorder journalLatency;
 
-    /** From durable to on its way to the event loops, of the oldest share of each batch: one sample per batch. */
+    /**
+     * The time from a share being durable until its response is handed to the event loop. One sample per batch, for its
+     * oldest share.
+     */
     final LatencyRecorder replyLatency;
 
     final LatencyRecorder flushLatency;
     final LatencyRecorder parkedLatency;
     final Counter journalFailures;
 
-    /** When the batch began that is being written, 0 when none is. Written by the journal's thread. */
+    /** When the write of the current batch started; 0 if none is in progress. Written by the journal's thread. */
     private volatile long commitSinceNs;
 
     PipelineMetrics(MetricsSink sink) {
@@ -59,7 +65,7 @@ final class PipelineMetrics {
         records = sink.counter("pipeline.records", "Journal records other than shares");
     }
 
-    /** A batch is being written from now on. */
+    /** Marks the start of a batch's journal write. */
     void commitBegins(long nowNs) {
         commitSinceNs = nowNs == 0 ? 1 : nowNs;
     }
@@ -68,7 +74,7 @@ final class PipelineMetrics {
         commitSinceNs = 0;
     }
 
-    /** How long the batch under way has taken so far, 0 when there is none. Thread-safe. */
+    /** Returns how long the current batch's write has taken so far, or 0 if none is in progress. Thread-safe. */
     long commitNs(long nowNs) {
         long since = commitSinceNs;
         return since == 0 ? 0 : Math.max(0, nowNs - since);

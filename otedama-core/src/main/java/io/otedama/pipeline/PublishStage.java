@@ -33,7 +33,7 @@ final class PublishStage implements Stage {
         event.clear();
     }
 
-    /** One reading does for a batch: its answers are on their way together. */
+    /** Returns the time, reading the clock once per batch: its responses are sent together. */
     private long nowNs() {
         if (!clockRead) {
             clockRead = true;

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * rejected without the expensive hash and passes the rest to the {@link PuzzleVerifier}. Not thread-safe; never blocks.
  */
 final class PuzzleLane implements IngressLane {
-    /** Older repeats cost one hash and are then rejected by the duplicate filter. */
+    /**
+     * The number of recent attempts that are kept per session. An older repeat costs one hash and is then rejected by
+     * the duplicate filter.
+     */
     private static final int REMEMBERED_ATTEMPTS = 16;
 
     private final PipelineIngress ingress;
@@ -81,7 +84,8 @@ final class PuzzleLane implements IngressLane {
         ShareVerdict ifValid = verdictIfValid(job, puzzle, target, attempt);
         boolean claimsBlock = job.networkTarget().isMetBy(attempt.claimedProof());
         if (!ifValid.isAccepted() && !claimsBlock) {
-            if (ifValid == ShareVerdict.STALE && ingress.jobs.isCurrent(job)) { // withdrawn without a successor
+            // The job was withdrawn without a successor.
+            if (ifValid == ShareVerdict.STALE && ingress.jobs.isCurrent(job)) {
                 reportUnverified(session, worker, target, ifValid);
             }
             return ifValid;
@@ -102,7 +106,10 @@ final class PuzzleLane implements IngressLane {
         return ShareVerdict.PENDING;
     }
 
-    /** A claimed proof costs nothing, so it is evidence of lost work only from a sender whose last share was valid. */
+    /**
+     * Reports an unverified share as lost work. A claimed proof costs nothing to forge, so it counts only from a sender
+     * whose last share was valid.
+     */
     private void reportUnverified(MinerSession session, Worker worker, ShareTarget target, ShareVerdict verdict) {
         Sender sender = senders.get(session);
         if (sender != null && sender.proven.get()) {
@@ -128,7 +135,10 @@ final class PuzzleLane implements IngressLane {
         return target.target().isMetBy(attempt.claimedProof()) ? ShareVerdict.ACCEPTED : ShareVerdict.LOW_DIFFICULTY;
     }
 
-    /** Nothing is ever parked here: a share that finds the ring buffer full waits on its verifier thread. */
+    /**
+     * Always succeeds, because this lane never parks a share: one that finds the ring buffer full waits on its verifier
+     * thread.
+     */
     @Override
     public boolean retryParked(MinerSession session) {
         return true;

@@ -24,7 +24,7 @@ record PuzzleShare(
         boolean claimsBlock,
         long receivedNs) {
     /**
-     * Who sent a share, and where its verdict goes.
+     * The sender of a share, and the destination of its verdict.
      *
      * @param proven whether the session's last verified share was correct; all shares of the session refer to the same
      *     flag

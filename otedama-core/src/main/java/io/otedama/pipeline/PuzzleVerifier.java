@@ -48,7 +48,8 @@ final class PuzzleVerifier implements AutoCloseable {
     /** Queues a share on its session's event loop, or returns false if too many are waiting. */
     boolean offer(PuzzleShare share) {
         PuzzleShare.Origin origin = share.origin();
-        origin.worker().retain(); // until the last stage has counted the share, even if the miner disconnects
+        // Retain the worker until the last stage has counted the share, even if the miner disconnects.
+        origin.worker().retain();
         unfinished.incrementAndGet();
         boolean proven = origin.proven().get();
         boolean queued = queue.offer(share, proven, share.claimsBlock());
@@ -85,7 +86,7 @@ final class PuzzleVerifier implements AutoCloseable {
             boolean correct = share.attempt().verify();
             long endNs = clock.nanoTime();
             queue.onHashed(endNs - startNs);
-            if (correct) { // forgeries must not raise the difficulty of honest miners
+            if (correct) { // Forgeries must not raise the difficulty of honest miners.
                 load.onVerified(1, startNs, endNs);
             }
             share.origin().proven().set(correct);
@@ -95,13 +96,17 @@ final class PuzzleVerifier implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             pipeline.errors.onError("share verification", e, false);
             load.onRejected(false, startNs);
-            return new Outcome(ShareVerdict.OVERLOADED, false); // not the miner's fault, and never credited unverified
+            // The miner is not at fault, but a share is never credited unverified.
+            return new Outcome(ShareVerdict.OVERLOADED, false);
         }
     }
 
     private record Outcome(ShareVerdict verdict, boolean isBlock) {}
 
-    /** The ledger should see a share before its block, but a block never waits for room in the ring buffer. */
+    /**
+     * Publishes a verified share and submits its block, if it solves one. The ledger should see a share before its
+     * block, but a block never waits for a free slot in the ring buffer.
+     */
     private void finish(PuzzleShare share, Outcome outcome) {
         boolean published = tryPublish(share, outcome);
         if (outcome.isBlock()) {

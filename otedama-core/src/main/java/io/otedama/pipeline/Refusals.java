@@ -38,7 +38,7 @@ public final class Refusals {
     /**
      * Updates the state after the ledger has applied a record.
      *
-     * @param byShare whether that was a share, which changes no balance
+     * @param byShare whether the record was a share, which changes no balance
      */
     void onBooks(Accounting books, boolean byShare) {
         if (reserveIgnored) {
@@ -67,7 +67,12 @@ public final class Refusals {
                     .because(
                             "the payout reserve is exhausted, so all shares are rejected",
                             "Raise reserve= in payout and restart, or wait for a block.")
-                    .with("balance", Math.min(balance, 0)); // shares are booked later
+                    .with(
+                            "balance",
+                            Math.min(
+                                    balance,
+                                    0)); // Shares are debited from the reserve later, so the ledger may still show a
+                                         // positive balance.
         }
         ComponentHealth health = balance < book.deposit() / LITTLE
                 ? ComponentHealth.degraded(
@@ -98,7 +103,7 @@ public final class Refusals {
         return filterFull;
     }
 
-    /** Null when the payout scheme needs no reserve. */
+    /** Returns the health of the reserve, or null if the payout scheme needs none. */
     public @Nullable ComponentHealth reserve() {
         return reserve;
     }

@@ -16,7 +16,7 @@ final class ReplyStage implements Stage {
     private final PipelineMetrics metrics;
     private final PoolClock clock;
 
-    /** Of this batch's first share with a record, which waits longest; 0 when there is none. */
+    /** When the batch's first journaled share became durable; 0 if there is none. That share waits longest. */
     private long oldestJournaledNs;
 
     ReplyStage(PipelineMetrics metrics, PoolClock clock) {

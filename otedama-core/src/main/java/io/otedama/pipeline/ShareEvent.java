@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code SHARE} holds a share candidate with its session, worker and response token. It is given a verdict,
- *       journaled as a share record and answered.
+ *       journaled as a share record, and its response is queued.
  *   <li>{@code RECORD} holds a complete journal record (job, split, block status, payment, configuration or boot). Its
  *       future is completed with the record's sequence number.
  *   <li>{@code QUERY} holds a task that reads the ledger between two records. Its future is completed with the result.
@@ -40,7 +40,7 @@ final class ShareEvent {
 
     Kind kind = Kind.NONE;
 
-    // SHARE
+    // Fields of a SHARE event.
     final ShareCandidate candidate = new ShareCandidate();
     final ByteBuffer shareBytes = LittleEndian.bytes(ShareRecord.BYTES);
     final ShareRecord shareRecord = new ShareRecord();
@@ -58,15 +58,18 @@ final class ShareEvent {
     long token;
     long receivedNs;
 
-    /** When its record became durable; 0 when it has none. */
+    /** When the share's record became durable; 0 if it has none. */
     long journaledNs;
 
     boolean needsValidation;
 
-    /** In the journal right before the event's own record: late records, the introduction of a new worker. Mostly empty. */
+    /**
+     * The records journaled directly before the event's own, such as retried records and the registration of a new
+     * worker. Usually empty.
+     */
     final List<RecordView> preceding = new ArrayList<>(0);
 
-    // RECORD
+    // Fields of a RECORD event.
     @Nullable
     RecordView record;
 
@@ -76,19 +79,19 @@ final class ShareEvent {
     @Nullable
     CompletableFuture<Long> recorded;
 
-    // QUERY
+    // Fields of a QUERY event.
     @Nullable
     Runnable query;
 
     @Nullable
     CompletableFuture<?> answer;
 
-    /** Sequence of the record in the journal, 0 when none was written. */
+    /** The journal sequence of the event's record; 0 if none was written. */
     long journalSequence;
 
     /**
-     * Takes a share's references. What the slot holds already is not written again: a collector that watches references
-     * between old objects has to look at every one that is written.
+     * Fills the slot with a share's references. Unchanged references are not written again, because each write to an
+     * old-generation object adds work for the garbage collector.
      */
     void fill(MinerSession from, @Nullable Worker claimant, ReplyQueue back, boolean validate) {
         ShareVerdict first = validate ? ShareVerdict.PENDING : ShareVerdict.ACCEPTED;
@@ -106,7 +109,7 @@ final class ShareEvent {
         needsValidation = validate;
     }
 
-    /** Writes the share record, but for its sequence. */
+    /** Encodes the share record, except for its sequence. */
     void encodeShare(long epochMillis, Job solved, Worker creditedWorker, ShareTarget target) {
         UpstreamWork upstream = solved.upstream();
         int ownFlags = candidate.isBlock ? ShareRecord.FLAG_BLOCK : 0;
@@ -122,7 +125,7 @@ final class ShareEvent {
                 solved.bits());
     }
 
-    /** Nobody will ever process this slot: tells those who wait for it. */
+    /** Fails the futures of a slot that will never be processed. */
     void abandon(RuntimeException cause) {
         if (recorded != null) {
             recorded.completeExceptionally(cause);
@@ -132,7 +135,10 @@ final class ShareEvent {
         }
     }
 
-    /** Keeps nothing alive until the slot is used again, but for what lives as long as the pool. */
+    /**
+     * Drops the slot's references so that they can be garbage-collected, except those to objects that live as long as
+     * the pool.
+     */
     void clear() {
         candidate.clear();
         session = null;

@@ -54,22 +54,28 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private static final long WAIT_STEP_NS = 100_000;
     private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
 
-    /** A batch that is being written for longer is on a disk that hangs. */
+    /** A batch write that takes longer than this indicates a hung disk. */
     private static final long MAX_COMMIT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** One slot in so many is not for shares: while they wait for a disk, jobs, blocks and payments still find room. */
+    /**
+     * One slot in this many is reserved, so that jobs, blocks and payments still get a slot while shares wait for the
+     * disk.
+     */
     private static final int RESERVED_PART = 16;
 
     final RingBuffer<ShareEvent> ring;
     private final int maxBatch;
 
-    /** Slots that shares leave free. */
+    /** The number of slots that ordinary shares must leave free. */
     private final int reserved;
 
-    /** Those of them that only records take; the others are for questions and the shares of blocks as well. */
+    /**
+     * The number of reserved slots that only records may use. The rest are also open to queries and to shares that
+     * solve a block.
+     */
     private final int forRecords;
 
-    /** Null when the stages wait in a way that needs no waking. */
+    /** The blocking wait strategy; null if the stages use one that needs no wake-up. */
     final @Nullable PatientWaitStrategy patient;
 
     final PipelineMetrics metrics;
@@ -105,7 +111,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         this(config, algorithm, journal, accounting, filter, clock, sink, errors, journal::retain);
     }
 
-    /** @param retain periodically receives the oldest journal sequence that the ledger may need to read again */
+    /**
+     * Creates the pipeline.
+     *
+     * @param retain periodically receives the oldest journal sequence that the ledger may need to read again
+     */
     public SharePipeline(
             PipelineConfig config,
             ProofOfWork algorithm,
@@ -153,7 +163,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return config.waitMode().newStrategy();
     }
 
-    /** Returns what the stages behind them wait for. */
+    /** Adds the validator stages, and returns the barrier on which the following stages wait. */
     private SequenceBarrier addValidators(int count) {
         SequenceBarrier entry = ring.newBarrier();
         if (quickest == null) {
@@ -202,17 +212,20 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return journal;
     }
 
-    /** Slots of the ring. */
+    /** Returns the number of slots in the ring buffer. */
     public int ringSize() {
         return ring.getBufferSize();
     }
 
-    /** Slots that are taken now: what has entered and not yet left the last stage. Thread-safe. */
+    /** Returns the number of slots in use, that is, the events that have not left the last stage yet. Thread-safe. */
     public long ringUsed() {
         return ring.getBufferSize() - ring.remainingCapacity();
     }
 
-    /** Nanoseconds since the batch that is being written began; a disk that hangs shows here. 0 between batches. Thread-safe. */
+    /**
+     * Returns how long the current batch's journal write has taken, in nanoseconds; 0 between batches. A hung disk
+     * shows here. Thread-safe.
+     */
     public long commitNs() {
         return metrics.commitNs(clock.nanoTime());
     }
@@ -232,7 +245,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return verifierLoad.problem(component, clock.nanoTime());
     }
 
-    /** True when shares are validated in the ring and not on the lanes. */
+    /** Returns whether shares are validated by the pipeline's threads rather than on the lanes. */
     public boolean validatesInRing() {
         return quickest != null;
     }
@@ -247,7 +260,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return refusals;
     }
 
-    /** Hashrate of all credited work. */
+    /** Returns the hashrate estimate of all credited work. */
     public HashrateEstimate hashrate() {
         return metrics.poolHashrate;
     }
@@ -261,7 +274,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * not be called from a pipeline thread.
      *
      * @param record complete except for its sequence; do not modify it afterwards
-     * @param job the job that a job record is about, else null
+     * @param job the job of a job record; null for other records
      * @return completes with the sequence once the record is durable, or exceptionally if it could not be written
      */
     public CompletableFuture<Long> publish(RecordView record, @Nullable Job job) {
@@ -290,7 +303,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             event.query = () -> {
                 try {
                     answer.complete(question.apply(accounting));
-                } catch (Throwable e) { // a question that fails is the asker's problem, never the pipeline's
+                } catch (Throwable e) { // A failed query is reported to its caller and never stops the pipeline.
                     answer.completeExceptionally(e);
                 }
             };
@@ -303,8 +316,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /**
-     * @param leave slots that stay free
-     * @param givesUp asked while there is no room
+     * Claims a slot, fills it and publishes it, waiting while none is free. Returns false if the pipeline has stopped
+     * or the wait was abandoned.
+     *
+     * @param leave the number of slots that must stay free
+     * @param givesUp polled while no slot is free; true abandons the wait
      */
     private boolean claimed(int leave, BooleanSupplier givesUp, Consumer<ShareEvent> fill) {
         while (!isStopped()) {
@@ -312,8 +328,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             if (sequence >= 0) {
                 fill.accept(ring.get(sequence));
                 ring.publish(sequence);
-                wake(); // a found block's record does not wait for the end of a loop's turn
-                return !closed; // the walk of close() may have passed it already
+                wake(); // A found block's record must not wait for the end of an event loop's iteration.
+                return !closed; // close() may already have passed this slot while failing the pending events.
             }
             if (givesUp.getAsBoolean()) {
                 return false;
@@ -323,7 +339,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return false;
     }
 
-    /** Wakes the stages, held or not. */
+    /** Wakes the stages, regardless of holds. */
     private void wake() {
         Optional.ofNullable(patient).ifPresent(PatientWaitStrategy::wake);
     }
@@ -343,13 +359,17 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /**
      * Claims a slot for a share without blocking; -1 if none is free.
      *
-     * @param isBlock whether it may use the reserve, because the ledger must see this share before its block's record
+     * @param isBlock whether it may use reserved slots, because the ledger must see this share before its block's
+     *     record
      */
     long tryNextForShare(boolean isBlock) {
         return tryNext(isBlock ? forRecords : reserved);
     }
 
-    /** Threads that ask at the same moment may each take one slot too many. */
+    /**
+     * Claims a slot if more than {@code keepFree} are free, or returns -1. Concurrent callers may each take one slot
+     * too many.
+     */
     private long tryNext(int leave) {
         try {
             return ring.hasAvailableCapacity(leave + 1) ? ring.tryNext() : -1;
@@ -361,14 +381,14 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /**
      * Waits until everything that is in the ring now has passed the last stage and reached the ledger.
      *
-     * @return false when that took longer
+     * @return false on timeout
      */
     public boolean drain(long timeoutMs) {
         long cursor = ring.getCursor();
         return await(() -> (last.get() >= cursor && backlog.isEmpty()) || failed.get(), timeoutMs) && !failed.get();
     }
 
-    /** False when it did not come about in time. */
+    /** Polls until a condition holds. Returns false on timeout. */
     static boolean await(BooleanSupplier done, long timeoutMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (!done.getAsBoolean()) {
@@ -380,7 +400,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return true;
     }
 
-    /** Ends the threads; what is still in the ring is not processed. */
+    /** Stops the threads. Events that are still in the ring buffer are not processed. */
     @Override
     public void close() {
         closed = true;
@@ -433,7 +453,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             if (batchStart < 0) {
                 batchStart = sequence;
             }
-            // a failed stage's sequence moves on all the same: what lies behind it must not take that for success
+            // A failed stage's sequence still advances, and the following stages must not mistake that for success.
             if (!endOfBatch || failed.get()) {
                 return;
             }

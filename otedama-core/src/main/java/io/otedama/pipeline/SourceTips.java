@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceTips {
 
-    /** @param upstream null for the pool's own nodes */
+    /**
+     * A work source's current tip.
+     *
+     * @param upstream null for the pool's own nodes
+     */
     private record Tip(Hash256 block, @Nullable UpstreamWork upstream) {
         boolean mayEarnCredit() {
             return upstream == null || upstream.isLive();
@@ -27,10 +31,10 @@ final class SourceTips {
     private final DuplicateFilter filter;
     private final Map<String, Tip> bySource = new HashMap<>();
 
-    /** The job with which each tip last entered the filter. */
+    /** The number of the job with which each tip last entered the filter. */
     private final Map<Hash256, Long> firstJobs = new HashMap<>();
 
-    /** The greatest of them, which spares nearly every share the lookup. */
+    /** The highest value in {@link #firstJobs}, which lets nearly every share skip the lookup. */
     private long latestFirstJob;
 
     SourceTips(DuplicateFilter filter) {

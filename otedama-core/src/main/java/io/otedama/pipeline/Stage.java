@@ -7,7 +7,7 @@ package io.otedama.pipeline;
 interface Stage {
     void onEvent(ShareEvent event);
 
-    /** All events of this batch have passed {@link #onEvent}. */
+    /** Called after all events of a batch have passed {@link #onEvent}. */
     default void onBatchEnd() {}
 
     /** Called at shutdown, after the last event. */

@@ -18,10 +18,13 @@ import io.otedama.spi.PoolClock;
  */
 @SuppressWarnings("removal")
 final class ValidateStage implements EventHandler<ShareEvent> {
-    /** No processor has more lanes. */
+    /** The maximum number of SIMD lanes of any CPU. */
     private static final int MOST = 16;
 
-    /** A pool with fewer shares needs no more speed, and one that starts has other things to do. */
+    /**
+     * The SIMD benchmark runs only after this many shares: a pool with fewer needs no speedup, and it should not
+     * compete with startup.
+     */
     private static final int SHARES_BEFORE_TRIAL = 1_000;
 
     private final Quickest quickest;
@@ -41,7 +44,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
     static final class Quickest {
         private volatile ProofOfWork algorithm;
 
-        /** Headers that are hashed at once where so many wait. */
+        /** The number of headers that are hashed at once when enough are queued. */
         volatile int lanes = 1;
 
         Quickest(ProofOfWork algorithm) {
@@ -97,7 +100,10 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         }
     }
 
-    /** Hands a solved candidate to its job's sinks, right after validation, here or on a lane, and before every other rule. */
+    /**
+     * Passes a solved candidate to its job's sinks. Called right after validation, here or on a lane, and before any
+     * other rule is applied.
+     */
     static void handOver(ShareCandidate candidate) {
         Job job = candidate.job;
         if (!candidate.isSolution || job == null) {

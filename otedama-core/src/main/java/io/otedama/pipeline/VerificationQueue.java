@@ -67,7 +67,7 @@ final class VerificationQueue<T> {
         this.threads = threads;
     }
 
-    /** Queues a share, or returns false if its line already holds as much work as it may. */
+    /** Queues a share, or returns false if the queue for its kind of session is full. */
     synchronized boolean offer(T share, boolean fromProvenSession, boolean claimsBlock) {
         if (closed || !(fromProvenSession ? proven : newcomers).offer(share, claimsBlock)) {
             return false;

@@ -29,7 +29,7 @@ final class VerifierLoad {
     static final long REPORT_REJECTIONS_NS = TimeUnit.MINUTES.toNanos(5);
     static final long MAX_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
 
-    /** A longer hash was interrupted by a suspended process or a clock step. */
+    /** A hash that took longer than this is assumed to have been interrupted by a suspended process or a clock step. */
     private static final long MAX_HASH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final double SATURATED = 0.95;
@@ -130,7 +130,7 @@ final class VerifierLoad {
 
     private synchronized void endWindow(long nowNs) {
         if (nowNs - window.startNs < WINDOW_NS) {
-            return; // another thread was first
+            return; // Another thread has already ended the window.
         }
         if (window.restart(nowNs) >= SATURATED) {
             onOverload(nowNs);

@@ -29,7 +29,9 @@ public interface LoginPlugin extends Plugin<LoginPlugin.Opener> {
     @FunctionalInterface
     interface Opener {
         /**
-         * @throws Exception when it cannot be opened; then the pool does not start
+         * Opens the authenticator.
+         *
+         * @throws Exception if it cannot be opened, in which case the pool does not start
          */
         MinerAuthenticator open(Network chain) throws Exception;
     }

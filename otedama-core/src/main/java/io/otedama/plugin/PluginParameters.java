@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * values are treated as secrets and never appear in messages. Not thread-safe, except for {@link #hide}.
  */
 public final class PluginParameters {
-    /** The password in a URL, which a library may repeat without the rest. */
+    /** Matches the password in a URL, which a library may log without the rest of the URL. */
     private static final Pattern IN_URL =
             Pattern.compile("(?i)://[^/@:]*:([^/]+)@|(?:password|secret|token|key)=([^&;]+)");
 
@@ -28,13 +28,15 @@ public final class PluginParameters {
     private final Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final List<ConfigProblem> problems = new ArrayList<>();
 
-    /** Keys by their texts, the longest text first: it may contain another. */
+    /** Maps each secret value to its key, longest value first, because it may contain a shorter one. */
     private final Map<String, String> secrets = new ConcurrentSkipListMap<>(
             Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /**
+     * Creates the parameters of one plug-in.
+     *
      * @param setting the prefix for keys in error messages, such as {@code login.customers}
-     * @param given values by key
+     * @param given the values by key
      */
     public PluginParameters(String setting, Map<String, String> given) {
         this.setting = setting;

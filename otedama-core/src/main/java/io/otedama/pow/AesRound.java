@@ -8,7 +8,7 @@ final class AesRound {
     /** The S-box. */
     static final int[] BOX = box();
 
-    /** What a byte adds to the column that it comes to, by its row. */
+    /** The T-tables: a byte's contribution to its output column, for each row. */
     private static final int[] ROW_0 = row(0);
 
     private static final int[] ROW_1 = row(1);
@@ -17,7 +17,7 @@ final class AesRound {
 
     private AesRound() {}
 
-    /** Twice a byte, in the field of AES. */
+    /** Multiplies a byte by 2 in the AES field GF(2^8). */
     static int twice(int value) {
         return (value << 1 ^ (value >>> 7) * 0x11b) & 0xff;
     }
@@ -27,8 +27,8 @@ final class AesRound {
         int power = 1;
         int inverse = 1;
         do {
-            power ^= twice(power); // times 3, which has all others among its powers
-            inverse ^= inverse << 1; // divided by 3
+            power ^= twice(power); // Multiply by 3, which generates the field's multiplicative group.
+            inverse ^= inverse << 1; // Divide by 3.
             inverse ^= inverse << 2;
             inverse ^= inverse << 4;
             inverse = (inverse ^ (inverse >>> 7 & 1) * 0x09) & 0xff;
@@ -49,7 +49,10 @@ final class AesRound {
         return row;
     }
 
-    /** One column of the next state, without its key, from the columns beginning with the one in its place. */
+    /**
+     * Computes one column of the next state, without the round key. The arguments are the current columns, starting
+     * with the one in the same position.
+     */
     static int column(int a, int b, int c, int d) {
         return ROW_0[a & 0xff] ^ ROW_1[b >>> 8 & 0xff] ^ ROW_2[c >>> 16 & 0xff] ^ ROW_3[d >>> 24];
     }

@@ -4,7 +4,7 @@ package io.otedama.pow;
 final class Blake512 extends PaddedHash {
     private static final int ROUNDS = 16;
 
-    /** Digits of pi. */
+    /** The round constants, which are the leading digits of pi. */
     private static final long[] PI = {
         0x243F6A8885A308D3L, 0x13198A2E03707344L, 0xA4093822299F31D0L, 0x082EFA98EC4E6C89L,
         0x452821E638D01377L, 0xBE5466CF34E90C6CL, 0xC0AC29B7C97C50DDL, 0x3F84D5B5B5470917L,
@@ -12,13 +12,13 @@ final class Blake512 extends PaddedHash {
         0xBA7C9045F12C7F99L, 0x24A19947B3916CF7L, 0x0801F2E2858EFC16L, 0x636920D871574E69L
     };
 
-    /** Of SHA-512. */
+    /** The initialisation vector, which is that of SHA-512. */
     private static final long[] START = {
         0x6A09E667F3BCC908L, 0xBB67AE8584CAA73BL, 0x3C6EF372FE94F82BL, 0xA54FF53A5F1D36F1L,
         0x510E527FADE682D1L, 0x9B05688C2B3E6C1FL, 0x1F83D9ABFB41BD6BL, 0x5BE0CD19137E2179L
     };
 
-    /** Order of the message's words, by round. */
+    /** The permutation of the message words in each round. */
     private static final int[][] ORDER = {
         {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15},
         {14, 10, 4, 8, 9, 15, 13, 6, 1, 12, 0, 2, 11, 7, 5, 3},

@@ -4,10 +4,13 @@ package io.otedama.pow;
 final class Bmw512 extends PaddedHash {
     private static final int WORDS = 16;
 
-    /** The last step takes the chain for a message, and this for the chain. */
+    /**
+     * The base of the constant chaining value of the final compression, which takes the previous chaining value as its
+     * message.
+     */
     private static final long LAST = 0xaaaaaaaaaaaaaaa0L;
 
-    /** Which words each of the first sums takes, and whether they count as they are. */
+    /** The word indexes in each of the first sums. A negative index subtracts the word, and -16 stands for word 0. */
     private static final int[][] SUMS = {
         {5, -7, 10, 13, 14}, {6, -8, 11, 14, -15}, {0, 7, 9, -12, 15}, {0, -1, 8, -10, 13},
         {1, 2, 9, -11, -14}, {3, -2, 10, -12, 15}, {4, -16, -3, -11, 13}, {1, -4, -5, -12, -14},
@@ -15,7 +18,7 @@ final class Bmw512 extends PaddedHash {
         {1, 3, -6, -9, 10}, {2, 4, 7, 10, 11}, {3, -5, 8, -11, -12}, {12, -4, -6, -9, 13}
     };
 
-    /** Shifts right and left, and two rotations, of the functions s0 to s3. */
+    /** The right shift, the left shift and the two rotations of the functions s0 to s3. */
     private static final int[][] SHIFTS = {{1, 3, 4, 37}, {1, 2, 13, 43}, {2, 1, 19, 53}, {2, 2, 28, 59}};
 
     private static final int[] ROTATIONS = {5, 11, 27, 32, 37, 43, 53};

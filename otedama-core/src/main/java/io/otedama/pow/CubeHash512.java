@@ -35,7 +35,11 @@ final class CubeHash512 extends PaddedHash {
         rounds(ROUNDS);
     }
 
-    /** @param count an even number: words of the second half are back in their places after two rounds */
+    /**
+     * Applies rounds to the state.
+     *
+     * @param count must be even, because the words of the second half return to their positions only after two rounds
+     */
     private void rounds(int count) {
         for (int round = 0; round < count; round += 2) {
             half(7, 8, 0);
@@ -46,10 +50,10 @@ final class CubeHash512 extends PaddedHash {
     }
 
     /**
-     * Half a round, without loops: they would take longer than what they do.
+     * Applies half a round. It is unrolled because the loop overhead would exceed the work.
      *
-     * @param distance of words in the first half that change places
-     * @param moved by how much words of the second half are out of theirs
+     * @param distance the distance between the words of the first half that are swapped
+     * @param moved the XOR offset by which the words of the second half are currently displaced
      */
     private void half(int rotation, int distance, int moved) {
         int other = 12 - distance;

@@ -4,7 +4,7 @@ package io.otedama.pow;
 final class Echo512 extends PaddedHash {
     private static final int ROUNDS = 10;
 
-    /** Of the chain; the message of a block is as long. */
+    /** The length of the chaining value in 32-bit words, which is also that of a message block. */
     private static final int HALF = 32;
 
     private final int[] chain = new int[HALF];
@@ -45,7 +45,10 @@ final class Echo512 extends PaddedHash {
         }
     }
 
-    /** Two rounds of AES, the first with a number for its key; the word goes to its place in the next state. */
+    /**
+     * Applies two AES rounds to a word, the first keyed with the counter, and stores it at its shifted position in the
+     * next state.
+     */
     private void encrypt(int word, long key) {
         int at = 4 * word;
         int a = AesRound.column(w[at], w[at + 1], w[at + 2], w[at + 3]) ^ (int) key;
@@ -59,7 +62,7 @@ final class Echo512 extends PaddedHash {
         next[to + 3] = AesRound.column(d, a, b, c);
     }
 
-    /** Four bytes of each of a column's words at once. */
+    /** Applies MixColumns to four bytes of each of a column's words at once. */
     private void mix(int column, int part) {
         int at = 4 * column + part;
         int a = next[at];
@@ -79,7 +82,7 @@ final class Echo512 extends PaddedHash {
 
     @Override
     void finish(byte[] last, long bits, long length, byte[] out) {
-        last[111] = 2; // 512, two bytes
+        last[111] = 2; // The digest size, 512, as two little-endian bytes.
         LONGS.set(last, 112, length);
         compress(last, bits);
         for (int i = 0; i < BYTES / Integer.BYTES; i++) {

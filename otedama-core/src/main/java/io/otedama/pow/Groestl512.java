@@ -12,7 +12,7 @@ final class Groestl512 extends PaddedHash {
     private static final int[] SHIFTS_P = {0, 1, 2, 3, 4, 5, 6, 11};
     private static final int[] SHIFTS_Q = {1, 3, 5, 11, 0, 2, 4, 6};
 
-    /** What a byte of the first row adds to its column. */
+    /** The lookup table for the first row: a byte's contribution to its column after SubBytes and MixBytes. */
     private static final long[] FIRST_ROW = firstRow();
 
     private final long[] chain = new long[COLUMNS];
@@ -71,7 +71,11 @@ final class Groestl512 extends PaddedHash {
         }
     }
 
-    /** @param shifts where the byte of each row comes from, in columns */
+    /**
+     * Applies SubBytes, ShiftBytes and MixBytes.
+     *
+     * @param shifts for each row, the offset of the column from which its byte is taken
+     */
     private void substitute(long[] state, int[] shifts) {
         for (int i = 0; i < COLUMNS; i++) {
             next[i] = added(state[i + shifts[0] & 15], 0)

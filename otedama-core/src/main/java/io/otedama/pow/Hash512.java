@@ -2,12 +2,14 @@ package io.otedama.pow;
 
 /** A hash function with 512-bit output. Implementations are not thread-safe. */
 interface Hash512 {
-    /** Size of a result. */
+    /** The digest size in bytes. */
     int BYTES = 64;
 
     /**
+     * Hashes a message.
+     *
      * @param length at least 1
-     * @param out {@value #BYTES} bytes, which may be {@code in}
+     * @param out receives the {@value #BYTES}-byte digest; may be the same array as {@code in}
      */
     void hash(byte[] in, int offset, int length, byte[] out);
 }

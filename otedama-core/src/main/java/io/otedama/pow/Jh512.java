@@ -9,18 +9,18 @@ import java.util.Arrays;
 final class Jh512 extends PaddedHash {
     private static final int ROUNDS = 42;
 
-    /** Of two longs each. */
+    /** The number of 128-bit words in the state, each stored as two longs. */
     private static final int WORDS = 8;
 
-    /** The square root of 2 behind its point. */
+    /** The first round constant: the fractional part of the square root of 2, in hex. */
     private static final String ROOT = "6a09e667f3bcc908b2fb1366ea957d3e3adec17512775099da2f590b0667322a";
 
     private static final int[] BOX = {9, 0, 4, 11, 13, 12, 3, 15, 1, 10, 2, 6, 7, 5, 8, 14};
 
-    /** Say for each element which of two S-boxes it takes; four longs for a round. */
+    /** The round constants, which select one of the two S-boxes for each element; four longs per round. */
     private static final long[] CHOICES = choices();
 
-    /** Has the lower one of each two neighbours, by their size. */
+    /** Masks that select the lower of each two adjacent bit groups, indexed by the log2 of the group size. */
     private static final long[] LOW = {
         0x5555555555555555L,
         0x3333333333333333L,
@@ -40,7 +40,7 @@ final class Jh512 extends PaddedHash {
 
     private static long[] choices() {
         int[] constant = ROOT.chars().map(c -> Character.digit(c, 16)).toArray();
-        int[] elements = new int[256]; // that are in each place
+        int[] elements = new int[256]; // The element at each position.
         Arrays.setAll(elements, place -> place < 128 ? 2 * place : 2 * place - 255);
         long[] choices = new long[4 * ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
@@ -57,7 +57,7 @@ final class Jh512 extends PaddedHash {
         return choices;
     }
 
-    /** The constant of the next round: a smaller cipher's round, always with the first S-box. */
+    /** Computes the next round constant by applying a round of a smaller cipher, always with the first S-box. */
     private static int[] next(int[] constant) {
         int[] next = new int[constant.length];
         for (int i = 0; i < constant.length; i += 2) {
@@ -73,7 +73,7 @@ final class Jh512 extends PaddedHash {
         return (element << 1 ^ (element >>> 3) * 0x13) & 0xf;
     }
 
-    /** Where an element goes. */
+    /** Returns the position to which the permutation moves an element. */
     private static int permuted(int from, int half) {
         int swapped = from ^ ((from >>> 1) & 1);
         int parted = swapped / 2 + swapped % 2 * half;
@@ -110,7 +110,7 @@ final class Jh512 extends PaddedHash {
         }
     }
 
-    /** Both S-boxes at once. */
+    /** Applies both S-boxes at once, bitsliced. */
     private void substitute(int at, long choice) {
         long a = chain[at];
         long b = chain[at + 4];
@@ -131,7 +131,7 @@ final class Jh512 extends PaddedHash {
         chain[at + 12] = d;
     }
 
-    /** A code over each even element and the odd one behind it. */
+    /** Applies the linear transformation (an MDS code) to each even element and the odd one that follows it. */
     private void mix(int at) {
         long b0 = chain[at + 2] ^ chain[at + 4];
         long b1 = chain[at + 6] ^ chain[at + 8];
@@ -147,7 +147,7 @@ final class Jh512 extends PaddedHash {
         chain[at + 12] ^= b0;
     }
 
-    /** Odd elements change places with those 2 to the power of {@code distance} further on. */
+    /** Swaps each odd element with the one that is 2 to the power of {@code distance} positions away. */
     private void swap(int distance) {
         for (int at = 2; at < 2 * WORDS; at += 4) {
             long first = chain[at];

@@ -7,7 +7,9 @@ final class Keccak512 extends PaddedHash {
     private static final int LANES = 25;
     private static final int ROUNDS = 24;
 
-    /** Where lanes go, one after the other, beginning with lane 1, and how far each is rotated. */
+    /**
+     * The lane positions of the pi step, in cycle order starting from lane 1, and the rotation of each in the rho step.
+     */
     private static final int[] PLACES = new int[LANES - 1];
 
     private static final int[] ROTATIONS = new int[LANES - 1];

@@ -16,7 +16,7 @@ final class Luffa512 extends PaddedHash {
         0x6c68e9be, 0x5ec41e22, 0xc825b7c7, 0xaffb4363, 0xf5df3999, 0x0fc688f1, 0xb07224cc, 0x03e86cea
     };
 
-    /** What each step adds to word 0, by state. */
+    /** The constants that each step XORs into word 0, by sub-state. */
     private static final int[] TO_FIRST = {
         0x303994a6, 0xc0e65299, 0x6cc33a12, 0xdc56983e, 0x1e00108f, 0x7800423d, 0x8f5b7882, 0x96e1db12,
         0xb6de10ed, 0x70f47aae, 0x0707a3d4, 0x1c1e8f51, 0x707a3d45, 0xaeb28562, 0xbaca1589, 0x40a46f3e,
@@ -25,7 +25,7 @@ final class Luffa512 extends PaddedHash {
         0xf0d2e9e3, 0xac11d7fa, 0x1bcb66f2, 0x6f2d9bc9, 0x78602649, 0x8edae952, 0x3b6ba548, 0xedae9520
     };
 
-    /** The same for word 4. */
+    /** The constants that each step XORs into word 4, by sub-state. */
     private static final int[] TO_FIFTH = {
         0xe0337818, 0x441ba90d, 0x7f34d442, 0x9389217f, 0xe5a8bce6, 0x5274baf4, 0x26889ba7, 0x9a226e9d,
         0x01685f3d, 0x05a17cf4, 0xbd09caca, 0xf4272b28, 0x144ae5cc, 0xfaa7ae2b, 0x2e48f1c1, 0xb923c704,
@@ -88,7 +88,7 @@ final class Luffa512 extends PaddedHash {
         }
     }
 
-    /** Each bit of the eight words is an element of a field with 256. */
+    /** Multiplies by 2 in GF(2^8). The bits at one position of the eight words form one field element. */
     private static void twice(int[] words, int at) {
         int last = words[at + 7];
         System.arraycopy(words, at, words, at + 1, WORDS - 1);
@@ -120,7 +120,7 @@ final class Luffa512 extends PaddedHash {
         }
     }
 
-    /** The S-box, for 32 elements at a time; the highest bit of each is in the last word. */
+    /** Applies the S-box to 32 elements at a time. The highest bit of each is in the last word. */
     private void substitute(int first, int second, int third, int fourth) {
         int a = v[first];
         int b = v[second];

@@ -14,7 +14,7 @@ final class OdoCipher {
     private static final int TURNS = 5;
     private static final int SPREAD = 6;
 
-    /** Each 16 bits of a word go through a small table, 6 bits, and a large one, 10 bits. */
+    /** The number of 16-bit parts per word. Each goes through a 6-bit S-box and a 10-bit S-box. */
     private static final int PARTS = 4;
 
     private final byte[][] small = new byte[WORDS * PARTS][64];
@@ -52,7 +52,7 @@ final class OdoCipher {
         }
     }
 
-    /** Different rotations with an odd sum, else the step could not be undone. */
+    /** Chooses distinct rotation amounts with an odd sum; otherwise the step would not be invertible. */
     private void chooseSpread(int[] order) {
         int sum = 0;
         for (int i = 0; i < SPREAD - 1; i++) {
@@ -101,8 +101,10 @@ final class OdoCipher {
     }
 
     /**
+     * Encrypts a block in place.
+     *
      * @param s the {@value #WORDS} words to encrypt
-     * @param spare as many, overwritten
+     * @param spare scratch space of the same length
      */
     void encrypt(long[] s, long[] spare) {
         long all = 0;

@@ -18,7 +18,7 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
     private static final int LANES = 25;
     private static final int HASH_INTS = 8;
 
-    /** Of the last twelve rounds of Keccak-f[800]. */
+    /** The round constants of the last twelve rounds of Keccak-f[800]. */
     private static final int[] ROUND_CONSTANTS = {
         0x80008009, 0x8000000a, 0x8000808b, 0x8b, 0x8089, 0x8003, 0x8002, 0x80, 0x800a, 0x8000000a, 0x80008081, 0x8080
     };
@@ -38,7 +38,8 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
         private final long[] spare = new long[OdoCipher.WORDS];
         private final int[] lanes = new int[LANES];
         private final int[] columns = new int[5];
-        private final OdoCipher[] ciphers = new OdoCipher[2]; // around a change, headers of both sides come
+        // Two ciphers are cached, because around a key change headers arrive for both keys.
+        private final OdoCipher[] ciphers = new OdoCipher[2];
         private final long[] keys = {-1, -1};
 
         @Override

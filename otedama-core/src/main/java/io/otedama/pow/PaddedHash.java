@@ -21,8 +21,8 @@ abstract class PaddedHash implements Hash512 {
     private final int end;
 
     /**
-     * @param mark first byte behind the message
-     * @param end bytes that have to be free behind it in the last block
+     * @param mark the first padding byte after the message
+     * @param end the number of bytes that must remain free after it in the last block
      */
     PaddedHash(int blockBytes, int mark, int end) {
         this.block = new byte[blockBytes];
@@ -51,17 +51,21 @@ abstract class PaddedHash implements Hash512 {
         finish(block, bits, 8L * length, out);
     }
 
-    /** Forgets the message before. */
+    /** Resets the state for a new message. */
     abstract void begin();
 
-    /** @param bits of the message up to the end of this block, 0 when none of them is in it */
+    /**
+     * Compresses one block.
+     *
+     * @param bits the number of message bits up to the end of this block; 0 if the block contains none
+     */
     abstract void compress(byte[] last, long bits);
 
     /**
-     * Takes the last block, which lacks its end, and writes the result.
+     * Writes the trailer into the last block, compresses it and writes the digest.
      *
      * @param bits as for {@link #compress}
-     * @param length of the message, in bits
+     * @param length the message length in bits
      */
     abstract void finish(byte[] last, long bits, long length, byte[] out);
 }

@@ -7,10 +7,10 @@ import io.otedama.chain.Hash256;
 @FunctionalInterface
 public interface PowHasher {
     /**
-     * Writes the proof-of-work hash, 32 bytes, internal order, to {@code out} at {@code outOffset}.
+     * Writes the 32-byte proof-of-work hash, in internal byte order, to {@code out} at {@code outOffset}.
      *
-     * @param header holds the 80 header bytes from {@code headerOffset} on; not modified
-     * @throws IllegalArgumentException when a range is not inside its array; the hasher stays usable
+     * @param header holds the 80 header bytes starting at {@code headerOffset}; not modified
+     * @throws IllegalArgumentException if a range is not inside its array; the hasher stays usable
      */
     void hash(byte[] header, int headerOffset, byte[] out, int outOffset);
 
@@ -36,7 +36,7 @@ public interface PowHasher {
 
     /**
      * Hashes several headers, each starting at offset 0, with the same results as {@link #hash}. This is faster if
-     * there is more than one of {@link #lanes}.
+     * {@link #lanes} is greater than 1.
      *
      * @param count the number of entries to use in both arrays
      */

@@ -14,10 +14,13 @@ public interface ProofOfWork {
     /** Returns how expensive one hash is, which decides on which thread shares are validated. */
     CostClass costClass();
 
-    /** M in target(d) = floor(D1 * M / d): 1 for sha256d, 65536 for scrypt. A coin may override it. */
+    /**
+     * Returns the multiplier M in {@code target(d) = floor(D1 * M / d)}, where D1 is the target of difficulty 1. It is
+     * 1 for sha256d and 65536 for scrypt. A coin may override it.
+     */
     long shareMultiplier();
 
-    /** A hasher for one thread. May allocate its scratch memory; never called on the share path. */
+    /** Creates a hasher for one thread. It may allocate scratch memory, and is never called on the share path. */
     PowHasher newHasher();
 
     /**
@@ -36,7 +39,7 @@ public interface ProofOfWork {
         return new Sha256dProofOfWork();
     }
 
-    /** The hash of one header, for cold paths: makes a hasher. */
+    /** Hashes one header. It creates a new hasher, so use it only on cold paths. */
     default Hash256 hash(byte[] header) {
         byte[] hash = new byte[Hash256.BYTES];
         newHasher().hash(header, 0, hash, 0);

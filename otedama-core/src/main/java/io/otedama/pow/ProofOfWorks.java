@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * processing shares.
  */
 public final class ProofOfWorks {
-    /** The setting that a message about an algorithm names. */
+    /** The settings key to use in error messages about algorithms. */
     private static final String KEY = "algorithm";
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
@@ -35,7 +35,7 @@ public final class ProofOfWorks {
 
     private final SortedMap<String, ProofOfWork> byName = new TreeMap<>();
 
-    /** The built-in algorithms and those given. */
+    /** Creates a registry of the built-in algorithms and the given ones. */
     ProofOfWorks(Iterable<ProofOfWork> offered) {
         BUILT_IN.forEach(this::add);
         offered.forEach(this::add);
@@ -53,7 +53,7 @@ public final class ProofOfWorks {
             try {
                 offered.addAll(source.algorithms());
             } catch (PoolException e) {
-                throw e; // it says itself what is wrong
+                throw e; // Its message already describes the problem.
             } catch (RuntimeException | LinkageError e) {
                 throw Providers.broken(KEY, Providers.describe(source) + " failed to list its algorithms", e);
             }
@@ -97,7 +97,7 @@ public final class ProofOfWorks {
      * @throws ConfigurationException when there is none; the message lists those that exist
      */
     public ProofOfWork get(String name) {
-        // names have no capitals
+        // Algorithm names are lower-case.
         return Providers.named(
                 KEY,
                 name.strip().toLowerCase(Locale.ROOT),

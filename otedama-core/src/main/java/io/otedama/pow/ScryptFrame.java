@@ -39,7 +39,7 @@ final class ScryptFrame {
         last[last.length - 1] = 1;
     }
 
-    /** Writes what is to be mixed to one lane of {@code words}. */
+    /** Expands a header into the mixer's input and writes that to one lane of {@code words}. */
     void expand(byte[] header, int headerOffset, int[] words, int lane, int lanes) {
         prepareKey(header, headerOffset);
         System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
@@ -52,7 +52,7 @@ final class ScryptFrame {
         }
     }
 
-    /** Makes the hash of the header that was expanded last from what its lane has become. */
+    /** Computes the hash of the most recently expanded header from its mixed lane. */
     void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
         for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
             LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
@@ -70,7 +70,7 @@ final class ScryptFrame {
         }
     }
 
-    /** HMAC of {@code message}, whose first 64 bytes are the padded key already. */
+    /** Computes the HMAC of {@code message}, whose first 64 bytes must already be the padded key. */
     private void hmac(byte[] message, byte[] out, int outOffset) {
         sha256(message, 0, message.length, outer, PAD_BYTES);
         sha256(outer, 0, outer.length, out, outOffset);

@@ -24,7 +24,7 @@ final class ScryptHasher implements PowHasher {
 
     @Override
     public void hash(byte[] header, int headerOffset, byte[] out, int outOffset) {
-        // before anything is hashed: a digest that was left half-way would spoil the next hash
+        // Check the ranges first: a partly updated digest would corrupt the next hash.
         PowHasher.requireRanges(header, headerOffset, out, outOffset);
         frames[0].expand(header, headerOffset, singleWords, 0, 1);
         single.mix(singleWords);
@@ -49,7 +49,7 @@ final class ScryptHasher implements PowHasher {
         }
     }
 
-    /** Lanes without a header mix what they had before. */
+    /** Hashes up to one header per lane. Unused lanes mix their previous contents. */
     private void mixTogether(byte[][] headers, byte[][] out, int from, int count) {
         int lanes = frames.length;
         for (int i = 0; i < count; i++) {

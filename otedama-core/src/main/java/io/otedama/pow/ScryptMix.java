@@ -39,9 +39,9 @@ final class ScryptMix implements ScryptMixer {
     }
 
     /**
-     * XORs the 16 words at {@code from} into those at {@code to}, then applies Salsa20/8 to them. Longer than a method
-     * should be on purpose: the sixteen words must stay in local variables, a state in an array costs a fifth of the speed,
-     * and the compiler orders the steps itself.
+     * XORs the 16 words at {@code from} into those at {@code to}, then applies Salsa20/8 to them. The method is
+     * deliberately long: the sixteen words must stay in local variables, because keeping them in an array costs a fifth
+     * of the speed, and the JIT compiler reorders the steps itself.
      */
     private static void xorSalsa8(int[] b, int to, int from) {
         int x0 = (b[to + 0] ^= b[from + 0]);

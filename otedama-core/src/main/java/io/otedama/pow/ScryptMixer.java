@@ -5,12 +5,12 @@ package io.otedama.pow;
  * only in its constructor. Not thread-safe.
  */
 interface ScryptMixer {
-    /** Little-endian words of one header's block. */
+    /** The number of little-endian words in one header's block. */
     int BLOCK_WORDS = 32;
 
     int ROWS = 1024;
 
-    /** Headers that are mixed at once. */
+    /** Returns the number of headers that are mixed at once. */
     int lanes();
 
     /** Mixes in place; word w of lane l is at {@code w * lanes() + l}. */

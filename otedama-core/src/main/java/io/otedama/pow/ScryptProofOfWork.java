@@ -13,7 +13,9 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
     /** The algorithm's name in settings. */
     public static final String NAME = "scrypt";
 
-    /** Expected hashes are counted so that target(1) is 0000ffff00…: 2^16 times easier than Bitcoin's difficulty 1. */
+    /**
+     * The share multiplier. It makes the target of difficulty 1 0000ffff00…, which is 2^16 times easier than Bitcoin's.
+     */
     public static final long SHARE_MULTIPLIER = 65_536;
 
     private static final String MODULE = "jdk.incubator.vector";

@@ -28,7 +28,7 @@ final class Shavite512 extends PaddedHash {
         expand(block, (int) bits, (int) (bits >>> 32));
         System.arraycopy(chain, 0, p, 0, chain.length);
         for (int round = 0; round < ROUNDS; round++) {
-            int first = -round & 3; // parts change places after each round
+            int first = -round & 3; // The four parts of the state rotate after each round.
             encrypt(4 * first, 4 * (first + 1 & 3), 32 * round);
             encrypt(4 * (first + 2 & 3), 4 * (first + 3 & 3), 32 * round + 16);
         }
@@ -37,7 +37,12 @@ final class Shavite512 extends PaddedHash {
         }
     }
 
-    /** @param low of the number of bits; {@code high} the other half */
+    /**
+     * Expands a message block into the round keys.
+     *
+     * @param low the lower 32 bits of the bit counter
+     * @param high its upper 32 bits
+     */
     private void expand(byte[] block, int low, int high) {
         for (int i = 0; i < 32; i++) {
             keys[i] = (int) INTS.get(block, Integer.BYTES * i);
@@ -98,7 +103,7 @@ final class Shavite512 extends PaddedHash {
     @Override
     void finish(byte[] last, long bits, long length, byte[] out) {
         LONGS.set(last, 110, length);
-        last[127] = 2; // 512, two bytes
+        last[127] = 2; // The digest size, 512, as two little-endian bytes.
         compress(last, bits);
         for (int i = 0; i < chain.length; i++) {
             INTS.set(out, Integer.BYTES * i, chain[i]);

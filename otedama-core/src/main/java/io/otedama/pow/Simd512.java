@@ -13,7 +13,7 @@ final class Simd512 extends PaddedHash {
         0x09254899, 0xD699C7BC, 0x9019B6DC, 0x2B9022E4, 0x8FA14956, 0x21BF9BD3, 0xB94D0943, 0x6FFDDC22
     };
 
-    /** Which eight words of the expanded message each step takes. */
+    /** Selects the eight words of the expanded message for each step. */
     private static final int[] ORDER = {
         4, 6, 0, 2, 7, 5, 3, 1, 15, 11, 12, 8, 9, 13, 10, 14,
         17, 18, 23, 20, 22, 21, 16, 19, 30, 24, 25, 31, 27, 29, 28, 26
@@ -21,10 +21,10 @@ final class Simd512 extends PaddedHash {
 
     private static final int[][] ROTATIONS = {{3, 23, 17, 27}, {28, 19, 22, 7}, {29, 9, 15, 5}, {4, 13, 10, 25}};
 
-    /** By which words change places, step after step. */
+    /** The XOR constants that define the word permutation of each step. */
     private static final int[] NEIGHBOURS = {1, 6, 2, 3, 5, 7, 4};
 
-    /** Powers of 41, which has all others but 0 among them. */
+    /** The powers of 41, which generates the multiplicative group modulo 257. */
     private static final int[] POWERS = new int[POINTS];
 
     private static final int[] USUAL = new int[POINTS];
@@ -83,13 +83,13 @@ final class Simd512 extends PaddedHash {
         }
     }
 
-    /** Fourier's, over the numbers modulo 257, of the bytes and as many zeros. */
+    /** Computes the number-theoretic transform (an FFT modulo 257) of the block's bytes, padded with as many zeros. */
     private void transform(byte[] block) {
         for (int i = 0; i < POINTS / 2; i++) {
             int value = block[i] & 0xff;
             int place = Integer.reverse(i) >>> 24;
             y[place] = value;
-            y[place + 1] = value; // a zero is its partner
+            y[place + 1] = value; // The other input of the first butterfly is zero.
         }
         for (int level = 1; level < 8; level++) {
             int half = 1 << level;

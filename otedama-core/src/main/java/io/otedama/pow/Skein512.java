@@ -14,20 +14,20 @@ final class Skein512 implements Hash512 {
     private static final long MESSAGE = 48L << 56;
     private static final long OUTPUT = 63L << 56;
 
-    /** By four rounds, for each pair of words. */
+    /** The rotation constants for each pair of words, by round modulo 8. */
     private static final int[][] ROTATIONS = {
         {46, 36, 19, 37}, {33, 27, 14, 42}, {17, 49, 36, 39}, {44, 9, 54, 56},
         {39, 30, 34, 24}, {13, 50, 10, 17}, {25, 29, 39, 43}, {8, 35, 56, 22}
     };
 
     private final long[] start = new long[WORDS];
-    private final long[] chain = new long[WORDS + 1]; // and their parity
+    private final long[] chain = new long[WORDS + 1]; // The extra word holds the parity of the others.
     private final long[] tweak = new long[3];
     private final long[] block = new long[WORDS];
     private final long[] v = new long[WORDS];
 
     Skein512() {
-        block[0] = 0x133414853L; // "SHA3", version 1
+        block[0] = 0x133414853L; // The schema identifier "SHA3", version 1.
         block[1] = 8L * BYTES;
         process(32, CONFIGURATION | FIRST | LAST);
         System.arraycopy(chain, 0, start, 0, WORDS);
@@ -50,7 +50,7 @@ final class Skein512 implements Hash512 {
         }
     }
 
-    /** Bytes that are not there are zeros. */
+    /** Reads a little-endian word, treating missing bytes as zeros. */
     private static long word(byte[] in, int at, int left) {
         if (left >= Long.BYTES) {
             return (long) LittleEndian.LONGS.get(in, at);

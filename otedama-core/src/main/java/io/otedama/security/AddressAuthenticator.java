@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class AddressAuthenticator implements MinerAuthenticator {
     private static final String FORM = "user name must be ADDRESS or ADDRESS.WORKER";
 
-    /** The colon is Bitcoin Cash's. */
+    /** Matches the address at the start of a user name. The colon allows Bitcoin Cash's network prefix. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9:]+");
 
     private final Network network;

@@ -19,9 +19,11 @@ public final class AddressCounter {
     private volatile int total;
 
     /**
-     * @param maxPerAddress most connections from one IPv4 address or IPv6 /64, at least 1
-     * @param maxTotal most connections in all, at least 1
-     * @throws IllegalArgumentException when a limit is below 1
+     * Creates a counter with the given limits.
+     *
+     * @param maxPerAddress the maximum number of connections from one IPv4 address or IPv6 /64, at least 1
+     * @param maxTotal the maximum total number of connections, at least 1
+     * @throws IllegalArgumentException if a limit is below 1
      */
     public AddressCounter(int maxPerAddress, int maxTotal) {
         if (maxPerAddress < 1 || maxTotal < 1) {
@@ -32,14 +34,16 @@ public final class AddressCounter {
         this.maxTotal = maxTotal;
     }
 
-    /** Counts a connection that opens, unless a limit is met. */
+    /** Counts a new connection, unless a limit has been reached. */
     public AddressVerdict acquire(InetAddress address) {
         return acquire(address.getAddress());
     }
 
     /**
+     * Counts a new connection, unless a limit has been reached.
+     *
      * @param address 4 or 16 bytes, most significant first
-     * @throws IllegalArgumentException when it has another length
+     * @throws IllegalArgumentException if the address has another length
      */
     public synchronized AddressVerdict acquire(byte[] address) {
         Source source = Source.of(address);
@@ -54,14 +58,19 @@ public final class AddressCounter {
         return AddressVerdict.ADMITTED;
     }
 
-    /** Uncounts an admitted connection that ended; false, and nothing changes, when none is open from there. */
+    /**
+     * Releases the slot of an admitted connection that has closed. Returns false, and changes nothing, if the address
+     * has no open connection.
+     */
     public boolean release(InetAddress address) {
         return release(address.getAddress());
     }
 
     /**
+     * Releases the slot of an admitted connection that has closed. Returns false if the address has no open connection.
+     *
      * @param address 4 or 16 bytes, most significant first
-     * @throws IllegalArgumentException when it has another length
+     * @throws IllegalArgumentException if the address has another length
      */
     public synchronized boolean release(byte[] address) {
         Source source = Source.of(address);
@@ -73,27 +82,30 @@ public final class AddressCounter {
         return true;
     }
 
-    /** Whether both count as one: the same IPv4 address, or the same IPv6 /64. */
+    /** Returns whether two addresses share a limit: they are the same IPv4 address, or in the same IPv6 /64. */
     public static boolean isSame(InetAddress one, InetAddress other) {
         return Source.of(one.getAddress()).equals(Source.of(other.getAddress()));
     }
 
-    /** Connections open now. */
+    /** Returns the number of open connections. */
     public int total() {
         return total;
     }
 
-    /** Connections open now from the address, or from its /64. */
+    /** Returns the number of open connections from the address, or from its /64. */
     public int count(InetAddress address) {
         return counts.getOrDefault(Source.of(address.getAddress()), 0);
     }
 
-    /** True when more than half of the places are taken: those of the address, or all. */
+    /** Returns whether more than half of the address's connection slots, or of all slots, are in use. */
     public boolean isCrowded(InetAddress address) {
         return total() > maxTotal / 2 || count(address) > maxPerAddress / 2;
     }
 
-    /** Addresses remembered now, never more than connections; an approximation while other threads open and close. */
+    /**
+     * Returns the number of tracked addresses, which never exceeds the number of connections. The result is approximate
+     * while other threads open and close connections.
+     */
     public int addresses() {
         return counts.size();
     }

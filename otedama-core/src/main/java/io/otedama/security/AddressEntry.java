@@ -37,7 +37,7 @@ final class AddressEntry implements BoundedTable.Ranked {
         this.bad = new RecentWorkers(config.workQuiet().toMillis());
     }
 
-    /** So many more are open, or fewer. */
+    /** Adds {@code delta}, which may be negative, to the number of open connections. */
     synchronized void connections(int change) {
         open += change;
     }
@@ -47,15 +47,16 @@ final class AddressEntry implements BoundedTable.Ranked {
     }
 
     /**
-     * A worker has sent a share. Names that nobody mines under do not count: anybody can have many of them.
+     * Records that a worker has submitted a share. Names without shares are not counted, because anybody can log in
+     * under many of them.
      *
-     * @param last what this method returned for that worker the last time
+     * @param last the value that this method last returned for the worker
      */
     synchronized long workerSends(long last, long nowMillis) {
         return sending.seen(last, nowMillis);
     }
 
-    /** A worker is found to be bad; otherwise like {@link #workerSends}. */
+    /** Records that a worker is misbehaving. The parameters and result are as for {@link #workerSends}. */
     synchronized long workerIsBad(long last, long nowMillis) {
         return bad.seen(last, nowMillis);
     }
@@ -85,7 +86,7 @@ final class AddressEntry implements BoundedTable.Ranked {
         return crowd;
     }
 
-    /** Shares of some worker were accepted. */
+    /** Credits the address with the accepted shares of one of its workers. */
     synchronized void praise(long shares, long nowMillis) {
         crowd(nowMillis).praise(shares, nowMillis);
     }
@@ -131,10 +132,11 @@ final class AddressEntry implements BoundedTable.Ranked {
     }
 
     /**
-     * Some worker misbehaved. A ban wipes the slate: the caller must carry it out.
+     * Scores a worker's misbehaviour against the address. Returning true resets the score, so the caller must enforce
+     * the ban.
      *
-     * @return true when the address is to be banned: its workers together have come to that, most of those who send shares are
-     *     bad, and none works
+     * @return true if the address must be banned: the combined score of its workers has reached the ban threshold, most
+     *     of the workers that submit shares misbehave, and none has recently accepted shares
      */
     synchronized boolean blameWorker(Misbehaviour kind, long nowMillis) {
         BehaviourScore all = crowd(nowMillis);
@@ -154,12 +156,15 @@ final class AddressEntry implements BoundedTable.Ranked {
         return isSpared(nowMillis) || workedSince(nowMillis - config.workQuiet().toMillis());
     }
 
-    /** A share was accepted since then. */
+    /** Returns whether a share from this address has been accepted since the given time. */
     synchronized boolean workedSince(long millis) {
         return crowd != null && crowd.hasAcceptedSince(millis);
     }
 
-    /** Nobody can mine from here until then: who worked here before is given time to come back. */
+    /**
+     * Records that nobody can mine from this address until the given time. If it ever had accepted shares, its miners
+     * get a grace period after that to reconnect.
+     */
     synchronized void keptOutUntil(long millis) {
         if (workedSince(Long.MIN_VALUE)) {
             sparedUntilMillis =
@@ -167,7 +172,7 @@ final class AddressEntry implements BoundedTable.Ranked {
         }
     }
 
-    /** True while those who worked here before are given time to come back. */
+    /** Returns whether the address's miners are still in their grace period for reconnecting. */
     synchronized boolean isSpared(long nowMillis) {
         return nowMillis < sparedUntilMillis;
     }
@@ -177,15 +182,18 @@ final class AddressEntry implements BoundedTable.Ranked {
         crowd(nowMillis).forgive(nowMillis);
     }
 
-    /** What strangers did, and, where there is no such thing, what the workers did together: to be explained. */
+    /**
+     * Returns the record shown to the operator: the anonymous score or, if there is none, the combined score of the
+     * workers.
+     */
     synchronized GuardRecord told(long nowMillis) {
         BehaviourScore conduct = strangers == null && crowd != null ? crowd : strangers(nowMillis);
         return conduct.record(source.subject(null).toString(), conduct.events(), nowMillis);
     }
 
     /**
-     * What is to be known after a restart: what strangers did, and when a share was accepted last. What the workers did is
-     * kept with each of them.
+     * Returns the record to persist across a restart: the anonymous score and the time of the last accepted share. Each
+     * worker's score is persisted with that worker.
      */
     synchronized GuardRecord record(long nowMillis) {
         String subject = source.subject(null).toString();
@@ -200,7 +208,7 @@ final class AddressEntry implements BoundedTable.Ranked {
                 : strangers.record(subject, events, nowMillis);
     }
 
-    /** Takes in a {@link #record}, none of whose times is later than now. */
+    /** Restores the state from a {@link #record}, which must contain no time in the future. */
     synchronized void restore(GuardRecord kept, long nowMillis) {
         List<StandingEvent> others = new ArrayList<>();
         for (StandingEvent event : kept.events()) {

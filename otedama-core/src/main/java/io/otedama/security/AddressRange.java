@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  * Immutable. Parsing never uses DNS.
  */
 public final class AddressRange {
-    /** The system's reader takes 10/8 for 0.0.0.10/8. */
+    /** Matches abbreviated IPv4 addresses, which are rejected because the JDK would parse 10/8 as 0.0.0.10/8. */
     private static final Pattern INCOMPLETE = Pattern.compile("[0-9]+|(?:[0-9]+\\.){0,2}[0-9]+/.*");
 
     private final byte[] network;
     private final int prefixBits;
 
-    /** @param network 4 or 16 bytes, owned by the range from here on */
+    /** @param network 4 or 16 bytes; the range takes ownership of the array */
     AddressRange(byte[] network, int prefixBits) {
         this.network = network;
         this.prefixBits = prefixBits;
@@ -58,6 +58,8 @@ public final class AddressRange {
     }
 
     /**
+     * Returns whether the address is in this network.
+     *
      * @param candidate 4 or 16 bytes, most significant first
      */
     public boolean contains(byte[] candidate) {
@@ -72,12 +74,12 @@ public final class AddressRange {
         return true;
     }
 
-    /** True when every address of the other network is one of this. */
+    /** Returns whether every address of the other network is in this network. */
     public boolean containsAll(AddressRange other) {
         return other.prefixBits >= prefixBits && contains(other.network);
     }
 
-    /** Leading bits that all its addresses share. */
+    /** Returns the prefix length in bits. */
     public int prefixBits() {
         return prefixBits;
     }
@@ -86,7 +88,7 @@ public final class AddressRange {
         return network.length > 4;
     }
 
-    /** A copy, 4 or 16 bytes, most significant first. */
+    /** Returns a copy of the network address: 4 or 16 bytes, most significant first. */
     public byte[] firstAddress() {
         return network.clone();
     }
@@ -113,8 +115,8 @@ public final class AddressRange {
     }
 
     /**
-     * The network in CIDR notation, without the prefix length for a single address: {@code 203.0.113.7}, {@code
-     * 10.0.0.0/8}.
+     * Returns the network in CIDR notation, without the prefix length for a single address: {@code 203.0.113.7},
+     * {@code 10.0.0.0/8}.
      */
     @Override
     public String toString() {

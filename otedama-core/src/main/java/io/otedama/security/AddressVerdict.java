@@ -2,13 +2,13 @@ package io.otedama.security;
 
 import io.otedama.annotation.Internal;
 
-/** Whether one more connection is admitted, and if not, which limit it met. */
+/** Whether a new connection is admitted and, if not, which limit it reached. */
 @Internal
 public enum AddressVerdict {
-    /** Counted; must be released when the connection ends. */
+    /** The connection was counted, and must be released when it closes. */
     ADMITTED,
-    /** As many connections as allowed come from this address already. Not counted. */
+    /** The per-address connection limit has been reached. The connection was not counted. */
     ADDRESS_FULL,
-    /** As many connections as allowed are open already. Not counted. */
+    /** The total connection limit has been reached. The connection was not counted. */
     POOL_FULL
 }

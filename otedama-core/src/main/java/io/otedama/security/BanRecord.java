@@ -12,7 +12,10 @@ record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times,
         return nowMillis < untilMillis;
     }
 
-    /** Bans that still count at that time: one is forgotten for each period since the end. */
+    /**
+     * Returns how many bans still count at the given time. One is dropped for each full {@code memoryMillis} since this
+     * ban expired.
+     */
     int timesAt(long nowMillis, long memoryMillis) {
         long forgotten = Math.max(nowMillis - untilMillis, 0) / memoryMillis;
         return (int) Math.max(times - forgotten, 0);

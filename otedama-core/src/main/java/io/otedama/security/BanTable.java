@@ -25,12 +25,15 @@ final class BanTable {
         this.config = config;
     }
 
-    /** Changes with every ban: who knows the number need not look again. */
+    /**
+     * Returns a number that changes whenever a ban is added or lifted, so callers can skip the lookup while it is
+     * unchanged.
+     */
     int version() {
         return version;
     }
 
-    /** The ban in force against an address, null when there is none. */
+    /** Returns the active ban that covers an address, or null if there is none. */
     @Nullable
     BanRecord of(byte[] address, Source source, long nowMillis) {
         BanRecord own = of(source, null, nowMillis);
@@ -45,7 +48,10 @@ final class BanTable {
         return null;
     }
 
-    /** The ban in force against a source itself or a worker of it, null when there is none. */
+    /**
+     * Returns the active ban of a source (if {@code worker} is null) or of one worker at that source, or null if there
+     * is none.
+     */
     @Nullable
     BanRecord of(Source source, @Nullable String worker, long nowMillis) {
         BanRecord ban = sources.get(source.subject(worker));
@@ -57,7 +63,7 @@ final class BanTable {
         Subject subject = source.subject(worker);
         BanRecord before = find(subject);
         if (before != null && before.isInForce(nowMillis)) {
-            return before; // another connection was faster
+            return before; // Another connection has already triggered the ban.
         }
         int times = 1 + (before == null ? 0 : before.timesAt(nowMillis, memoryMillis()));
         long first = config.firstBan().toMillis();
@@ -70,9 +76,9 @@ final class BanTable {
     }
 
     /**
-     * An operator's ban.
+     * Adds a manual ban by the operator.
      *
-     * @throws IllegalArgumentException when there are as many networks as can be
+     * @throws IllegalArgumentException if the maximum number of networks is already banned
      */
     synchronized BanRecord decree(AddressRange network, Duration duration, String reason, long nowMillis) {
         Subject subject = new Subject(network, null);
@@ -86,7 +92,7 @@ final class BanTable {
         return ban;
     }
 
-    /** Takes in a ban that was kept over a restart, unless there is one by now that ends later. */
+    /** Restores a persisted ban, unless the subject already has one that expires at least as late. */
     synchronized void recall(BanRecord ban, long nowMillis) {
         BanRecord known = find(ban.subject());
         if (known == null || known.untilMillis() < ban.untilMillis()) {
@@ -94,7 +100,7 @@ final class BanTable {
         }
     }
 
-    /** Takes in a ban; false when it is of a network and there are as many as can be. */
+    /** Stores a ban. Returns false if it is a network ban and the maximum number of networks is already banned. */
     synchronized boolean keep(BanRecord ban, long nowMillis) {
         if (find(ban.subject()) == null && !makeRoomFor(ban.subject(), nowMillis)) {
             return false;
@@ -115,7 +121,10 @@ final class BanTable {
         return true;
     }
 
-    /** A sixteenth at a time, so that a flood of bans does not sort the book for each. */
+    /**
+     * Evicts bans to make room. Bans that still count are evicted a sixteenth of the table at a time, so that a flood
+     * of bans does not sort the table for each one.
+     */
     private void forgetSome(long nowMillis) {
         sources.values().removeIf(ban -> ban.timesAt(nowMillis, memoryMillis()) == 0);
         int surplus = sources.size() - config.maxBans() + 1;
@@ -127,7 +136,7 @@ final class BanTable {
         }
     }
 
-    /** The ban of exactly that subject, in force or over. */
+    /** Returns the active or expired ban of exactly this subject, or null if there is none. */
     @Nullable
     BanRecord find(Subject subject) {
         return shelfOf(subject).get(subject);
@@ -137,14 +146,14 @@ final class BanTable {
         return subject.source() == null ? networks : sources;
     }
 
-    /** Strikes out a ban and what led to its length; false when it is not in the book. */
+    /** Removes a ban together with its repeat count. Returns false if the subject is not in the table. */
     synchronized boolean lift(Subject subject) {
         boolean known = shelfOf(subject).remove(subject) != null;
-        version++; // last: who sees the new number must not find the old ban
+        version++; // Incremented last, so that a thread that sees the new version cannot find the old ban.
         return known;
     }
 
-    /** Every ban, in force or over. */
+    /** Returns all bans, active and expired. */
     List<BanRecord> all() {
         List<BanRecord> all = new ArrayList<>(networks.values());
         all.addAll(sources.values());

@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * GuardLadder}, and each sanction is returned once as the excess rises.
  */
 final class BehaviourScore {
-    /** Kind of the event that is no misbehaviour. */
+    /** The event kind for accepted shares, the only one that is not a misbehaviour. */
     static final String ACCEPTED = "ACCEPTED_SHARE";
 
     private static final long POINT = 1_000;
     private static final Misbehaviour[] KINDS = Misbehaviour.values();
 
-    /** Times of one kind that are counted at most. */
+    /** The cap on the number of occurrences counted per kind. */
     private static final long MAX_TIMES = Integer.MAX_VALUE;
 
-    /** Points of one kind that are counted at most. */
+    /** The cap on the points counted per kind. */
     private static final long MAX_POINTS = MAX_TIMES * GuardLadder.MAX_POINTS;
 
     /** The count, total points and latest time of one kind of misbehaviour. */
@@ -60,7 +60,7 @@ final class BehaviourScore {
         }
     }
 
-    /** So many shares were accepted. */
+    /** Adds one good point for each accepted share. */
     void praise(long shares, long nowMillis) {
         forget(nowMillis);
         good = Math.min(good + shares * POINT, config.maxGoodPoints() * POINT);
@@ -68,7 +68,9 @@ final class BehaviourScore {
         acceptedMillis = nowMillis;
     }
 
-    /** One more misbehaviour; returns the step it leads to, NONE when that was asked for already. */
+    /**
+     * Scores one misbehaviour. Returns the sanction that it triggers, or NONE if that sanction was already returned.
+     */
     GuardStep blame(Misbehaviour kind, long nowMillis) {
         forget(nowMillis);
         bad = Math.min(bad + config.pointsOf(kind) * POINT, HalfLife.MAX_AMOUNT);
@@ -79,7 +81,7 @@ final class BehaviourScore {
         return news ? reached : GuardStep.NONE;
     }
 
-    /** Something that costs nothing here, and is worth telling. */
+    /** Records a misbehaviour for reporting only, without a penalty. */
     void note(Misbehaviour kind, long nowMillis) {
         note(kind, 1, 0, nowMillis);
     }
@@ -98,13 +100,13 @@ final class BehaviourScore {
         return (bad - good * config.tolerancePermille() / 1_000) / POINT;
     }
 
-    /** Points of misbehaviour that no good work excuses; 0 or more. */
+    /** Returns the bad points that are not offset by accepted shares; never negative. */
     long excess(long nowMillis) {
         forget(nowMillis);
         return Math.max(excess(), 0);
     }
 
-    /** The step it has come to, as far as it is not forgotten. */
+    /** Returns the sanction reached so far, lowered if the score has since decayed below its threshold. */
     GuardStep step(long nowMillis) {
         return config.ladder().stepAt(excess(nowMillis)).atMost(step);
     }
@@ -113,13 +115,16 @@ final class BehaviourScore {
         return accepted > 0 && acceptedMillis >= millis;
     }
 
-    /** Shares that were accepted, and when the last one was; null when none ever was. */
+    /**
+     * Returns an event with the number of accepted shares and the time of the last one, or null if none was ever
+     * accepted.
+     */
     @Nullable
     StandingEvent work() {
         return accepted == 0 ? null : new StandingEvent(acceptedMillis, ACCEPTED, accepted, accepted);
     }
 
-    /** Takes in what {@link #work} said before a restart; other events are passed over. */
+    /** Restores an event that {@link #work} returned before a restart. Other kinds of event are ignored. */
     void restoreWork(StandingEvent event) {
         if (event.kind().equals(ACCEPTED) && event.times() > 0) {
             accepted += Math.min(event.times(), MAX_TIMES);
@@ -127,14 +132,14 @@ final class BehaviourScore {
         }
     }
 
-    /** The slate is clean; what happened is still remembered, to be explained. */
+    /** Clears the bad points and the sanction. The event history is kept for reporting. */
     void forgive(long nowMillis) {
         bad = 0;
         step = GuardStep.NONE;
         forget(nowMillis);
     }
 
-    /** What it was when a store kept it, together with what has happened here since. */
+    /** Merges a persisted score into what has been scored since startup. */
     void restore(GuardRecord kept, List<StandingEvent> events) {
         long keptGood = Math.min(Math.max(kept.goodMilli(), 0), config.maxGoodPoints() * POINT);
         long keptBad = Math.min(Math.max(kept.badMilli(), 0), HalfLife.MAX_AMOUNT);
@@ -156,13 +161,13 @@ final class BehaviourScore {
         }
     }
 
-    /** As a store keeps it, and as it is told. */
+    /** Returns the score in the form in which it is persisted and reported. */
     GuardRecord record(String subject, List<StandingEvent> events, long nowMillis) {
-        GuardStep reached = step(nowMillis); // first: it forgets what is due
+        GuardStep reached = step(nowMillis); // Called first because it applies the pending decay.
         return new GuardRecord(subject, good, bad, reached.name(), atMillis, events, null);
     }
 
-    /** What moved the score, newest first. */
+    /** Returns the events that affected the score, newest first. */
     List<StandingEvent> events() {
         List<StandingEvent> all = new ArrayList<>();
         StandingEvent work = work();

@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fixed-capacity map for per-client state. When it is full, a new key evicts the lowest-ranked of {@value #SAMPLE}
  * sampled entries, so a flood of new addresses displaces other idle ones rather than known miners or offenders.
- * Thread-safe: it is split into stripes (called shelves in the code), each with a briefly held lock.
+ * Thread-safe: it is split into stripes, each with a briefly held lock.
  */
 final class BoundedTable<K, E extends BoundedTable.Ranked> {
-    /** Entries that are looked at for one to forget. */
+    /** The number of entries sampled to choose one for eviction. */
     static final int SAMPLE = 16;
 
-    /** From one of them to the next, so that those who came together are not looked at together; a prime. */
+    /**
+     * The distance between sampled slots. A prime, so that entries that were added together are not sampled together.
+     */
     private static final int STRIDE = 7_919;
 
     private static final int MAX_SHELVES = 16;
@@ -26,7 +28,9 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
     /** An entry that can rank how important it is to keep. */
     interface Ranked {
         /**
-         * @return 0 when nothing would be lost
+         * Returns how important the entry is to keep; the lowest is evicted first.
+         *
+         * @return 0 if evicting the entry would lose nothing
          */
         long interest(long nowNs, long nowMillis);
     }
@@ -91,8 +95,8 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
     private final List<Shelf> shelves = new ArrayList<>();
 
     /**
-     * @param max entries at one time, at least 1
-     * @param onForgotten hears of each entry that made room; must not use this table
+     * @param max the maximum number of entries, at least 1
+     * @param onForgotten called with each evicted entry; must not access this table
      */
     BoundedTable(int max, Consumer<E> onForgotten) {
         this.onForgotten = onForgotten;
@@ -102,18 +106,21 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
         }
     }
 
-    /** The entry of the key, null when it has none. */
+    /** Returns the entry for the key, or null if there is none. */
     @Nullable
     E find(K key) {
         return shelf(key).find(key);
     }
 
-    /** The entry of the key, made when it has none. */
+    /** Returns the entry for the key, creating it if there is none. */
     E get(K key, Function<K, E> maker, long nowNs, long nowMillis) {
         return shelf(key).get(key, maker, nowNs, nowMillis);
     }
 
-    /** Every entry that is there all the while; others perhaps. */
+    /**
+     * Visits every entry that is present throughout the call. Entries added or evicted meanwhile may or may not be
+     * visited.
+     */
     void forEach(Consumer<E> action) {
         for (Shelf shelf : shelves) {
             shelf.copy().forEach(slot -> action.accept(slot.entry()));

@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class Guard {
-    /** So many workers of an address must be bad before it is banned for them. */
+    /** The minimum number of misbehaving workers for which their address is banned as a whole. */
     static final int MIN_BAD_WORKERS = 3;
 
-    /** Longest reason of an operator's ban, characters. */
+    /** The maximum length of the reason for a manual ban, in characters. */
     public static final int MAX_REASON_CHARS = 200;
 
     private static final Duration LONGEST_BAN = Duration.ofDays(3_650);
@@ -80,7 +80,10 @@ public final class Guard {
         return pace(source, GuardedAction.CONNECT);
     }
 
-    /** Counts one against the limits, from the narrowest on, until one is met. */
+    /**
+     * Takes one token from the address, subnet and global rate limits in that order, stopping at the first that is
+     * exhausted.
+     */
     private GuardVerdict pace(Source source, GuardedAction action) {
         long nowNs = judge.clock.nanoTime();
         if (!judge.address(source).rates.take(action, nowNs)) {
@@ -102,7 +105,7 @@ public final class Guard {
         return take(from, GuardedAction.REQUEST, judge.metrics.requestsRefused);
     }
 
-    /** Whether that address may open another mining channel now. */
+    /** Returns whether the address may open another mining channel now. */
     public boolean admitChannel(InetAddress from) {
         return take(from, GuardedAction.CHANNEL, judge.metrics.channelsRefused);
     }
@@ -155,7 +158,7 @@ public final class Guard {
                 : judge.blameWorker(judge.worker(address, worker), kind, true, allowed);
     }
 
-    // ---- for the operator
+    // ---- operator actions
 
     /** Returns at most the given number of active bans, latest expiry first. */
     public List<Ban> bans(int most) {
@@ -224,7 +227,7 @@ public final class Guard {
         return Objects.toString(Subject.parse(subject), subject);
     }
 
-    /** The number of addresses, subnets, workers and bans currently tracked. */
+    /** Returns the number of addresses, subnets, workers and bans currently tracked. */
     public int remembered() {
         return judge.addresses.size()
                 + judge.subnets.size()
@@ -232,19 +235,28 @@ public final class Guard {
                 + judge.bans.all().size();
     }
 
-    // ---- for the store
+    // ---- persistence
 
-    /** Grows whenever something changes that is worth keeping, other than {@link #conduct}. */
+    /**
+     * Returns a counter that increases with every change that must be persisted, except those counted by
+     * {@link #conduct}.
+     */
     long changes() {
         return judge.changes.get();
     }
 
-    /** Grows with accepted work, by which an address is known that somebody works at, and with points: worth keeping now and then. */
+    /**
+     * Returns a counter that increases with penalties and with accepted shares, which mark an address as having active
+     * miners. These changes need saving only occasionally.
+     */
     long conduct() {
         return judge.conduct.sum();
     }
 
-    /** What is worth keeping: bans, who is not without points, and where somebody works; the worst first, at most as many. */
+    /**
+     * Returns at most the given number of records to persist, worst offenders first: bans, subjects with penalty
+     * points, and addresses with accepted shares.
+     */
     List<GuardRecord> records(int most) {
         return archive.records(most);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * GuardStore}. Thread-safe; its methods scan the guard's tables.
  */
 final class GuardArchive {
-    /** Most events that a standing lists. */
+    /** The maximum number of events in a {@code Standing}. */
     private static final int MAX_EVENTS = 100;
 
     private final GuardJudge judge;
@@ -51,7 +51,7 @@ final class GuardArchive {
         return standing(text, found, bans, cover, now);
     }
 
-    /** Puts together what several records say of one subject. */
+    /** Merges several records of one subject into a single report. */
     private static Optional<Standing> standing(
             String subject, List<GuardRecord> records, List<BanRecord> bans, @Nullable Ban cover, long nowMillis) {
         if (records.isEmpty() && bans.isEmpty() && cover == null) {
@@ -93,7 +93,7 @@ final class GuardArchive {
                         .map(entry -> entry.record(now));
     }
 
-    /** An IPv6 address is known by its /64. */
+    /** Returns the source under which a subject is tracked. An IPv6 address is tracked by its /64. */
     private static @Nullable Source sourceOf(Subject subject) {
         AddressRange network = subject.network();
         boolean address = network.prefixBits() == 8 * network.firstAddress().length;
@@ -122,7 +122,10 @@ final class GuardArchive {
                     (text, known) -> (known == null ? conductOf(ban, now) : known).withBan(ban.view()));
         }
         return all.values().stream()
-                .filter(record -> record.subject().length() <= GuardRecord.MAX_SUBJECT_CHARS) // not with many addresses
+                .filter(record -> record.subject().length()
+                        <= GuardRecord
+                                .MAX_SUBJECT_CHARS) // A worker name with many merged-mining addresses can exceed the
+                                                    // limit.
                 .sorted(Comparator.comparingLong((GuardRecord record) -> record.ban() == null ? 0 : 1)
                         .thenComparingLong(GuardRecord::badMilli)
                         .thenComparingLong(GuardArchive::lastMillis)
@@ -141,14 +144,20 @@ final class GuardArchive {
         return record.events().isEmpty() ? 0 : record.events().get(0).epochMillis();
     }
 
-    /** What led to a ban, as far as it is remembered: the points are forgiven by then, the events are not. */
+    /**
+     * Returns the record of the behaviour that led to a ban, if it is still tracked. Its points have been reset by
+     * then, but its events remain.
+     */
     private GuardRecord conductOf(BanRecord ban, long now) {
         return known(ban.subject(), entry -> entry.record(now), now)
                 .orElseGet(() -> new GuardRecord(
                         ban.subject().toString(), 0, 0, GuardStep.NONE.name(), ban.sinceMillis(), List.of(), null));
     }
 
-    /** Takes in what a store kept; what is no subject, or was kept by a future version, is passed over. */
+    /**
+     * Restores a persisted record. A record whose subject cannot be parsed, such as one written by a newer version, is
+     * skipped.
+     */
     void restore(GuardRecord record) {
         Subject subject = Subject.parse(record.subject());
         if (subject == null) {
@@ -172,7 +181,7 @@ final class GuardArchive {
         }
     }
 
-    /** A clock that was set back must not make what happened before it last. */
+    /** Clamps a record's times to now, so that setting the clock back does not prolong the effect of earlier events. */
     private static GuardRecord notLater(GuardRecord record, long now) {
         List<StandingEvent> events = record.events().stream()
                 .map(event -> event.epochMillis() <= now

@@ -54,12 +54,16 @@ public record GuardConfig(
     /** The maximum length of each list of networks. */
     public static final int MAX_NETWORKS = 1_000;
 
-    /** Largest table. */
+    /** The maximum capacity of each of the guard's tables. */
     public static final int MAX_ENTRIES = 1 << 24;
 
     private static final Duration LONGEST = Duration.ofDays(3_650);
 
-    /** @throws ConfigurationException listing every invalid value */
+    /**
+     * Validates the settings.
+     *
+     * @throws ConfigurationException listing every invalid value
+     */
     public GuardConfig {
         points = Map.copyOf(points);
         exempt = List.copyOf(exempt);
@@ -95,7 +99,7 @@ public record GuardConfig(
         return builder().build();
     }
 
-    /** Starts from the defaults. */
+    /** Returns a builder initialised with the defaults. */
     public static GuardConfigBuilder builder() {
         return new GuardConfigBuilder();
     }

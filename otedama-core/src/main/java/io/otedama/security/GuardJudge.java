@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Misbehaviour is scored in three places:
  *
  * <ul>
- *   <li>Misbehaviour without a worker name is added to {@code AddressEntry.strangers}. It can ban the address, unless
- *       shares from that address have been accepted.
- *   <li>A worker's misbehaviour is added to {@code WorkerEntry.conduct}. It can ban that worker at that address, unless
+ *   <li>Misbehaviour without a worker name is added to {@code AddressEntry.anonymousScore}. It can ban the address,
+ *       unless shares from that address have been accepted.
+ *   <li>A worker's misbehaviour is added to {@code WorkerEntry.score}. It can ban that worker at that address, unless
  *       several connections share the name and the worker has accepted shares.
- *   <li>A worker's misbehaviour is also added to {@code AddressEntry.crowd}. It can ban the address if most of its
- *       workers misbehave and none has accepted shares.
+ *   <li>A worker's misbehaviour is also added to {@code AddressEntry.combinedWorkerScore}. It can ban the address if
+ *       most of its workers misbehave and none has accepted shares.
  * </ul>
  */
 final class GuardJudge {
@@ -38,10 +38,10 @@ final class GuardJudge {
     final Rates global;
     private final Consumer<PoolEvent> events;
 
-    /** Grows with accepted work and points, which need not be kept as soon as bans. */
+    /** Counts accepted shares and penalties, which are saved less urgently than bans. */
     final LongAdder conduct = new LongAdder();
 
-    /** Grows with everything else worth keeping. */
+    /** Counts all other changes that must be persisted. */
     final AtomicLong changes = new AtomicLong();
 
     GuardJudge(GuardConfig config, PoolClock clock, MetricsSink sink, Consumer<PoolEvent> events) {
@@ -77,7 +77,7 @@ final class GuardJudge {
         return false;
     }
 
-    // ---- what is remembered
+    // ---- table lookups
 
     AddressEntry address(Source source) {
         long nowNs = clock.nanoTime();
@@ -99,16 +99,19 @@ final class GuardJudge {
                 nowMillis);
     }
 
-    /** Null for a worker, a network of another size, and an address that is not remembered. */
+    /**
+     * Returns the entry of an address subject. Returns null for a worker, for a network that is not a single source,
+     * and for an untracked address.
+     */
     @Nullable
     AddressEntry findAddress(Subject subject) {
         Source source = subject.worker() == null ? subject.source() : null;
         return source == null ? null : addresses.find(source);
     }
 
-    // ---- what follows from it
+    // ---- scoring and sanctions
 
-    /** Misbehaviour without a worker's name. */
+    /** Scores misbehaviour that is not attributable to a worker, and returns the sanction. */
     GuardStep blameStranger(AddressEntry address, Misbehaviour kind, boolean allowed) {
         long now = clock.epochMillis();
         conduct.increment();
@@ -120,9 +123,9 @@ final class GuardJudge {
     }
 
     /**
-     * Misbehaviour of a worker.
+     * Scores a worker's misbehaviour, and returns the sanction.
      *
-     * @param here what this connection did under this name leads to a step by itself
+     * @param here whether this connection's own behaviour under the worker's name is enough for a sanction
      */
     GuardStep blameWorker(WorkerEntry worker, Misbehaviour kind, boolean here, boolean allowed) {
         long now = clock.epochMillis();
@@ -152,7 +155,7 @@ final class GuardJudge {
                 new PoolEvent.Banned(ban.sinceMillis(), ban.subject().toString(), ban.untilMillis(), ban.reason()));
     }
 
-    /** Those who worked at the address get time to come back after that. */
+    /** Gives the miners of a banned address a grace period to reconnect after the given time. */
     void keepOut(Subject banned, long untilMillis) {
         AddressEntry address = findAddress(banned);
         if (address != null) {
@@ -160,7 +163,7 @@ final class GuardJudge {
         }
     }
 
-    /** A ban was ended: what led to it is forgiven. */
+    /** Handles a lifted ban: publishes the event and resets the score that led to the ban. */
     void lifted(Subject banned) {
         long now = clock.epochMillis();
         keepOut(banned, now);
@@ -178,7 +181,7 @@ final class GuardJudge {
         }
     }
 
-    /** Shares of a worker were accepted. */
+    /** Credits accepted shares to a worker and its address. */
     void praise(WorkerEntry worker, int shares) {
         long now = clock.epochMillis();
         worker.praise(shares, now);
@@ -186,7 +189,9 @@ final class GuardJudge {
         conduct.increment();
     }
 
-    /** Refused from that address at the moment, as its worker or altogether; null when it is not. */
+    /**
+     * Returns the active ban of the whole address or else of the worker at that address, or null if neither is banned.
+     */
     @Nullable
     BanRecord banOf(byte[] bytes, @Nullable String worker) {
         long now = clock.epochMillis();
@@ -227,7 +232,7 @@ final class GuardJudge {
             outcomes.put(outcome, sink.counter(prefix + name, meaning + name));
         }
 
-        /** Counts a verdict that refuses, or a step that is taken; returns it. */
+        /** Increments the counter of a rejection or a sanction, and returns the argument. */
         <E extends Enum<E>> E counted(E outcome) {
             Counter counter = outcomes.get(outcome);
             if (counter != null) {

@@ -16,10 +16,13 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class GuardKeeper implements AutoCloseable {
-    /** From the end of one round to the start of the next: what a crash may cost. */
+    /** The delay between save rounds, which bounds how much a crash can lose. */
     public static final long ROUND_MS = PeriodicSave.ROUND_MS;
 
-    /** So many rounds may pass until accepted work and points are kept, if nothing else changes; at the end they are. */
+    /**
+     * The maximum number of rounds for which score changes stay unsaved if nothing else changes. They are also saved at
+     * shutdown.
+     */
     static final int CONDUCT_ROUNDS = 12;
 
     private static final String NAME = "guard store";
@@ -34,14 +37,16 @@ public final class GuardKeeper implements AutoCloseable {
     private boolean loaded;
 
     /**
-     * @param store owned from now on
+     * Creates a keeper that is not yet started.
+     *
+     * @param store the store, which this keeper takes ownership of
      */
     public GuardKeeper(Guard guard, GuardStore store) {
         this.guard = guard;
         this.store = store;
     }
 
-    /** Recalls everything, then begins to write. Before the first connection comes. */
+    /** Loads the persisted state, then starts saving periodically. Call before the first connection is accepted. */
     public void start() {
         saved = guard.changes();
         inTurn.start(this::load, this::round);
@@ -53,8 +58,9 @@ public final class GuardKeeper implements AutoCloseable {
     }
 
     /**
-     * Saves when something has changed. What the store has is never replaced before it was read: bans would be lost. One thread
-     * at a time: the keeper's, or the closing one after it has ended.
+     * Saves if something has changed. The store's content is never replaced before it has been loaded, because bans
+     * would be lost. Called by one thread at a time: the keeper's, or the closing thread after the keeper's has
+     * stopped.
      */
     void round() {
         rounds++;
@@ -75,7 +81,7 @@ public final class GuardKeeper implements AutoCloseable {
         }
     }
 
-    /** Never down: mining does not need it. Thread-safe. */
+    /** Returns the health of the store, which is never down, because mining does not depend on it. Thread-safe. */
     public ComponentHealth health() {
         String why = inTurn.trouble();
         return why == null
@@ -86,7 +92,7 @@ public final class GuardKeeper implements AutoCloseable {
                                 "Check that the data directory has free space and is writable.");
     }
 
-    /** Writes what has changed, then closes the store. Once the last connection is gone. */
+    /** Saves pending changes, then closes the store. Call after the last connection has closed. */
     @Override
     public void close() {
         inTurn.close(() -> inTurn.guarded(() -> save(true)), store::close);

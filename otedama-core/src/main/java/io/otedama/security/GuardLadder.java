@@ -9,7 +9,7 @@ public record GuardLadder(int warn, int resendJob, int reconnect, int drop, int 
     /** The upper limit of every score and threshold. */
     public static final int MAX_POINTS = 1_000_000;
 
-    /** 20, 40, 60, 80 and 100 points. */
+    /** The default thresholds: 20, 40, 60, 80 and 100 points. */
     public static final GuardLadder DEFAULT = new GuardLadder(20, 40, 60, 80, 100);
 
     boolean isSound() {
@@ -21,7 +21,7 @@ public record GuardLadder(int warn, int resendJob, int reconnect, int drop, int 
                 && ban <= MAX_POINTS;
     }
 
-    /** The highest step that these points reach. */
+    /** Returns the most severe sanction whose threshold the points reach. */
     public GuardStep stepAt(long points) {
         if (points >= ban) {
             return GuardStep.BAN;

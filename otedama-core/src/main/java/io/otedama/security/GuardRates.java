@@ -8,7 +8,7 @@ public record GuardRates(
         RateLimit shares,
         RateLimit bytes,
         RateLimit channels) {
-    /** The limit of an action. */
+    /** Returns the rate limit for an action. */
     public RateLimit of(GuardedAction action) {
         return switch (action) {
             case CONNECT -> connects;

@@ -7,30 +7,32 @@ public enum GuardStep {
     NONE,
     /** Send a warning, if the protocol supports it. */
     WARN,
-    /** Resend the current job, in case it is working on the wrong one. */
+    /** Resend the current job, in case the miner is working on the wrong one. */
     RESEND_JOB,
-    /** Ask it to reconnect, in case its session state is out of sync. */
+    /** Ask the miner to reconnect, in case its session state is out of sync. */
     RECONNECT,
-    /** End the connection. */
+    /** Close the connection. */
     DROP,
-    /** It is temporarily banned: close the connection, or reject just the worker if others share the connection. */
+    /**
+     * The client is temporarily banned: close the connection, or reject just the worker if others share the connection.
+     */
     BAN;
 
     boolean isAbove(GuardStep other) {
         return compareTo(other) > 0;
     }
 
-    /** The milder of the two. */
+    /** Returns the milder of the two steps. */
     GuardStep atMost(GuardStep limit) {
         return isAbove(limit) ? limit : this;
     }
 
-    /** The more severe of the two steps. */
+    /** Returns the more severe of the two steps. */
     GuardStep atLeast(GuardStep limit) {
         return isAbove(limit) ? this : limit;
     }
 
-    /** The step of that name; NONE for a name that is not known. */
+    /** Returns the step with the given name, or NONE if the name is unknown. */
     static GuardStep named(String name) {
         for (GuardStep step : values()) {
             if (step.name().equals(name)) {

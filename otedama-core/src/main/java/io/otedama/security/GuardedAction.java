@@ -17,7 +17,7 @@ public enum GuardedAction {
     /** A mining channel opens on an existing connection. */
     CHANNEL(5);
 
-    /** Actions there are. */
+    /** The number of actions. */
     static final int COUNT = 6;
 
     /** The index of its rate limit bucket, from 0. */

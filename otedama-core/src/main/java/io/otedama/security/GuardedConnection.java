@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe. Call {@link #close} when the connection ends.
  */
 public final class GuardedConnection {
-    /** Shares that are counted before they are settled. */
+    /** The number of shares counted locally before they are charged to the shared limits. */
     static final int BATCH_SHARES = 64;
 
-    /** Bytes that are counted before they are settled. */
+    /** The number of bytes counted locally before they are charged to the shared limits. */
     static final int BATCH_BYTES = 65_536;
 
     private static final GuardStep HARSHEST_HERE = GuardStep.DROP;
@@ -30,7 +30,8 @@ public final class GuardedConnection {
     private final @Nullable Rates subnet;
     private final @Nullable BehaviourScore own;
     private final List<GuardedWorker> workers = new ArrayList<>(1);
-    private final List<GuardedWorker> expelled = new ArrayList<>(0); // gone, and not to come back yet
+    // Workers no longer in use that are still banned on this connection.
+    private final List<GuardedWorker> expelled = new ArrayList<>(0);
     private int pendingBytes;
     private int acceptedHere;
     private long readAgainNs;
@@ -43,8 +44,8 @@ public final class GuardedConnection {
         this.bytes = from.getAddress();
         boolean exempt = judge.isExempt(bytes);
         this.allowed = exempt || judge.isAllowed(bytes);
-        this.banVersion =
-                judge.bans.version() - 1; // what was banned since the door let it in is seen by the first tick
+        this.banVersion = judge.bans.version()
+                - 1; // Starts out of date, so that the first tick sees bans issued since the connection was admitted.
         Source source = Source.of(bytes);
         this.address = exempt ? null : judge.address(source);
         this.subnet = exempt ? null : judge.subnet(source);
@@ -54,7 +55,7 @@ public final class GuardedConnection {
         }
     }
 
-    // ---- pace
+    // ---- rate limits
 
     /** Counts received bytes. */
     public void onBytes(int count) {
@@ -97,7 +98,7 @@ public final class GuardedConnection {
         }
     }
 
-    /** A worker's shares are settled. */
+    /** Charges a batch of a worker's shares to the rate limits, and credits the accepted ones to its score. */
     void settle(WorkerEntry worker, int shares, int accepted, long nowNs) {
         if (shares > 0) {
             hold(worker.charge(shares, nowNs, judge.clock.epochMillis()), nowNs);
@@ -108,12 +109,12 @@ public final class GuardedConnection {
         }
     }
 
-    /** A share of some worker was accepted. */
+    /** Counts an accepted share of any worker towards the connection's own score. */
     void countAccepted() {
         acceptedHere++;
     }
 
-    // ---- conduct
+    // ---- workers and misbehaviour
 
     /**
      * Registers a use of a worker, such as an authorisation or an opened channel. Each use ends with {@link #forget} or
@@ -154,7 +155,7 @@ public final class GuardedConnection {
 
     private long expelledUntil(String name) {
         if (workers.isEmpty() && expelled.isEmpty()) {
-            return 0; // the first login of a connection
+            return 0; // Fast path for the first login on a connection.
         }
         return Stream.concat(workers.stream(), expelled.stream())
                 .filter(worker -> worker.name().equals(name))
@@ -190,7 +191,8 @@ public final class GuardedConnection {
         if (workers.size() == 1) {
             return workers.get(0).onMisbehaviour(kind);
         }
-        if (workers.isEmpty() && kind == Misbehaviour.FAILED_LOGIN) { // of who sends shares without one
+        // The client submits shares without having logged in.
+        if (workers.isEmpty() && kind == Misbehaviour.FAILED_LOGIN) {
             return onFailedLogin();
         }
         GuardStep step = workers.isEmpty() ? judge.blameStranger(address, kind, allowed) : GuardStep.NONE;
@@ -209,7 +211,7 @@ public final class GuardedConnection {
         return blameOwn(Misbehaviour.FAILED_LOGIN);
     }
 
-    /** What the worker's misbehaviour means for the connection. */
+    /** Scores a worker's misbehaviour, and returns the sanction to apply on this connection. */
     GuardStep blame(GuardedWorker culprit, WorkerEntry worker, Misbehaviour kind) {
         culprit.settle(judge.clock.nanoTime());
         boolean here = culprit.blame(kind, judge.config, judge.clock.epochMillis());
@@ -223,7 +225,8 @@ public final class GuardedConnection {
             return step.atLeast(ofConnection);
         }
         if (step == GuardStep.DROP && !allowed && worker.isShared()) {
-            // neither the others on this connection suffer, nor the others of this name
+            // Ban the worker on this connection only, sparing the connection's other workers and the name's other
+            // connections.
             culprit.expel(judge.clock.epochMillis() + judge.config.firstBan().toMillis());
             return GuardStep.BAN;
         }
@@ -245,7 +248,7 @@ public final class GuardedConnection {
         return workers.isEmpty() || workers.stream().anyMatch(worker -> !worker.isBanned());
     }
 
-    /** Workers seen on this connection. */
+    /** Returns the number of workers in use on this connection. */
     public int workers() {
         return workers.size();
     }
@@ -261,7 +264,8 @@ public final class GuardedConnection {
         for (GuardedWorker worker : workers) {
             worker.settle(nowNs);
             if (worker.isBanned()) {
-                worker.look(judge.clock.epochMillis()); // a ban that runs out is no news in the book
+                // An expiring ban does not change the ban table's version, so it must be polled.
+                worker.look(judge.clock.epochMillis());
             }
         }
         int version = judge.bans.version();

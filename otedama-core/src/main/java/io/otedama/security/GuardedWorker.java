@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class GuardedWorker {
-    /** A worker of an exempt network: nothing is counted. */
+    /** The no-op instance for workers of exempt networks, for which nothing is counted. */
     static final GuardedWorker EXEMPT = new GuardedWorker(null, null);
 
     private final @Nullable GuardedConnection connection;
@@ -17,7 +17,7 @@ public final class GuardedWorker {
     private long acceptedHere;
     private @Nullable BehaviourScore here;
     private boolean banned;
-    private long expelledUntilMillis; // 0: it is not
+    private long expelledUntilMillis; // 0 if the worker is not banned on this connection.
     private int uses = 1;
 
     GuardedWorker(@Nullable GuardedConnection connection, @Nullable WorkerEntry entry) {
@@ -47,14 +47,14 @@ public final class GuardedWorker {
         return entry == null ? "" : entry.key.worker();
     }
 
-    /** A share was sent. */
+    /** Counts a submitted share. */
     public void onShare(long nowNs) {
         if (entry != null && ++shares >= GuardedConnection.BATCH_SHARES) {
             settle(nowNs);
         }
     }
 
-    /** A share was accepted. */
+    /** Counts an accepted share. */
     public void onAccepted() {
         if (connection != null) {
             accepted++;
@@ -68,7 +68,9 @@ public final class GuardedWorker {
         return connection == null || entry == null ? GuardStep.NONE : connection.blame(this, entry, kind);
     }
 
-    /** One more misbehaviour; true when what was done on this connection, and no other, leads to a step. */
+    /**
+     * Scores one misbehaviour, and returns whether the worker's behaviour on this connection alone warrants a sanction.
+     */
     boolean blame(Misbehaviour kind, GuardConfig config, long nowMillis) {
         if (here == null) {
             here = new BehaviourScore(config, nowMillis);
@@ -79,12 +81,12 @@ public final class GuardedWorker {
         return here.step(nowMillis) != GuardStep.NONE;
     }
 
-    /** True while it may not mine here. */
+    /** Returns whether the worker is banned, either from its address or on this connection. */
     public boolean isBanned() {
         return banned || expelledUntilMillis != 0;
     }
 
-    /** It may not mine on this connection until then; elsewhere the name may. */
+    /** Bans the worker on this connection until the given time. Other connections may still use the name. */
     void expel(long untilMillis) {
         expelledUntilMillis = untilMillis;
     }

@@ -6,10 +6,10 @@ package io.otedama.security;
  * is computed.
  */
 final class HalfLife {
-    /** Steps into which a half-life is divided. */
+    /** The number of steps into which a half-life is divided. */
     static final int STEPS = 16;
 
-    /** Largest amount. */
+    /** The largest amount that can be decayed without overflow. */
     static final long MAX_AMOUNT = 1L << 31;
 
     /** 2^32 * 2^(-k/16). */
@@ -20,7 +20,7 @@ final class HalfLife {
 
     private HalfLife() {}
 
-    /** Whole steps that have passed. */
+    /** Returns the number of whole steps in the elapsed time. */
     static long steps(long elapsedMillis, long halfLifeMillis) {
         return Math.max(elapsedMillis, 0) / stepMillis(halfLifeMillis);
     }
@@ -29,7 +29,7 @@ final class HalfLife {
         return Math.max(halfLifeMillis / STEPS, 1);
     }
 
-    /** What is left of an amount up to {@link #MAX_AMOUNT} after so many steps. */
+    /** Returns what remains of an amount, at most {@link #MAX_AMOUNT}, after the given number of steps. */
     static long left(long amount, long steps) {
         long halves = steps / STEPS;
         return halves >= Long.SIZE ? 0 : ((amount * FACTORS[(int) (steps % STEPS)]) >>> 32) >>> halves;

@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Rate-limits one kind of log line, so that a flood of bad connections cannot fill the disk. Thread-safe. */
 @Internal
 public final class LogLimiter {
-    /** Lines per period. */
+    /** The maximum number of lines per period. */
     public static final int MAX_LINES = 10;
 
-    /** Length of a period. */
+    /** The length of a period, in nanoseconds. */
     public static final long PERIOD_NS = 10_000_000_000L;
 
     private final PoolClock clock;
@@ -23,7 +23,7 @@ public final class LogLimiter {
         this.periodStart = new AtomicLong(clock.nanoTime());
     }
 
-    /** True when this line may be written. */
+    /** Counts one line, and returns whether it may be logged. */
     public boolean tryLog() {
         long now = clock.nanoTime();
         long start = periodStart.get();
@@ -33,7 +33,7 @@ public final class LogLimiter {
         return lines.get() < MAX_LINES && lines.incrementAndGet() <= MAX_LINES;
     }
 
-    /** What a client sent, fit for a log: printable ASCII only, at most 32 characters. */
+    /** Sanitises client input for a log line: printable ASCII only, at most 32 characters. */
     public static String clean(String text) {
         return RepeatLog.clean(text.substring(0, Math.min(text.length(), 32))).replace(' ', '?');
     }

@@ -32,18 +32,22 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     private final boolean wishesOnly;
 
     /**
-     * @param own who decides about the pool's own chain
-     * @param chains by ticker
+     * Creates a wrapper for passwords that may hold secrets.
+     *
+     * @param own the authenticator for the primary chain
+     * @param chains the merge-mined chains by ticker
      */
     public MergedAuthenticator(MinerAuthenticator own, Map<String, Network> chains) {
         this(own, chains, false);
     }
 
     /**
+     * Creates a wrapper.
+     *
      * @param own the authenticator for the primary chain
-     * @param chains by ticker; may be empty
-     * @param wishesOnly whether passwords hold only options and no secrets for {@code own}; if so, miners are warned
-     *     about options that are not understood
+     * @param chains the merge-mined chains by ticker; may be empty
+     * @param wishesOnly whether passwords hold only options and no secrets for the primary authenticator; if so, miners
+     *     are warned about options that are not understood
      */
     public MergedAuthenticator(MinerAuthenticator own, Map<String, Network> chains, boolean wishesOnly) {
         this.own = own;
@@ -51,7 +55,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         this.wishesOnly = wishesOnly;
     }
 
-    /** Addresses on other chains come on top. */
+    /**
+     * Returns the maximum length of a user name, which leaves room for merged-mining addresses if there are merge-mined
+     * chains.
+     */
     @Override
     public int maxNameChars() {
         return chains.isEmpty() ? own.maxNameChars() : MergedName.MAX_CHARS;
@@ -109,7 +116,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, unpaid(worker)));
     }
 
-    /** Which address is paid where several were named; empty when there is no such coin. */
+    /**
+     * Returns a warning that states which address is paid for each coin that was given several; empty if there is no
+     * such coin.
+     */
     private String several(MergedAddresses wishes, String worker) {
         return chains.keySet().stream()
                 .filter(ticker -> wishes.twice.contains(ticker)
@@ -119,7 +129,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                 .reduce("", PasswordList::join);
     }
 
-    /** Which coins a worker's shares do not earn, and how they would; empty when they earn all. */
+    /**
+     * Returns a warning that lists the coins for which the worker has no address, and how to add one; empty if it has
+     * an address for all.
+     */
     private String unpaid(String worker) {
         List<String> tickers = chains.keySet().stream()
                 .filter(ticker -> MergedName.account(worker, ticker).isEmpty())
@@ -137,27 +150,30 @@ public final class MergedAuthenticator implements MinerAuthenticator {
      * not understood.
      */
     private final class MergedAddresses {
-        /** No address is shorter. */
+        /** The minimum length of an address. */
         private static final int MIN_CHARS = 25;
 
-        /** Behind the first part of a user name: a key with what belongs to it, or a text that is long enough for an address. */
+        /**
+         * Matches what may follow the account in a user name: a key with its value, or a word that is long enough to be
+         * an address.
+         */
         private static final Pattern BEHIND_NAME =
                 Pattern.compile("[^A-Za-z0-9](?:([A-Za-z][A-Za-z0-9-]*)[=:]([A-Za-z0-9]*)" + "|([A-Za-z0-9]{"
                         + MIN_CHARS + ",}))(?![A-Za-z0-9])");
 
-        /** By ticker. */
+        /** The addresses found, by ticker. */
         private final Map<String, String> named = new HashMap<>();
 
-        /** What was not understood. */
+        /** The keys and addresses that were not recognised. */
         private final TreeSet<String> unknown = new TreeSet<>();
 
-        /** Chains for which an address has taken the place of another one. */
+        /** The tickers for which a later address replaced a different one. */
         private final Set<String> twice = new TreeSet<>();
 
-        /** Why nobody can tell which chain an address is for; empty when all are clear. */
+        /** The error for an address that could belong to several chains; empty if there is none. */
         private String ambiguous = "";
 
-        /** Takes the addresses out of a user name; returns what is left of it. */
+        /** Extracts the addresses from a user name, and returns the rest of the name. */
         String readName(String user) {
             Matcher parts = BEHIND_NAME.matcher(user).region(WorkerNames.accountEnd(user), user.length());
             StringBuilder rest = new StringBuilder();
@@ -169,14 +185,17 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return parts.appendTail(rest).toString();
         }
 
-        /** The password's word comes before that of the user name. */
+        /** Extracts the addresses from a password. They override those in the user name. */
         void readPassword(String password) {
-            PasswordList.words(password).forEach(word -> take(word, wishesOnly)); // nothing is guessed in a secret
+            // Do not guess at addresses if the password may be a secret.
+            PasswordList.words(password).forEach(word -> take(word, wishesOnly));
             PasswordList.read(password).forEach(option -> take(option.getKey(), option.getValue(), 1));
         }
 
         /**
-         * @param wishChars length from which the value of an unknown key is a wish
+         * Records a {@code key=value} option, and returns whether its key names a merge-mined chain.
+         *
+         * @param wishChars the minimum length of a value for which an unknown key is reported as an unrecognised option
          */
         private boolean take(String key, String value, int wishChars) {
             String ticker = ticker(key);
@@ -188,7 +207,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return ticker != null;
         }
 
-        /** An address without a key belongs to the one chain where it is valid; else to the one that it was probably meant for. */
+        /**
+         * Assigns a bare address to the one chain on which it is valid or, if {@code guess} is set, to the chain that
+         * it was probably meant for. Returns whether any chain matched.
+         */
         private boolean take(String word, boolean guess) {
             if (word.length() < MIN_CHARS) {
                 return false;
@@ -222,7 +244,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                     .toList();
         }
 
-        /** Of the chain that a miner calls by its ticker or its name, in letters of any case; null when it is none. */
+        /** Returns the ticker of the chain with the given ticker or name, ignoring case, or null if there is none. */
         private @Nullable String ticker(String name) {
             for (Map.Entry<String, Network> chain : chains.entrySet()) {
                 if (name.equalsIgnoreCase(chain.getKey())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and so never becomes part of a worker name.
  */
 public final class MinerPassword {
-    /** Fits the password field of common firmware, with room for options. */
+    /** The maximum length of the password. It fits the password field of common firmware, with room for options. */
     public static final int MAX_CHARS = 64;
 
     private static final String IN_NAME = ".password=";
@@ -31,10 +31,16 @@ public final class MinerPassword {
     private static final Pattern KEY_IN_NAME = Pattern.compile("(?i)[^a-z0-9]password= *");
     private static final String SEPARATORS = ".,; ";
 
-    /** One word of the password field, without the key that some miners copy from the user name's form. */
+    /**
+     * Matches one word of the password field, skipping the {@code password=} prefix that some miners copy from the user
+     * name syntax.
+     */
     private static final Pattern WORD = Pattern.compile("(?i)(?:password=)?([^,;\\s]+)");
 
-    /** More than a miner has options. Without a limit, one failed login could test thousands of guesses. */
+    /**
+     * The maximum number of words checked, which is more than any miner has options. Without a limit, one failed login
+     * could test thousands of guesses.
+     */
     private static final int MAX_WORDS = 16;
 
     private final String secret;
@@ -44,6 +50,8 @@ public final class MinerPassword {
     }
 
     /**
+     * Validates and wraps a password.
+     *
      * @throws ConfigurationException if a miner could not send this password among its options
      */
     public static MinerPassword of(String secret) {
@@ -70,7 +78,7 @@ public final class MinerPassword {
 
             @Override
             public int maxNameChars() {
-                // The longest password counts, so that the limit does not reveal the length of this one.
+                // Allow for the longest possible password, so that the limit does not reveal the length of this one.
                 return Math.max(
                         next.maxNameChars(),
                         Math.min(MergedName.MAX_CHARS, next.maxNameChars() + IN_NAME.length() + MAX_CHARS));
@@ -78,7 +86,10 @@ public final class MinerPassword {
         };
     }
 
-    /** Returns a user name as it may be logged or published: cut off where it gives a password, right or wrong. */
+    /**
+     * Returns a user name that is safe to log or publish: everything after {@code password=} is masked, whether or not
+     * it is correct.
+     */
     public static String hideIn(String user) {
         Matcher key = KEY_IN_NAME.matcher(user);
         return key.find() ? user.substring(0, key.end()) + "***" : user;
@@ -91,7 +102,7 @@ public final class MinerPassword {
         if (key.find()) {
             Optional<String> rest = afterSecret(user.substring(key.end()));
             inName = rest.isPresent();
-            // The end of a wrong password cannot be told, so nothing after it is kept.
+            // There is no way to find the end of a wrong password, so everything after it is dropped.
             name = user.substring(0, key.start()) + KEY_IN_NAME.split(rest.orElse(""), 2)[0].stripTrailing();
         }
         boolean inField = WORD.matcher(password).results().limit(MAX_WORDS).anyMatch(this::isSecret);
@@ -124,7 +135,7 @@ public final class MinerPassword {
         return matches(word.group(1));
     }
 
-    /** Takes the same time wherever the two differ. */
+    /** Compares in constant time. */
     private boolean matches(String given) {
         return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
     }

@@ -6,7 +6,7 @@ public enum Misbehaviour {
     MALFORMED(5),
     /** A share for a stale or unknown job. */
     STALE_SHARE(1),
-    /** A share that was sent before. */
+    /** A share that was already submitted. */
     DUPLICATE_SHARE(2),
     /** A share that does not meet its target. */
     LOW_DIFFICULTY_SHARE(2),
@@ -18,7 +18,7 @@ public enum Misbehaviour {
     SLOW_HANDSHAKE(4),
     /** A message that was started but not completed in time. */
     SLOW_MESSAGE(10),
-    /** A name or a password that is not accepted. */
+    /** A rejected user name or password. */
     FAILED_LOGIN(2),
     /** A message that exceeds the size limit. */
     OVERSIZED(20),
@@ -38,7 +38,7 @@ public enum Misbehaviour {
         this.defaultPoints = defaultPoints;
     }
 
-    /** Points unless configured otherwise. */
+    /** Returns the penalty points that apply unless configured otherwise. */
     public int defaultPoints() {
         return defaultPoints;
     }

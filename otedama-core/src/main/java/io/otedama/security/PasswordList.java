@@ -14,20 +14,25 @@ import java.util.stream.Collectors;
  * or spaces. Stateless.
  */
 public final class PasswordList {
-    /** Keys that ask for a difficulty. */
+    /** The option keys that request a difficulty. */
     public static final Set<String> DIFFICULTY_KEYS = Set.of("d", "diff", "difficulty", "sd", "md");
 
-    /** Blanks around an equals sign separate nothing, nor do those inside a number. */
+    /**
+     * Matches the separators between options. Whitespace around an equals sign or inside a number is not a separator.
+     */
     private static final Pattern SEPARATOR =
             Pattern.compile("[,;]|\\s(?=[\\w-]+\\s*=)|(?<![=:\\s])\\s+(?=[A-Za-z]|[A-Za-z0-9]{25})");
 
-    /** {@code DOGE:ADDRESS} and {@code d:500} are meant as {@code DOGE=ADDRESS} and {@code d=500}; {@code bob:secret} is a password. */
+    /**
+     * Matches {@code DOGE:ADDRESS} and {@code d:500}, which are read as {@code DOGE=ADDRESS} and {@code d=500}, but not
+     * a password such as {@code bob:secret}.
+     */
     private static final Pattern COLON = Pattern.compile("([A-Za-z-]+)\\s*:\\s*([0-9.]+|[A-Za-z0-9]{25,})");
 
-    /** What may be shown of a password: a key, and nothing that could be a part of a secret. */
+    /** Matches a key that is safe to show in a warning. Anything else could be part of a secret. */
     private static final Pattern KEY = Pattern.compile("(?i)[a-z][a-z_-]{0,15}");
 
-    /** {@code d500} and {@code diff 64k}. */
+    /** Matches a difficulty option without an equals sign, such as {@code d500} or {@code diff 64k}. */
     private static final Pattern WITHOUT_SIGN =
             Pattern.compile("(?i)(d|diff|difficulty|sd|md)[ :]*[0-9][0-9.]*[kmgt]?");
 
@@ -38,7 +43,7 @@ public final class PasswordList {
         return WITHOUT_SIGN.matcher(word).matches();
     }
 
-    /** The options in their order, keys in small letters; what is no {@code key=value} is left out. */
+    /** Returns the {@code key=value} options in order, with lower-case keys. Other words are skipped. */
     public static List<Map.Entry<String, String>> read(String password) {
         List<Map.Entry<String, String>> options = new ArrayList<>();
         for (String option : split(password)) {
@@ -72,9 +77,9 @@ public final class PasswordList {
     /**
      * Returns a warning that lists the unrecognised options and the supported ones.
      *
-     * @param unclear keys, or addresses
-     * @param tickers of the chains on which a miner can have an address
-     * @return empty when all is understood
+     * @param unclear the unrecognised keys and addresses
+     * @param tickers the tickers of the chains for which a miner can give an address
+     * @return an empty string if everything was recognised
      */
     public static String remark(Collection<String> unclear, Collection<String> tickers) {
         if (unclear.isEmpty()) {
@@ -85,12 +90,15 @@ public final class PasswordList {
         return "not understood: " + String.join(" ", unclear) + "; the password can hold d=, sd=, md=" + others;
     }
 
-    /** Two remarks as one; either may be empty. */
+    /** Joins two warnings, either of which may be empty. */
     public static String join(String one, String other) {
         return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
-    /** Most passwords are a single word such as {@code x}, which needs no regular expression. */
+    /**
+     * Splits a password into options. Most passwords are a single word such as {@code x}, which needs no regular
+     * expression.
+     */
     private static String[] split(String password) {
         for (int i = 0; i < password.length(); i++) {
             char c = password.charAt(i);

@@ -13,20 +13,20 @@ import java.util.regex.Pattern;
 
 /** Splits a PEM file (RFC 7468) into its labelled blocks and decodes their base64. Stateless. */
 final class PemReader {
-    /** Blocks of one file. */
+    /** The maximum number of blocks in a file. */
     static final int MAX_BLOCKS = 16;
 
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
     private static final String DASHES = "-----";
 
-    /** Such as {@code Proc-Type: 4,ENCRYPTED} in keys of the older form. */
+    /** Matches a header line of a legacy key, such as {@code Proc-Type: 4,ENCRYPTED}. */
     private static final Pattern HEADER = Pattern.compile("(?m)^[A-Za-z0-9-]+:.*$");
 
     private PemReader() {}
 
     /** One decoded PEM block, whose content may be secret. */
-    @SuppressWarnings("ArrayRecordComponent") // read once
+    @SuppressWarnings("ArrayRecordComponent") // The content is read only once.
     record Block(String label, byte[] content) {
         @Override
         public String toString() {
@@ -39,8 +39,10 @@ final class PemReader {
     }
 
     /**
-     * @throws IllegalArgumentException when a block does not end, is no base64, or there are more than {@value #MAX_BLOCKS};
-     *     shows nothing of the content
+     * Parses all blocks of a PEM file.
+     *
+     * @throws IllegalArgumentException if a block is unterminated or not valid base64, or there are more than
+     *     {@value #MAX_BLOCKS} blocks; the message never reveals the content
      */
     static List<Block> blocks(byte[] pem) {
         String text = SavedText.decode(pem);
@@ -61,7 +63,7 @@ final class PemReader {
 
     private static byte[] decode(String body) {
         String base64 = HEADER.matcher(body).replaceAll("").replaceAll("[ \t\r\n]", "");
-        // without the cause, which would show a piece of it
+        // The cause is dropped because its message would reveal part of the content.
         return Calls.parsed(() -> Base64.getDecoder().decode(base64.getBytes(StandardCharsets.ISO_8859_1)))
                 .orElseThrow(() -> new IllegalArgumentException("has a PEM block that is not valid base64"));
     }

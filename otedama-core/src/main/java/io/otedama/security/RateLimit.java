@@ -12,15 +12,18 @@ package io.otedama.security;
  * @param perSecond sustained rate, from 1 to {@value #MAX_TOKENS}
  */
 public record RateLimit(long burst, long perSecond) {
-    /** Largest burst and rate. */
+    /** The maximum burst and rate. */
     public static final long MAX_TOKENS = 1_000_000_000L;
 
-    /** How far beyond empty a bucket may go for what has happened already: nobody waits longer than this. */
+    /**
+     * How far a bucket can be overdrawn by traffic that was already received, which is also the longest that a client
+     * must wait.
+     */
     static final long MAX_DEBT_NS = 10_000_000_000L;
 
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** True when both are in range. */
+    /** Returns whether the burst and the rate are both in range. */
     boolean isSound() {
         return burst >= 1 && burst <= MAX_TOKENS && perSecond >= 1 && perSecond <= MAX_TOKENS;
     }
@@ -33,18 +36,18 @@ public record RateLimit(long burst, long perSecond) {
         return fullAtNs - nowNs > 0 ? fullAtNs : nowNs;
     }
 
-    /** Whether a token is there to be taken. */
+    /** Returns whether a token is available. */
     boolean allows(long fullAtNs, long nowNs) {
         return latest(fullAtNs, nowNs) + costNs(1) - nowNs <= costNs(burst);
     }
 
-    /** When the bucket is full again after this was taken, whether it was there or not. */
+    /** Returns the time at which the bucket is full again after taking the tokens, even if that overdraws it. */
     long fullAtAfter(long fullAtNs, long tokens, long nowNs) {
         long after = latest(fullAtNs, nowNs) + costNs(tokens);
         return Math.min(after - nowNs, costNs(burst) + MAX_DEBT_NS) + nowNs;
     }
 
-    /** How long until nothing is owed any more; 0 when nothing is. */
+    /** Returns the time until the bucket is no longer overdrawn, or 0 if it is not. */
     long debtNs(long fullAtNs, long nowNs) {
         return Math.max(latest(fullAtNs, nowNs) - nowNs - costNs(burst), 0);
     }

@@ -12,7 +12,7 @@ final class Rates implements BoundedTable.Ranked {
         Arrays.fill(fullAtNs, nowNs);
     }
 
-    /** Takes one if it is there. */
+    /** Takes one token if one is available, and returns whether it did. */
     synchronized boolean take(GuardedAction action, long nowNs) {
         RateLimit limit = limits.of(action);
         int place = action.place;
@@ -23,7 +23,10 @@ final class Rates implements BoundedTable.Ranked {
         return true;
     }
 
-    /** Takes what has happened already; returns how long the source should wait before it goes on. */
+    /**
+     * Charges traffic that was already received, and returns how many nanoseconds the client must wait before
+     * continuing.
+     */
     synchronized long charge(GuardedAction action, long amount, long nowNs) {
         RateLimit limit = limits.of(action);
         int place = action.place;
@@ -31,7 +34,10 @@ final class Rates implements BoundedTable.Ranked {
         return limit.debtNs(fullAtNs[place], nowNs);
     }
 
-    /** 1 while a bucket is not full, else 0: it can be forgotten without anybody gaining from it. */
+    /**
+     * Returns 1 while any bucket is not full. Otherwise returns 0, because evicting the entry would then give the
+     * client no extra tokens.
+     */
     @Override
     public synchronized long interest(long nowNs, long nowMillis) {
         for (long at : fullAtNs) {

@@ -23,9 +23,9 @@ final class RecentWorkers {
     }
 
     /**
-     * A worker is seen.
+     * Counts a worker as seen in the current period, and returns that period.
      *
-     * @param last what this method returned for that worker the last time
+     * @param last the value that this method last returned for the worker
      */
     long seen(long last, long nowMillis) {
         turn(nowMillis);
@@ -36,7 +36,7 @@ final class RecentWorkers {
         return period;
     }
 
-    /** That worker no longer counts. */
+    /** Removes a worker that was last seen in the given period from the count. */
     void gone(long last) {
         if (last == period) {
             inThis--;

@@ -30,13 +30,13 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
         }
     }
 
-    /** From the next connection on this is used. */
+    /** Replaces the certificate and key for subsequent connections. */
     public synchronized void replace(TlsMaterial next) {
         Generation now = newest;
         newest = new Generation(now.number() + 1, next, new Generation(now.number(), now.material(), null));
     }
 
-    /** What new connections are given. */
+    /** Returns the certificate and key that new connections use. */
     public TlsMaterial material() {
         return newest.material();
     }
@@ -80,7 +80,7 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
         return material == null ? null : material.key();
     }
 
-    // ---- never a client
+    // ---- client mode is not supported
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {

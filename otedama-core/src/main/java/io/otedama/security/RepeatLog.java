@@ -17,7 +17,7 @@ import org.slf4j.event.Level;
  */
 @Internal
 public final class RepeatLog {
-    /** Kinds that are followed at one time; what is beyond them is counted together. */
+    /** The maximum number of message kinds tracked at a time. Further kinds are counted together. */
     public static final int MAX_KINDS = 32;
 
     private static final int MAX_NAME = 256;
@@ -44,36 +44,37 @@ public final class RepeatLog {
         this(log, Timeouts.after(TimeUnit.MINUTES.toMillis(1)));
     }
 
-    /**
-     * @param minuteLater runs what it is given a minute later
-     */
+    /** @param minuteLater an executor that runs each task after a delay of one minute */
     RepeatLog(Logger log, Executor minuteLater) {
         this.log = log;
         this.minuteLater = minuteLater;
     }
 
     /**
-     * @param kind what repeats; the texts may differ
+     * Logs a message at info level, collapsing repeats.
+     *
+     * @param kind the key by which repeats are recognised; their texts may differ
      */
     public void info(String kind, String text) {
         say(Level.INFO, kind, text, null);
     }
 
-    /** Like {@link #info}. */
+    /** Like {@link #info}, at warning level. */
     public void warn(String kind, String text) {
         say(Level.WARN, kind, text, null);
     }
 
     /**
-     * Like {@link #info}.
+     * Like {@link #info}, at error level.
      *
-     * @param unexpected has its stack trace the first time; null for what the program expects to happen
+     * @param unexpected an exception whose stack trace is logged with the first occurrence; null for an expected
+     *     failure
      */
     public void error(String kind, String text, @Nullable Throwable unexpected) {
         say(Level.ERROR, kind, text, unexpected);
     }
 
-    /** Somebody could not log in. */
+    /** Logs a rejected login. */
     public void refusedWorker(String user, String address, String reason) {
         info(address + ' ' + user, "refused worker '" + clean(user) + "' from " + address + ": " + reason);
     }

@@ -29,12 +29,15 @@ public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * @param what the file is called in errors, such as {@code authority key file}
-     * @param maxBytes longest such file
-     * @return the content; the caller overwrites it when it is no longer needed
-     * @throws java.nio.file.NoSuchFileException when there is none
-     * @throws IOException when it cannot be read
-     * @throws PoolException when others can open it, as far as POSIX permissions tell, or it is longer; with what to do
+     * Reads a secret file.
+     *
+     * @param what the file's description in error messages, such as {@code authority key file}
+     * @param maxBytes the maximum size of the file
+     * @return the content, which the caller should overwrite after use
+     * @throws java.nio.file.NoSuchFileException if the file does not exist
+     * @throws IOException if it cannot be read
+     * @throws PoolException if its POSIX permissions give others access, or it is too large; the message gives the
+     *     remedy
      */
     public static byte[] read(Path file, String what, int maxBytes) throws IOException {
         refuseIfOthersCanOpen(file, what);
@@ -42,7 +45,7 @@ public final class SecretFile {
         int size = 0;
         try (InputStream in = Files.newInputStream(file)) {
             size = in.readNBytes(bytes, 0, bytes.length);
-            while (size == bytes.length && size <= maxBytes) { // it has grown, or is a pipe, whose size nobody knows
+            while (size == bytes.length && size <= maxBytes) { // The file has grown, or is a pipe of unknown size.
                 byte[] longer = Arrays.copyOf(bytes, (int) Math.min(2L * size + FIRST_BYTES, maxBytes + 1L));
                 Arrays.fill(bytes, (byte) 0);
                 bytes = longer;
@@ -59,10 +62,11 @@ public final class SecretFile {
     }
 
     /**
-     * Makes a file. It is there whole or not at all, also after a power cut, and never takes another's place.
+     * Creates a file atomically: it exists completely or not at all, even after a power loss. An existing file is never
+     * replaced.
      *
-     * @throws java.nio.file.FileAlreadyExistsException when there is one
-     * @throws IOException when it cannot be made
+     * @throws java.nio.file.FileAlreadyExistsException if the file exists
+     * @throws IOException if it cannot be created
      */
     public static void create(Path file, byte[] content) throws IOException {
         Path directory = Objects.requireNonNull(
@@ -74,7 +78,7 @@ public final class SecretFile {
                 WholeFile.all(content).writeTo(out);
                 out.force(true);
             }
-            Files.createLink(file, part); // a move would replace what another process has made
+            Files.createLink(file, part); // A move would replace a file that another process has just created.
         } finally {
             Files.delete(part);
         }
@@ -83,7 +87,7 @@ public final class SecretFile {
 
     private static void refuseIfOthersCanOpen(Path file, String what) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return; // on Windows a file has the rights of its directory, which are the operator's business
+            return; // On Windows a file inherits the permissions of its directory, which the operator must restrict.
         }
         if (!OWNERS.containsAll(Files.getPosixFilePermissions(file))) {
             throw new PoolException(

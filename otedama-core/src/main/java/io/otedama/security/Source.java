@@ -17,8 +17,10 @@ record Source(boolean v6, long bits) {
     private static final long IPV6_SITE = 0xffff_ffff_ffff_0000L;
 
     /**
+     * Returns the source of an IP address.
+     *
      * @param address 4 or 16 bytes, most significant first
-     * @throws IllegalArgumentException when it has another length
+     * @throws IllegalArgumentException if the address has another length
      */
     static Source of(byte[] address) {
         if (address.length == IPV4_BYTES) {
@@ -35,14 +37,17 @@ record Source(boolean v6, long bits) {
     }
 
     /**
-     * The neighbourhood that shares limits: IPv4 /24, the smallest network that is routed, or IPv6 /48, what a provider
-     * gives to one site; with /64 the neighbourhood would be the source itself, and one site has 65,536 of those.
+     * Returns the subnet whose addresses share rate limits: an IPv4 /24, the smallest routed network, or an IPv6 /48,
+     * which a provider assigns to one site. A /64 would be the source itself, and one site has 65,536 of those.
      */
     Source subnet() {
         return new Source(v6, bits & (v6 ? IPV6_SITE : IPV4_SUBNET));
     }
 
-    /** {@code 203.0.113.7}, {@code 2001:db8:0:0:0:0:0:0/64}, or a worker from there. */
+    /**
+     * Returns the subject for this source, such as {@code 203.0.113.7} or {@code 2001:db8:0:0:0:0:0:0/64}, or for one
+     * worker at it if {@code worker} is not null.
+     */
     Subject subject(@Nullable String worker) {
         byte[] bytes = new byte[v6 ? IPV6_BYTES : IPV4_BYTES];
         int length = v6 ? PREFIX_BYTES : IPV4_BYTES;

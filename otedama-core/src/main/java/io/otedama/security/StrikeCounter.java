@@ -21,11 +21,13 @@ public final class StrikeCounter {
     private long lastNs;
 
     /**
-     * @param warnAt strikes from which the verdict is WARN, at least 1
-     * @param closeAt strikes from which it is CLOSE, at least {@code warnAt}
-     * @param forgetNs nanoseconds after which one strike is forgotten, at least 1
+     * Creates a counter with no strikes.
+     *
+     * @param warnAt the number of strikes from which the verdict is WARN, at least 1
+     * @param closeAt the number of strikes from which the verdict is CLOSE, at least {@code warnAt}
+     * @param forgetNs the nanoseconds after which one strike expires, at least 1
      * @param nowNs monotonic time in nanoseconds
-     * @throws IllegalArgumentException when a limit is out of range
+     * @throws IllegalArgumentException if a limit is out of range
      */
     public StrikeCounter(int warnAt, int closeAt, long forgetNs, long nowNs) {
         if (warnAt < 1 || closeAt < warnAt || forgetNs < 1 || forgetNs > MAX_DEBT_NS / closeAt) {
@@ -39,12 +41,15 @@ public final class StrikeCounter {
         this.lastNs = nowNs;
     }
 
-    /** One more strike. */
+    /** Adds one strike and returns the verdict. */
     public StrikeVerdict strike(long nowNs) {
         return strike(1, nowNs);
     }
 
-    /** As many more strikes; beyond {@code closeAt} none are remembered, so forgiveness takes a bounded time. */
+    /**
+     * Adds several strikes and returns the verdict. The count is capped at {@code closeAt}, so all strikes expire
+     * within a bounded time.
+     */
     public StrikeVerdict strike(int strikes, long nowNs) {
         forget(nowNs);
         long room = closeAt * forgetNs - debtNs;
@@ -52,13 +57,13 @@ public final class StrikeCounter {
         return verdict();
     }
 
-    /** The verdict at {@code nowNs} without a new strike. */
+    /** Returns the verdict at {@code nowNs} without adding a strike. */
     public StrikeVerdict verdict(long nowNs) {
         forget(nowNs);
         return verdict();
     }
 
-    /** Strikes not forgotten yet, a partly forgotten one included. */
+    /** Returns the number of unexpired strikes, rounded up. */
     public int strikes(long nowNs) {
         forget(nowNs);
         return strikes();

@@ -5,10 +5,10 @@ import io.otedama.annotation.Internal;
 /** The action that a client's recent strikes call for: none, a warning, or closing the connection. */
 @Internal
 public enum StrikeVerdict {
-    /** Few enough to be bad luck. */
+    /** Few enough strikes to be accidental. */
     NONE,
-    /** Enough to be told, or to be sent its job again. */
+    /** Enough strikes to warn the client or resend its job. */
     WARN,
-    /** Enough to be closed. */
+    /** Enough strikes to close the connection. */
     CLOSE
 }

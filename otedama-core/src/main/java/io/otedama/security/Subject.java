@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param worker one worker at that network, or null for all its traffic
  */
 record Subject(AddressRange network, @Nullable String worker) {
-    /** Null when the text does not begin with a network. */
+    /** Parses a subject. Returns null if the text does not start with a network. */
     static @Nullable Subject parse(String text) {
         int space = text.indexOf(' ');
         String network = space < 0 ? text : text.substring(0, space);
@@ -18,7 +18,7 @@ record Subject(AddressRange network, @Nullable String worker) {
                 .orElse(null);
     }
 
-    /** The source that is exactly this network, null when it is a larger or a smaller one. */
+    /** Returns the source that equals this network, or null if the network is not a single IPv4 address or IPv6 /64. */
     @Nullable
     Source source() {
         return network.prefixBits() == (network.isIpv6() ? Long.SIZE : Integer.SIZE)

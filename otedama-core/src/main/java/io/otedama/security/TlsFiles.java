@@ -14,7 +14,11 @@ public record TlsFiles(Path certificates, Path key, Duration lookEvery) {
     /** The default interval between checks of the files. */
     public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
 
-    /** @throws IllegalArgumentException if the interval is less than a millisecond */
+    /**
+     * Validates the check interval.
+     *
+     * @throws IllegalArgumentException if the interval is less than a millisecond
+     */
     public TlsFiles {
         if (lookEvery.toMillis() < 1) {
             throw new IllegalArgumentException(

@@ -31,10 +31,13 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class TlsKeeper implements AutoCloseable {
-    /** From so long before the end of its validity a certificate shows as degraded, or from its last third on if that is shorter. */
+    /**
+     * How long before its expiry a certificate is reported as degraded. A third of its validity period applies instead
+     * if that is shorter.
+     */
     public static final Duration EXPIRES_SOON = Duration.ofDays(14);
 
-    /** Name of the fact in health: when the certificate expires, ISO 8601, UTC. */
+    /** The name of the health fact that holds the certificate's expiry time, in ISO 8601 and UTC. */
     public static final String EXPIRES_FACT = "certificateExpiresAt";
 
     private static final String NAME = "tls certificate";
@@ -46,7 +49,7 @@ public final class TlsKeeper implements AutoCloseable {
     private final SSLContext context;
     private @Nullable ScheduledExecutorService thread;
 
-    /** The files as they were when last read, and as they were at the last look. */
+    /** The stamp of the files when they were last read. {@code lastSeenStamp} is their stamp at the last check. */
     private String read;
 
     private String seen;
@@ -62,11 +65,11 @@ public final class TlsKeeper implements AutoCloseable {
     }
 
     /**
-     * Reads the files for the first time. An expired certificate is taken, and shows in health: who mines without TLS must
-     * not suffer from it.
+     * Loads the files for the first time. An expired certificate is accepted and reported in the health check, so that
+     * miners without TLS are not affected.
      *
-     * @param key of the setting, for the error
-     * @throws ConfigurationException when they cannot be used; with what to do
+     * @param key the key of the setting, for the error message
+     * @throws ConfigurationException if the files cannot be used; the message gives the remedy
      */
     public static TlsKeeper open(TlsFiles files, PoolClock clock, String key) {
         try {
@@ -89,12 +92,14 @@ public final class TlsKeeper implements AutoCloseable {
         }
     }
 
-    /** What a server that makes its own contexts gives its connections; always the newest certificate. */
+    /**
+     * Returns the key manager, for a server that creates its own SSL contexts. It always serves the newest certificate.
+     */
     public ReloadingKeys keyManager() {
         return keyManager;
     }
 
-    /** A server's context; its connections are always given the newest certificate. */
+    /** Returns a server SSL context that always serves the newest certificate. */
     public SSLContext context() {
         return context;
     }
@@ -109,7 +114,7 @@ public final class TlsKeeper implements AutoCloseable {
         }
     }
 
-    /** Looks at the files, and reads them when they have changed. */
+    /** Checks the files, and reloads them if they have changed. */
     public synchronized void look() {
         String now = stamp(files);
         boolean still = now.equals(seen);
@@ -132,7 +137,8 @@ public final class TlsKeeper implements AutoCloseable {
         } catch (PoolException e) {
             problem = String.valueOf(e.getMessage());
         } catch (RuntimeException | Error e) {
-            problem = e.getClass().getSimpleName(); // its words may hold anything
+            // The exception's message could contain anything, so only its type is reported.
+            problem = e.getClass().getSimpleName();
         }
         if (problem != null && !problem.equals(trouble)) {
             LOG.warn("Could not load the new TLS certificate; the old one stays in use: {}", problem);
@@ -145,7 +151,7 @@ public final class TlsKeeper implements AutoCloseable {
         return Instant.ofEpochMilli(clock.epochMillis());
     }
 
-    /** What tells one state of the files from another; never fails. */
+    /** Returns a string that changes whenever the files change. Never throws. */
     private static String stamp(TlsFiles files) {
         return stamp(files.certificates()) + ' ' + stamp(files.key());
     }
@@ -159,7 +165,10 @@ public final class TlsKeeper implements AutoCloseable {
         }
     }
 
-    /** True when one of the certificates should have been renewed by then: some live for no more than six days. */
+    /**
+     * Returns whether any certificate in the chain is due for renewal at the given time. The threshold scales with the
+     * validity period, because some certificates are valid for only six days.
+     */
     public static boolean expiresSoon(TlsMaterial material, Instant time) {
         return material.chain().stream().anyMatch(certificate -> {
             Instant end = certificate.getNotAfter().toInstant();
@@ -169,7 +178,10 @@ public final class TlsKeeper implements AutoCloseable {
         });
     }
 
-    /** Degraded when the files cannot be used, or the certificate expires soon. Thread-safe; reads no file. */
+    /**
+     * Returns the certificate's health: degraded if the files cannot be used or the certificate expires soon.
+     * Thread-safe; reads no file.
+     */
     public ComponentHealth health() {
         TlsMaterial material = keyManager.material();
         Instant now = now();
@@ -193,7 +205,10 @@ public final class TlsKeeper implements AutoCloseable {
         return health.with(EXPIRES_FACT, material.expiresAt());
     }
 
-    /** The health of the server that uses the certificate, with the certificate's joined to it: degraded when either is. */
+    /**
+     * Combines the health of the server that uses the certificate with the certificate's own. The result is degraded if
+     * either is.
+     */
     public ComponentHealth joinedTo(ComponentHealth server) {
         ComponentHealth own = health();
         boolean well = own.status() == Status.UP;

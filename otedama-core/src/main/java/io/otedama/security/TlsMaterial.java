@@ -26,7 +26,7 @@ import java.util.List;
 /** A TLS certificate chain and its private key, verified to match. Immutable; never prints the key. */
 @Internal
 public final class TlsMaterial {
-    /** Longest file of either kind. */
+    /** The maximum size of the certificate file and of the key file. */
     public static final int MAX_FILE_BYTES = 65_536;
 
     private static final String CERTIFICATE = "CERTIFICATE";
@@ -48,9 +48,10 @@ public final class TlsMaterial {
     }
 
     /**
-     * Reads both files. Blocks.
+     * Reads both files. Blocks on I/O.
      *
-     * @throws PoolException when a file cannot be read, the key is open to others, or the two do not fit; with what to do
+     * @throws PoolException if a file cannot be read, the key file is accessible to others, or the key does not match
+     *     the certificate; the message gives the remedy
      */
     public static TlsMaterial read(TlsFiles files) {
         List<X509Certificate> chain = chain(files.certificates());
@@ -91,7 +92,7 @@ public final class TlsMaterial {
         if (e instanceof NoSuchFileException) {
             return new PoolException("there is no " + what + " " + file, e);
         }
-        String why = e instanceof AccessDeniedException // as certbot leaves them
+        String why = e instanceof AccessDeniedException // Certbot's default permissions cause this.
                 ? " by this user; copy the certificate and key to a readable place at each renewal"
                 : ": " + e;
         return new PoolException("the " + what + " " + file + " cannot be read" + why, e);
@@ -118,7 +119,7 @@ public final class TlsMaterial {
         }
     }
 
-    // ---- the key
+    // ---- private key
 
     private static PrivateKey key(Path file) {
         byte[] pem;
@@ -159,13 +160,13 @@ public final class TlsMaterial {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);
             } catch (GeneralSecurityException e) {
-                // the next one, then
+                // Try the next algorithm.
             }
         }
         throw new IllegalArgumentException("holds a key that is neither RSA nor EC, or is damaged");
     }
 
-    /** True when what the one signs the other verifies. */
+    /** Returns whether the keys form a pair, by signing a probe with one and verifying it with the other. */
     private static boolean fits(PublicKey verifies, PrivateKey signs) {
         if (!verifies.getAlgorithm().equals(signs.getAlgorithm())) {
             return false;
@@ -184,9 +185,9 @@ public final class TlsMaterial {
         }
     }
 
-    // ---- what it holds
+    // ---- accessors
 
-    /** The server's certificate first. */
+    /** Returns the certificate chain, with the server's certificate first. */
     public List<X509Certificate> chain() {
         return chain;
     }
@@ -195,12 +196,12 @@ public final class TlsMaterial {
         return key;
     }
 
-    /** When the first certificate of the chain expires. */
+    /** Returns the earliest expiry time of any certificate in the chain. */
     public Instant expiresAt() {
         return expiresAt;
     }
 
-    /** True when every certificate of the chain is valid then. */
+    /** Returns whether every certificate in the chain is valid at the given time. */
     public boolean isValidAt(Instant time) {
         return chain.stream()
                 .noneMatch(

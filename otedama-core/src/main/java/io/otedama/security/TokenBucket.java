@@ -10,7 +10,7 @@ import io.otedama.annotation.Internal;
  */
 @Internal
 public final class TokenBucket {
-    /** Largest capacity and refill. */
+    /** The maximum capacity and refill rate. */
     public static final long MAX_TOKENS = 1_000_000_000L;
 
     private static final long UNIT = 1_000_000_000L;
@@ -22,10 +22,12 @@ public final class TokenBucket {
     private long lastNs;
 
     /**
-     * @param capacity largest burst, from 1 to {@value #MAX_TOKENS}
-     * @param refillPerSecond sustained rate, from 1 to {@value #MAX_TOKENS}
+     * Creates a full bucket.
+     *
+     * @param capacity the maximum burst, from 1 to {@value #MAX_TOKENS}
+     * @param refillPerSecond the sustained rate, from 1 to {@value #MAX_TOKENS}
      * @param nowNs monotonic time in nanoseconds
-     * @throws IllegalArgumentException when one of the two is out of range
+     * @throws IllegalArgumentException if the capacity or the rate is out of range
      */
     public TokenBucket(long capacity, long refillPerSecond, long nowNs) {
         requireInRange("capacity", capacity);
@@ -37,7 +39,9 @@ public final class TokenBucket {
         this.lastNs = nowNs;
     }
 
-    /** Takes all of {@code tokens}, or nothing and returns false. Never takes more than the capacity at once. */
+    /**
+     * Takes all of {@code tokens}, or takes none and returns false. A request for more than the capacity always fails.
+     */
     public boolean tryTake(long tokens, long nowNs) {
         refill(nowNs);
         if (tokens < 0 || tokens > units / UNIT) {
@@ -48,8 +52,9 @@ public final class TokenBucket {
     }
 
     /**
-     * Nanoseconds from {@code nowNs} until {@link #tryTake} of as many tokens will succeed: how long to stop reading.
-     * 0 when it would succeed now, {@link Long#MAX_VALUE} when there is no room for so many.
+     * Returns the nanoseconds from {@code nowNs} until {@link #tryTake} will succeed for that many tokens, which is how
+     * long to pause reading. Returns 0 if it would succeed now, and {@link Long#MAX_VALUE} if the request exceeds the
+     * capacity.
      */
     public long waitNs(long tokens, long nowNs) {
         refill(nowNs);

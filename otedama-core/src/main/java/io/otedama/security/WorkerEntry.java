@@ -32,7 +32,10 @@ final class WorkerEntry implements BoundedTable.Ranked {
         uses += change;
     }
 
-    /** Shares were sent; returns how long the worker should wait before the next. */
+    /**
+     * Charges submitted shares to the worker's rate limit, and returns how many nanoseconds it must wait before the
+     * next.
+     */
     synchronized long charge(long shares, long nowNs, long nowMillis) {
         noteSending(nowMillis);
         sharesFullAtNs = config.workerShares().fullAtAfter(sharesFullAtNs, shares, nowNs);
@@ -72,7 +75,7 @@ final class WorkerEntry implements BoundedTable.Ranked {
         return GuardStep.BAN;
     }
 
-    /** Several connections use this name. */
+    /** Returns whether several connections use this worker name. */
     synchronized boolean isShared() {
         return uses > 1;
     }
@@ -95,7 +98,10 @@ final class WorkerEntry implements BoundedTable.Ranked {
         }
     }
 
-    /** Banned or unbanned: begins anew, but stays bad in the eyes of its address for a while. */
+    /**
+     * Resets the score after a ban or an unban. After a ban, the address still counts the worker as misbehaving for a
+     * while.
+     */
     synchronized void forgive(long nowMillis, boolean banned) {
         conduct.forgive(nowMillis);
         if (!banned) {
@@ -103,7 +109,10 @@ final class WorkerEntry implements BoundedTable.Ranked {
         }
     }
 
-    /** Another name took its place; connections that still use this one count for themselves only. */
+    /**
+     * Called when the entry is evicted from the table. Connections that still hold it no longer affect the address's
+     * worker counts.
+     */
     synchronized void forgotten() {
         forgotten = true;
         address.workerForgotten(sentIn, badIn);

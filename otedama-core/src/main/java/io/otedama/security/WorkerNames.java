@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  */
 @Internal
 public final class WorkerNames {
-    /** The first word of a user name, with any blanks pasted before it and the network prefix of a CashAddr. */
+    /**
+     * Matches the first word of a user name, including any whitespace pasted before it and the network prefix of a
+     * CashAddr.
+     */
     private static final Pattern ACCOUNT = Pattern.compile("(?i)\\s*(?:[a-z]+:(?=[qp][a-z0-9]{41}))?[a-z0-9]*");
 
     private WorkerNames() {}
@@ -24,7 +27,10 @@ public final class WorkerNames {
         return account.lookingAt() ? account.end() : 0;
     }
 
-    /** ADDRESS, ADDRESS.WORKER or ADDRESS_WORKER in its one spelling; any other name as it is. */
+    /**
+     * Returns the canonical form of a name of the form ADDRESS, ADDRESS.WORKER or ADDRESS_WORKER. Any other name is
+     * returned unchanged.
+     */
     public static String canonical(String name, Network network) {
         String dotted = dotted(name.strip());
         int dot = dotted.indexOf('.');
@@ -36,7 +42,10 @@ public final class WorkerNames {
         }
     }
 
-    /** ADDRESS_WORKER, as ckpool takes it too, with a dot: no address has an underscore. What follows a dot stays as it is. */
+    /**
+     * Converts ADDRESS_WORKER, which ckpool also accepts, to ADDRESS.WORKER. This is safe because no address contains
+     * an underscore. Underscores after a dot are kept.
+     */
     static String dotted(String name) {
         int underscore = name.indexOf('_');
         int dot = name.indexOf('.');
@@ -45,7 +54,10 @@ public final class WorkerNames {
                 : name.substring(0, underscore) + '.' + name.substring(underscore + 1);
     }
 
-    /** As {@link #canonical}, also for a worker behind the address that it connects from: {@code 203.0.113.7 ADDRESS.WORKER}. */
+    /**
+     * Like {@link #canonical}, but also accepts a worker name preceded by its IP address: {@code 203.0.113.7
+     * ADDRESS.WORKER}.
+     */
     public static String ofSubject(String subject, Network network) {
         String name = canonical(subject, network);
         int space = subject.indexOf(' ');

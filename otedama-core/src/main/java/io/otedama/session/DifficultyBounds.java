@@ -24,8 +24,10 @@ public record DifficultyBounds(Difficulty floor, Difficulty ceiling) {
     }
 
     /**
-     * @param clientMin the difficulty of the client's {@code max_target} (Stratum V2), or null when it named none
-     * @param network what the network asks of the job, see {@link Difficulty#ofTarget}
+     * Computes the bounds from the pool's, the client's and the network's limits.
+     *
+     * @param clientMin the difficulty of the client's {@code max_target} (Stratum V2), or null if it sent none
+     * @param network the network difficulty of the job, see {@link Difficulty#ofTarget}
      */
     public static DifficultyBounds of(
             Difficulty poolMin, @Nullable Difficulty clientMin, Difficulty poolMax, Difficulty network) {

@@ -22,7 +22,7 @@ final class FloorDetector {
     /** The evidence that confirms a floor which was detected before: about one in a thousand. */
     private static final double RETEST_EVIDENCE = 7;
 
-    /** Keeps a few lucky hashes from passing for a very high floor. */
+    /** The minimum length of a run, so that a few lucky hashes are not mistaken for a very high floor. */
     private static final int MIN_SHARES = 8;
 
     /** Chips compare leading zero bits, so a floor of 256 lets hashes of 256 * 65535/65536 pass. */
@@ -48,7 +48,7 @@ final class FloorDetector {
      *
      * @param asked the difficulty of its job
      * @param achieved the difficulty that its hash would have met
-     * @return the floor as a power of two above {@code asked}, or {@link #NONE}
+     * @return the floor as a power of two above {@code assigned}, or {@link #NONE}
      */
     double onShare(double asked, double achieved) {
         double logAsked = Math.log(asked);

@@ -27,7 +27,7 @@ final class HardwareFloor {
     /**
      * A detected floor, as the {@link Worker} keeps it for later connections.
      *
-     * @param userAgentHash tells apart different devices that mine under one worker name
+     * @param userAgentHash distinguishes different devices that mine under one worker name
      */
     record Detected(Difficulty difficulty, int userAgentHash, long epochMillis) {}
 
@@ -47,7 +47,7 @@ final class HardwareFloor {
         this.easiest = DIFFICULTY_1 * shareMultiplier;
     }
 
-    /** The floor in force, or null if there is none. */
+    /** Returns the current floor, or null if there is none. */
     @Nullable
     Difficulty difficulty() {
         return floor;
@@ -71,7 +71,7 @@ final class HardwareFloor {
         firstShareDueMillis = Long.MAX_VALUE;
         double asked = valueOf(target);
         if (hash == ReplyQueue.UNKNOWN_HASH || asked * FloorDetector.TOLERANCE < floorValue) {
-            return null; // a share from below a known floor says nothing new
+            return null; // A share assigned a difficulty below the known floor adds no information.
         }
         double detected = detector.onShare(asked, easiest / hash);
         if (detected == FloorDetector.NONE) {
@@ -96,8 +96,11 @@ final class HardwareFloor {
         expiresMillis = detectedMillis + LIFETIME_MILLIS;
     }
 
-    /** Avoids {@code BigDecimal.doubleValue}, which allocates: shares of old and new jobs may alternate. */
-    @SuppressWarnings("ReferenceEquality") // a cache key
+    /**
+     * Returns the target's difficulty as a double. Avoids {@code BigDecimal.doubleValue}, which allocates, because
+     * shares of old and new jobs may alternate and miss the cache.
+     */
+    @SuppressWarnings("ReferenceEquality") // The target's identity is the cache key.
     private double valueOf(ShareTarget target) {
         if (target != lastTarget) {
             lastTarget = target;

@@ -19,7 +19,7 @@ public interface IngressLane extends AutoCloseable {
     @Nullable
     MinerSession connect(MinerConnection connection, PortDifficulty port);
 
-    /** Ends a session; its extranonce1 is not given out again while any live job could be solved with it. */
+    /** Closes a session. Its extranonce1 is not reused while any live job could be solved with it. */
     void disconnect(MinerSession session);
 
     /**
@@ -51,9 +51,9 @@ public interface IngressLane extends AutoCloseable {
     default void endTurn() {}
 
     /**
-     * Tries to put a parked share into the ring.
+     * Retries publishing a parked share to the ring buffer.
      *
-     * @return true when it is in and the connection may be read again
+     * @return true if it was published, so that reading from the connection may resume
      */
     boolean retryParked(MinerSession session);
 

@@ -22,7 +22,7 @@ public interface LineDialog {
      *
      * @param puzzle the job's puzzle
      * @param extranonce makes the work unique to this connection; the engine passes it to {@link Puzzle#attempt}
-     * @param target what this connection's shares for the job must meet
+     * @param target the target that this connection's shares for the job must meet
      */
     record Assignment(MiningJob job, Puzzle puzzle, long extranonce, ShareTarget target) {}
 }

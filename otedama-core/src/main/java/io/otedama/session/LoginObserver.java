@@ -18,6 +18,6 @@ public interface LoginObserver {
      */
     void onLogin(String address, String account, boolean admitted);
 
-    /** The first share since a login has been credited, on a connection that mines for this account. */
+    /** Reports that the first share since a login was credited on a connection that mines for this account. */
     void onMined(String address, String account);
 }

@@ -14,10 +14,10 @@ public interface MinerConnection {
      */
     void onVerdict(long token, ShareVerdict verdict);
 
-    /** All verdicts of this batch for this connection have been delivered: flush once. */
+    /** Signals that all verdicts of this batch have been delivered to this connection, which should now flush once. */
     void onVerdictsDelivered();
 
-    /** IP address of the peer, as text; empty when it is not known. */
+    /** Returns the miner's IP address as text, or an empty string if it is unknown. */
     default String remoteAddress() {
         return "";
     }

@@ -27,7 +27,7 @@ public interface MinerIngress {
     @Nullable
     MiningJob currentJob();
 
-    /** Smallest useful capacity of a {@link ReplyQueue}: the size of the pipeline's ring. */
+    /** Returns the minimum useful capacity of a {@link ReplyQueue}, which is the size of the pipeline's ring buffer. */
     int replyCapacity();
 
     /** Returns false if no miner may get a longer extranonce2 than usual, as on a pool with upstreams. */

@@ -15,7 +15,7 @@ public interface MinerLink {
      *
      * @param user {@code ACCOUNT} or {@code ACCOUNT.WORKER}
      * @param password may contain the options that Stratum V1 passwords have, such as {@code d=5000}
-     * @return why the login was rejected, in words for the miner; empty on success
+     * @return the reason for a rejection, as a message for the miner; empty on success
      */
     Optional<String> login(String user, String password, String userAgent);
 

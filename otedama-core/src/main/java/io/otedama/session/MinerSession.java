@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * chosen.
  */
 public final class MinerSession {
-    /** Workers that one connection may authorize. */
+    /** The maximum number of workers that one connection may authorize. */
     public static final int MAX_WORKERS = 64;
 
     /** How long a former version mask is still accepted after a new one was sent. */
@@ -48,18 +48,18 @@ public final class MinerSession {
     private @Nullable Owner owner;
 
     private String userAgent = "";
-    private String loginAddress = ""; // a closed connection may no longer know its peer
+    private String loginAddress = ""; // Cached because a closed connection may no longer know its remote address.
     private String refusal = "";
     private String remark = "";
     private boolean loginFailed;
-    private boolean minedSinceLogin = true; // unless the peer's address is known
+    private boolean minedSinceLogin = true; // Set to false only by a login whose remote address is known.
     private int mask;
     private int formerMask;
     private long maskChangedNs;
     private long firstJob = Long.MAX_VALUE;
     private Hash256 previousBlock = Hash256.ZERO;
 
-    /** The latest job with which the miner was told to drop its earlier work. */
+    /** The number of the latest job that told the miner to discard its earlier work. */
     private volatile long firstCurrentJob = -1;
 
     private boolean parked;
@@ -71,7 +71,7 @@ public final class MinerSession {
         this(connection, extranonce1, terms, PortDifficulty.POOL);
     }
 
-    /** Made by {@link IngressLane#connect}. */
+    /** Creates a session with a port's difficulty settings. Called by {@link IngressLane#connect}. */
     public MinerSession(MinerConnection connection, long extranonce1, SessionTerms terms, PortDifficulty port) {
         this.connection = connection;
         this.port = port;
@@ -81,7 +81,7 @@ public final class MinerSession {
         this.difficulty = new SessionDifficulty(terms, port);
     }
 
-    /** The extranonce1 as a big-endian number of {@link #extranonce1Size()} bytes. */
+    /** Returns the extranonce1 as a big-endian number of {@link #extranonce1Size()} bytes. */
     public long extranonce1() {
         return extranonce1;
     }
@@ -110,23 +110,23 @@ public final class MinerSession {
             firmware = said;
             difficulty.suit(said, userAgent);
             this.userAgent = userAgent;
-            workers.values().forEach(this::recordLogin); // Stratum allows the login to come first
+            workers.values().forEach(this::recordLogin); // Stratum allows the login to precede the subscription.
         }
     }
 
-    /** Counts this session until it is closed. Called once, at its beginning. */
+    /** Counts this session in the census until it is closed. Called once, when the session opens. */
     public void countIn(ClientCensus counts) {
         census = counts;
         minimum = new ProvenMinimum(counts, difficulty);
         counts.add(clientClass(), 1);
     }
 
-    /** What is known of this client's firmware. */
+    /** Returns the known properties of this client's firmware. */
     public Firmware firmware() {
         return firmware == null ? Firmware.UNKNOWN : firmware;
     }
 
-    /** The coinbase size class of this client. */
+    /** Returns the coinbase size class of this client. */
     public ClientClass clientClass() {
         return firmware == null ? ClientClass.STANDARD : firmware.clientClass();
     }
@@ -208,7 +208,8 @@ public final class MinerSession {
             return known;
         }
         int longest = terms.authenticator().maxNameChars();
-        boolean readable = user.chars().allMatch(c -> c >= ' ' && c <= '~'); // it ends up in logs and tables
+        // The name ends up in logs and database tables.
+        boolean readable = user.chars().allMatch(c -> c >= ' ' && c <= '~');
         if (user.isEmpty() || user.length() > longest || !readable) {
             loginFailed = true;
             return refuse("user name must be 1 to " + longest + " printable ASCII characters");
@@ -264,7 +265,7 @@ public final class MinerSession {
         return remark;
     }
 
-    /** Why the last login was rejected, as a message for the miner; empty if it was accepted. */
+    /** Returns the reason why the last login was rejected, as a message for the miner; empty if it was accepted. */
     public String refusal() {
         return refusal;
     }
@@ -280,7 +281,7 @@ public final class MinerSession {
 
     // ---- version rolling
 
-    /** Header version bits that were agreed on; 0 when nothing was negotiated. */
+    /** Returns the negotiated mask of header version bits, or 0 if none was negotiated. */
     public int versionMask() {
         return mask;
     }
@@ -301,7 +302,7 @@ public final class MinerSession {
         return agreed;
     }
 
-    /** The longest run of adjacent bits; of equal ones the highest. */
+    /** Returns the longest run of adjacent set bits, or the highest of several equally long runs. */
     private static int longestRun(int bits) {
         int longest = 0;
         for (int rest = bits; rest != 0; ) {
@@ -343,7 +344,10 @@ public final class MinerSession {
 
     // ---- difficulty
 
-    /** {@code mining.suggest_difficulty}: where to start; ignored when password or port fixed it. */
+    /**
+     * Sets the starting difficulty from {@code mining.suggest_difficulty}. Ignored if the password or the port fixes
+     * the difficulty.
+     */
     public void suggestDifficulty(Difficulty suggested) {
         difficulty.suggest(suggested);
     }
@@ -369,7 +373,7 @@ public final class MinerSession {
         difficulty.clientFloor(Difficulty.notEasierThan(maxTarget, terms.multiplier()));
     }
 
-    /** {@code minimum-difficulty} (BIP 310): not below this from now on; replaces the one before. */
+    /** Sets the miner's {@code minimum-difficulty} (BIP 310), replacing any previous one. */
     public void minimumDifficulty(Difficulty minimum) {
         difficulty.extensionFloor(minimum);
     }
@@ -378,8 +382,8 @@ public final class MinerSession {
      * Must be called for every job right before it is encoded for this session: it fixes the target against which the
      * job's shares are validated. A job that is sent again keeps its target.
      *
-     * @return true when the difficulty changed, or is to be repeated: send {@link #currentTarget()}'s difficulty first,
-     *     in the same flush
+     * @return true if the difficulty changed or must be resent: send {@link #currentTarget()}'s difficulty first, in
+     *     the same flush
      */
     public boolean assign(MiningJob job) {
         firstJob = Math.min(firstJob, job.number());
@@ -393,7 +397,7 @@ public final class MinerSession {
     }
 
     /**
-     * Like {@link #assign}, for a job that the miner selected itself. Such a miner takes up a changed difficulty only
+     * Like {@link #assign}, for a job that the miner selected itself. Such a miner applies a changed difficulty only
      * with its next job, so vardiff waits for that job before it measures again.
      */
     @Internal
@@ -409,7 +413,7 @@ public final class MinerSession {
         return job.number() < firstCurrentJob;
     }
 
-    /** The target of the last job assigned; null before the first. */
+    /** Returns the target of the last job assigned, or null before the first. */
     public @Nullable ShareTarget currentTarget() {
         return difficulty.current();
     }
@@ -422,7 +426,10 @@ public final class MinerSession {
         difficulty.resend();
     }
 
-    /** True when a difficulty, new or to be repeated, waits for a job: a {@code REDIFFICULTY} job is for this session. */
+    /**
+     * Returns whether a new or resent difficulty is waiting for a job, in which case a {@code REDIFFICULTY} job applies
+     * to this session.
+     */
     public boolean hasPendingDifficulty() {
         return difficulty.isPending();
     }
@@ -435,12 +442,15 @@ public final class MinerSession {
         }
     }
 
-    /** The target against which this job's shares are validated, or null if the job was never sent to this session. */
+    /**
+     * Returns the target against which this job's shares are validated, or null if the job was never sent to this
+     * session.
+     */
     public @Nullable ShareTarget targetFor(long jobNumber) {
         return jobNumber < firstJob ? null : difficulty.targetFor(jobNumber);
     }
 
-    // ---- shares on their way
+    // ---- shares in flight
 
     /** Makes the difficulty respond to the pipeline's load. Called by the lane, before the first job. */
     @Internal
@@ -454,28 +464,34 @@ public final class MinerSession {
         difficulty.onShareQueued();
     }
 
-    /** Called by the lane for a share that was rejected only for lack of capacity. It still shows the hashrate. */
+    /**
+     * Called by the lane for a share that was rejected only for lack of capacity. The share still counts towards the
+     * measured hashrate.
+     */
     @Internal
     public void onShareDropped(ShareTarget target) {
         difficulty.onShare(target, ReplyQueue.UNKNOWN_HASH, false);
     }
 
-    /** True while the ring has no room and the session holds a share: do not read this connection. */
+    /**
+     * Returns whether the session holds a share because the ring buffer is full. The connection must not be read
+     * meanwhile.
+     */
     public boolean isParked() {
         return parked;
     }
 
-    /** Set by the lane. */
+    /** Sets whether the session holds a share that is waiting for the ring buffer. Called by the lane. */
     public void setParked(boolean value) {
         parked = value;
     }
 
-    /** True once the connection has closed; pending verdicts are then dropped. */
+    /** Returns whether the connection has closed; pending verdicts are then dropped. */
     public boolean isClosed() {
         return closed;
     }
 
-    /** Ends the session; called by the lane. */
+    /** Closes the session. Called by the lane. */
     public void close() {
         if (!closed) {
             closed = true;

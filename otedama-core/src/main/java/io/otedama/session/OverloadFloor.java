@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
  * allocates only when the floor changes.
  */
 final class OverloadFloor {
-    /** The estimate is halved in weight after this many shares, or after as many minimum intervals. */
+    /** The estimate's weight is halved after this many shares, or after this many minimum intervals. */
     private static final int MEMORY = 32;
 
-    /** A floor is up to twice what is needed. It falls only well beyond that, so that chance does not move it. */
+    /**
+     * The fraction of the floor below which the required difficulty must drop for the floor to fall. A floor is up to
+     * twice the required difficulty, so the extra margin keeps random variation from moving it.
+     */
     private static final double FALL_BELOW = 1.0 / 3;
 
     private double work;
@@ -28,7 +31,7 @@ final class OverloadFloor {
         lastNs = nowNs;
     }
 
-    /** Returns the floor in force, a power of two, or null if there is none. */
+    /** Returns the current floor, a power of two, or null if there is none. */
     @Nullable
     Difficulty difficulty() {
         return floor;
@@ -53,7 +56,7 @@ final class OverloadFloor {
             elapsedNs /= 2;
             shares /= 2;
         }
-        // Counting at least one interval keeps a lucky first share from passing for a high hashrate.
+        // Counting at least one interval keeps a lucky first share from being mistaken for a high hashrate.
         double needed = minIntervalNs == 0 ? 0 : work * minIntervalNs / Math.max(elapsedNs, (double) minIntervalNs);
         boolean rises = needed > Math.max(floorValue, valueOf(current));
         boolean falls = mayFall && needed < floorValue * FALL_BELOW;
@@ -65,7 +68,7 @@ final class OverloadFloor {
         return true;
     }
 
-    /** Avoids {@code BigDecimal.doubleValue}, which allocates. */
+    /** Converts a difficulty to a double without {@code BigDecimal.doubleValue}, which allocates. */
     private static double valueOf(Difficulty difficulty) {
         return difficulty.unscaled() * Math.pow(10, -difficulty.scale());
     }

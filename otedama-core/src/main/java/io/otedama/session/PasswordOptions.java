@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
  * last valid value of a key applies. An invalid value is ignored and reported in the remark. Only the first
  * {@value #MAX_CHARS} characters of a password are read.
  *
- * @param fixed {@code d=} or {@code diff=}: difficulty that vardiff leaves alone
- * @param start {@code sd=}: difficulty to start with
- * @param minimum {@code md=}: difficulty not to go below
+ * @param fixed {@code d=} or {@code diff=}: a fixed difficulty that vardiff does not adjust
+ * @param start {@code sd=}: the starting difficulty
+ * @param minimum {@code md=}: the minimum difficulty
  * @param remark a message about an invalid option; empty if there is none
- *
- * @deprecated public for the pool's own modules alone; a pool reads the passwords of its miners by itself
+ * @deprecated public only for Otedama's own modules; the pool parses its miners' passwords itself
  */
 @Deprecated(forRemoval = true)
 public record PasswordOptions(
@@ -26,19 +25,26 @@ public record PasswordOptions(
         @Nullable Difficulty start,
         @Nullable Difficulty minimum,
         String remark) {
-    /** Characters that are looked at: a password of a whole line must not cost thousands of numbers. */
+    /**
+     * The maximum number of password characters parsed, so that a very long password cannot force thousands of numbers
+     * to be parsed.
+     */
     static final int MAX_CHARS = 256;
 
-    /** {@code d=500,000} is half a million, not 500. */
+    /** Matches a thousands separator, so that {@code d=500,000} means half a million rather than 500. */
     private static final Pattern THOUSANDS = Pattern.compile("(?<=[0-9]),(?=[0-9]{3}(?![^,; ]))");
 
-    /** {@code .d=4096}; a dot ends it, unless it is a decimal point. */
+    /**
+     * Matches an option in the user name, such as {@code .d=4096}. A dot ends the option, unless it is a decimal point.
+     */
     private static final Pattern IN_NAME =
             Pattern.compile("(?i)(?<=[^a-z0-9])(d|diff|sd|md)=[^.,;]*(?:(?<=[0-9=])\\.[0-9]+)?");
 
     /**
-     * @param user as sent
-     * @param password as sent; its word comes before that of the name
+     * Parses the difficulty options of a login.
+     *
+     * @param user the user name as sent
+     * @param password the password as sent; its options override those in the user name
      */
     public static PasswordOptions parse(String user, String password) {
         StringBuilder wishes = new StringBuilder();
@@ -85,7 +91,7 @@ public record PasswordOptions(
     }
 
     private static @Nullable Difficulty number(String text) {
-        // bounds the digits before parsing: 1e999999999 would be a very large BigDecimal
+        // Limit the digits before parsing, because 1e999999999 would be a very large BigDecimal.
         if (text.length() > 24 || !text.matches("[0-9]*\\.?[0-9]*([eE][+-]?[0-9]{1,2})?")) {
             return null;
         }

@@ -19,13 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The share statistics of one session, tested by the rules of {@link PoissonVardiff}. Confined to its event loop. */
 final class PoissonCounts implements Vardiff {
-    /** Far below a count's noise, far above what is cut off a small power of two: twice such a power is the next one. */
+    /**
+     * Compensates for the digits truncated from a small power of two, so that doubling it reaches the next power. It is
+     * far below the statistical noise of a share count.
+     */
     private static final double CUT_DIGITS = 1 + 1e-12;
 
     /** Caps the exponent of the silence back-off; 5 * 2^30 intervals are decades. */
     private static final int MAX_BACKOFF = 30;
 
-    /** So many times faster than before, {@link PoissonVardiff#RISE_SHARES} shares come by chance once in three million times. */
+    /**
+     * The factor by which the latest shares must beat the measured rate to count as a surge. For
+     * {@link PoissonVardiff#RISE_SHARES} shares, this happens by chance once in three million times.
+     */
     private static final double SURGE = 4;
 
     private static final double STAY = 1.0;
@@ -33,19 +39,27 @@ final class PoissonCounts implements Vardiff {
     private final double intervalNs;
     private long lastNs;
 
-    /** Time since the session began, up to the end of settling. */
+    /** The session's age, capped at the settling time. */
     private long ageNs;
 
-    /** Time in the memory; with {@link #shares} halved together. Exactly the silence while shares is 0. */
+    /**
+     * The time covered by the window, which is halved together with {@link #shares}. While that is 0, it equals the
+     * length of the silence.
+     */
     private double elapsedNs;
 
-    /** Shares in the memory; 0 only when none came since the last change or the last long silence. */
+    /**
+     * The number of shares in the window; 0 only if none has arrived since the last difficulty change or long silence.
+     */
     private double shares;
 
-    /** Time since the last share or change. */
+    /** The time since the last share or difficulty change. */
     private double silenceNs;
 
-    /** The latest shares, up to {@link PoissonVardiff#RISE_SHARES}, and the time that they took. */
+    /**
+     * The number of latest shares, up to {@link PoissonVardiff#RISE_SHARES}. {@code latestNs} is the time that they
+     * took.
+     */
     private int latestShares;
 
     private double latestNs;
@@ -67,11 +81,11 @@ final class PoissonCounts implements Vardiff {
     public void onShare(long nowNs) {
         advance(nowNs);
         if (isLongSilence()) {
-            // it woke up: counting starts with this share, which ends a time that says nothing about the next
+            // The miner has resumed. The pause does not predict its rate, so counting restarts at this share.
             shares = 0;
             elapsedNs = 0;
         } else {
-            if (!everHadShare) { // the silences before count too: at twice this difficulty half, and so on
+            if (!everHadShare) { // Earlier silences count too: the one at twice this difficulty by half, and so on.
                 elapsedNs += EVIDENCE * (1 - Math.scalb(1.0, -halvingsInARow)) * intervalNs;
             }
             shares += 1;
@@ -82,7 +96,10 @@ final class PoissonCounts implements Vardiff {
         halvingsInARow = 0;
     }
 
-    /** A long memory alone would be late to see a miner that has become much faster. */
+    /**
+     * Counts a share towards surge detection, because the long window alone would be slow to notice a much faster
+     * miner.
+     */
     private void countLatest() {
         if (++latestShares == RISE_SHARES) {
             if (latestShares * elapsedNs > SURGE * shares * latestNs) {
@@ -132,7 +149,7 @@ final class PoissonCounts implements Vardiff {
         }
     }
 
-    /** The factor by which the difficulty should change; {@link #STAY} for none. */
+    /** Returns the factor by which the difficulty should change, or {@link #STAY} for no change. */
     private double ratio() {
         if (shares == 0) {
             return isSilent() ? fall(SILENCE_FALL) : STAY;
@@ -163,7 +180,10 @@ final class PoissonCounts implements Vardiff {
         return shares == 0 && elapsedNs >= wait * intervalNs;
     }
 
-    /** Computed anew only when it reaches another power of two: a miner between two powers is asked about at every share. */
+    /**
+     * Returns the power of two to move to, or null to stay. The result is cached until it reaches another power of two,
+     * because a miner between two powers is evaluated on every share.
+     */
     private @Nullable Difficulty proposal(Difficulty current, double ratio) {
         boolean known = Objects.equals(current, proposedFrom);
         if (!known) {

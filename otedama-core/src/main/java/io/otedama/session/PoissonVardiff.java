@@ -36,41 +36,38 @@ import java.math.BigInteger;
  * <p>The simpler test |n - e| > 3 * sqrt(e) is not used because it approximates the Poisson distribution by a normal
  * one, raises the difficulty on random noise while e is small, and needs a separate rule for silence. The likelihood
  * ratio is the same test without the approximation, and silence is its case n = 0. Three sigma would be 4.5 nats; 5
- * nats (3.16 sigma) are used because the test is asked over and over, and because then a silent miner is sent at most
- * one message per 5 intervals. The shares required before a rise are what puts the new difficulty within a factor of
- * two of the right one.
- *
- * <p>The window is 150 shares because a shorter one causes too many changes by chance. In a simulation with a 2 s share
- * interval, 7 % of miners got more than two difficulty changes in an hour with a window of 60, and fewer than 1 % with
- * 150. A long window alone would be slow to notice a miner that stops or becomes ten times slower. The rule for a long
- * silence, which practically never occurs by chance, covers that case.
- *
- * <p>A session that had shares and then stops is assumed to be paused rather than slow: after 4 halvings in a
- * row each further one takes twice as long as the one before. Without this, ten minutes of pause make the difficulty so
- * low that the miner floods the pool when it resumes. A session that never had a share goes on halving at full speed.
+ * nats (3.16 sigma) are used because the test is evaluated repeatedly, and because then a silent miner is sent at
+ * most one message per 5 intervals. The shares required before a rise are what puts the new difficulty within a factor
+ * of two of the right one. <p>The window is 150 shares because a shorter one causes too many changes by chance. In a
+ * simulation with a 2 s share interval, 7 % of miners got more than two difficulty changes in an hour with a window of
+ * 60, and fewer than 1 % with 150. A long window alone would be slow to notice a miner that stops or becomes ten times
+ * slower. The rule for a long silence, which practically never occurs by chance, covers that case. <p>A session that
+ * had shares and then stops is assumed to be paused rather than slow: after 4 halvings in a row each further one takes
+ * twice as long as the one before. Without this, ten minutes of pause make the difficulty so low that the miner floods
+ * the pool when it resumes. A session that never had a share keeps halving at full speed.
  *
  * <p>In the first {@link #SETTLING_NS} of a session the difficulty only rises. Stateless and thread-safe.
  */
 public final class PoissonVardiff implements VardiffPolicy {
-    /** Log-likelihood ratio in nats above which a rate is not chance. */
+    /** The log-likelihood ratio, in nats, above which a rate deviation is significant. */
     public static final double EVIDENCE = 5.0;
 
     /** The smallest rate deviation, as a factor, that justifies a difficulty change. */
     public static final double BAND = 1.5;
 
-    /** Largest factor of one rise. */
+    /** The maximum factor of a single increase. */
     public static final double MAX_RISE = 64;
 
-    /** Smallest factor of one fall. */
+    /** The minimum factor of a single decrease. */
     public static final double MAX_FALL = 1.0 / 16;
 
-    /** Factor after silence. */
+    /** The factor applied to the difficulty when no shares arrive. */
     public static final double SILENCE_FALL = 0.5;
 
     /** The minimum number of shares before the difficulty is raised. At ten shares a second that takes two seconds. */
     public static final int RISE_SHARES = 20;
 
-    /** Expected shares after which the memory is halved. */
+    /** The number of expected shares after which the statistics are halved. */
     public static final int WINDOW = 150;
 
     /**
@@ -79,10 +76,10 @@ public final class PoissonVardiff implements VardiffPolicy {
      */
     public static final double LONG_SILENCE = 13;
 
-    /** Halvings in a row at full speed for a session that had shares before. */
+    /** The number of consecutive halvings without back-off, for a session that has had shares. */
     public static final int FAST_HALVINGS = 4;
 
-    /** Time from the start of a session in which its difficulty does not fall. */
+    /** The time from the start of a session during which its difficulty does not fall. */
     public static final long SETTLING_NS = 10_000_000_000L;
 
     /** The cap on the time between two calls. A longer gap means a suspended process or a clock step. */

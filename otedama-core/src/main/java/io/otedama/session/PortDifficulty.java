@@ -18,7 +18,9 @@ public record PortDifficulty(
     public static final PortDifficulty POOL = new PortDifficulty(null, null, null);
 
     /**
-     * @throws IllegalArgumentException when a fixed difficulty is to be below the minimum
+     * Validates the settings.
+     *
+     * @throws IllegalArgumentException if the fixed difficulty is below the minimum
      */
     public PortDifficulty {
         if (fixed != null && minimum != null && fixed.compareTo(minimum) < 0) {
@@ -26,7 +28,7 @@ public record PortDifficulty(
         }
     }
 
-    /** The same difficulty for every session. */
+    /** Returns settings that give every session the same difficulty. */
     public static PortDifficulty fixed(Difficulty difficulty) {
         return new PortDifficulty(null, difficulty, null);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProvenMinimum {
 
-    /** How long a share vouches for the minimum. */
+    /** How long the minimum stays proven after a share. */
     static final long MEMORY_NS = TimeUnit.MINUTES.toNanos(30);
 
     private final ClientCensus census;
@@ -43,7 +43,7 @@ final class ProvenMinimum {
         } else if (nowNs - sharedNs >= MEMORY_NS) {
             lastShare = null;
         }
-        recount(); // the miner may have changed its minimum
+        recount(); // The miner may have changed its minimum.
     }
 
     void close() {

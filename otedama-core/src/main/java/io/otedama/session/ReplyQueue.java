@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * waits for the pipeline, so the two cannot deadlock.
  */
 public final class ReplyQueue {
-    /** Stands for the hash of a share whose proof of work was not reported. */
+    /** The placeholder for a share whose proof-of-work hash was not reported. */
     static final double UNKNOWN_HASH = 0;
 
     private static final long FULL_PARK_NS = 20_000;
@@ -39,8 +39,10 @@ public final class ReplyQueue {
     private boolean offeredInBatch;
 
     /**
-     * @param capacity power of two, at least {@link MinerIngress#replyCapacity()}
-     * @param wakeUp makes the event loop call {@link #drain()} soon; called from the pipeline, must not block
+     * Creates an empty queue.
+     *
+     * @param capacity a power of two, at least {@link MinerIngress#replyCapacity()}
+     * @param wakeUp makes the event loop call {@link #drain()} soon; called from the pipeline, and must not block
      */
     public ReplyQueue(int capacity, Runnable wakeUp) {
         if (Integer.bitCount(capacity) != 1) {
@@ -67,7 +69,7 @@ public final class ReplyQueue {
      *
      * @param hash the share's proof-of-work hash as a fraction of 2^256
      */
-    @SuppressWarnings("ReferenceEquality") // only spares a write
+    @SuppressWarnings("ReferenceEquality") // The identity comparison only avoids a redundant write.
     public void offer(
             MinerSession session, long token, ShareVerdict verdict, @Nullable ShareTarget target, double hash) {
         long t = tail;
@@ -106,7 +108,7 @@ public final class ReplyQueue {
         try {
             wakeUp.run();
         } catch (RejectedExecutionException e) {
-            closed = true; // the loop has ended: nobody will ever drain this queue
+            closed = true; // The event loop has shut down, so this queue will never be drained.
         }
     }
 
@@ -160,7 +162,7 @@ public final class ReplyQueue {
         }
     }
 
-    /** Marks the event loop as gone, so that the pipeline no longer waits for it. Thread-safe. */
+    /** Marks the event loop as stopped, so that the pipeline no longer waits for it. Thread-safe. */
     public void close() {
         closed = true;
     }

@@ -186,7 +186,7 @@ final class SessionDifficulty {
 
     boolean assign(MiningJob job) {
         if (job.number() <= lastJob) {
-            return false; // a job that is sent again keeps the target that the miner knows it by
+            return false; // A resent job keeps the target that it was first sent with.
         }
         if (current == null) {
             inheritHardwareFloor();
@@ -197,7 +197,7 @@ final class SessionDifficulty {
         }
         upstreamCap = job.difficultyCap();
         Target easiest = job.easiestTarget();
-        if (!Objects.equals(networkTarget, easiest)) { // dividing per job and session would delay new blocks
+        if (!Objects.equals(networkTarget, easiest)) { // Dividing for every job and session would delay new blocks.
             networkTarget = easiest;
             SharedTargets.NetworkLimit limit = SharedTargets.networkLimit(easiest, terms.multiplier());
             underNetwork = limit.powerOfTwo();
@@ -222,7 +222,7 @@ final class SessionDifficulty {
         return true;
     }
 
-    /** Reports that the miner has begun a job of its own, at the current difficulty. */
+    /** Reports that the miner has started a custom job at the current difficulty. */
     void onCustomJob() {
         if (vardiff != null && awaitsCustomJob()) {
             vardiff.onChanged(terms.clock().nanoTime());
@@ -230,12 +230,15 @@ final class SessionDifficulty {
         customJobTarget = current;
     }
 
-    /** Returns whether the miner still works on a job of its own from before the last difficulty change. */
+    /** Returns whether the miner is still working on a custom job from before the last difficulty change. */
     private boolean awaitsCustomJob() {
         return customJobTarget != null && !customJobTarget.equals(current);
     }
 
-    /** Called for the first job, when both the worker and the user agent are known. */
+    /**
+     * Adopts the hardware floor that an earlier connection detected. Called for the first job, when both the worker and
+     * the user agent are known.
+     */
     private void inheritHardwareFloor() {
         HardwareFloor.Detected earlier = worker == null ? null : worker.hardwareFloor();
         if (earlier != null && earlier.userAgentHash() == userAgentHash) {
@@ -253,7 +256,10 @@ final class SessionDifficulty {
         return history.forJob(jobNumber);
     }
 
-    /** Returns the lowest difficulty that this session can be given, which is what the easiest upstream would leave it. */
+    /**
+     * Returns the lowest difficulty that this session can be given, which is what it would get under the easiest
+     * possible upstream.
+     */
     Difficulty minimum() {
         return clamp(Difficulty.MIN, Difficulty.MIN);
     }
@@ -286,7 +292,7 @@ final class SessionDifficulty {
             overloadFloor.onShare(target.difficulty());
             updateOverloadFloor();
         }
-        // shares of an older difficulty are credited but say nothing about the rate at the current one
+        // Shares of an older difficulty are credited, but do not show the rate at the current one.
         if (vardiff != null && !fixed && target.equals(current)) {
             long now = terms.clock().nanoTime();
             vardiff.onShare(now);
@@ -320,7 +326,7 @@ final class SessionDifficulty {
         fixedByMiner = false;
         requestedRateLimit = null;
         if (vardiff != null) {
-            vardiff.onChanged(terms.clock().nanoTime()); // it has seen none of the shares so far
+            vardiff.onChanged(terms.clock().nanoTime()); // Vardiff has not seen any of the shares so far.
         }
         if (worker != null && !isFixed()) {
             LOG.info(
@@ -344,7 +350,7 @@ final class SessionDifficulty {
         requestIfPending();
     }
 
-    /** Whether the operator or the miner has chosen one difficulty, which vardiff must leave alone. */
+    /** Returns whether the operator or the miner has fixed the difficulty, so that vardiff must not adjust it. */
     private boolean isFixed() {
         return fixed || policy instanceof StaticVardiff || (worker != null && worker.fixedDifficulty() != null);
     }
@@ -353,7 +359,7 @@ final class SessionDifficulty {
         hardwareFloor.expire(terms.clock().epochMillis());
         updateOverloadFloor();
         reportIfLimited();
-        requestIfPending(); // the operator may have fixed the worker's difficulty
+        requestIfPending(); // The operator may have fixed the worker's difficulty.
         if (vardiff != null && !fixed) {
             evaluate(terms.clock().nanoTime());
         }
@@ -368,7 +374,7 @@ final class SessionDifficulty {
             return;
         }
         if (proposed.compareTo(current.difficulty()) < 0 && isHeldUpByBacklog()) {
-            vardiff.onChanged(now); // it has measured the pool's speed, not the miner's
+            vardiff.onChanged(now); // Vardiff has measured the pool's speed rather than the miner's.
         } else {
             wanted = proposed;
             requestIfPending();
@@ -389,7 +395,10 @@ final class SessionDifficulty {
         return clamp(d, upstreamCap);
     }
 
-    /** Applies all bounds. A difficulty that the operator fixed for this worker replaces {@code d} and the port's minimum. */
+    /**
+     * Applies all bounds. A difficulty that the operator fixed for this worker replaces {@code difficulty} and the
+     * port's minimum.
+     */
     private Difficulty clamp(Difficulty d, @Nullable Difficulty cap) {
         Difficulty ordered = worker == null ? null : worker.fixedDifficulty();
         Difficulty least = extensionFloor == null ? floor : floor.max(extensionFloor);
@@ -410,7 +419,10 @@ final class SessionDifficulty {
         return DifficultyBounds.of(least, clientFloor, most, ceiling).clamp(tooHard ? underNetwork : asked);
     }
 
-    /** A difficulty that is fixed for the whole pool is also its maximum, which must not block the overload floor. */
+    /**
+     * Returns whether the overload floor may exceed the pool's maximum. A difficulty that is fixed for the whole pool
+     * is also its maximum, which must not block that floor.
+     */
     private boolean isPoolsFixedDifficultyRaised() {
         return load != null && load.rejectsExcess() && terms.minDifficulty().equals(terms.maxDifficulty());
     }
@@ -420,7 +432,7 @@ final class SessionDifficulty {
      * validated against the old one. Stores only the changes, oldest first.
      */
     static final class TargetHistory {
-        /** Change points kept; jobs older than the oldest one are no longer credited. */
+        /** The maximum number of changes kept. Jobs older than the oldest change are no longer credited. */
         static final int MAX_CHANGES = 256;
 
         private record Change(long fromJob, ShareTarget target) {}
@@ -443,7 +455,7 @@ final class SessionDifficulty {
             return changes.size();
         }
 
-        /** The target of a job, or null when the session never had one for it. */
+        /** Returns the target of a job, or null if the history has none for it. */
         @Nullable
         ShareTarget forJob(long jobNumber) {
             for (int i = size() - 1; i >= 0; i--) {

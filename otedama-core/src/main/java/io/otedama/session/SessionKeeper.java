@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class SessionKeeper implements AutoCloseable {
-    /** From the end of one round to the start of the next. */
+    /** The delay between the end of one round and the start of the next. */
     public static final long ROUND_MS = PeriodicSave.ROUND_MS;
 
-    /** Workers not seen for this long are forgotten: 30 days. */
+    /** The idle time after which a worker is evicted: 30 days. */
     public static final long FORGET_MS = 30L * 24 * 60 * 60_000;
 
-    /** Five minutes: what a crash may cost a large store. */
+    /** The number of rounds in five minutes, which is how much a large store can lose in a crash. */
     static final int LONG_ROUNDS = 60;
 
-    /** Workers of a store that every round may write as a whole. */
+    /** The maximum number of workers in a store that may be rewritten completely in every round. */
     static final int SMALL = 1_000;
 
     private static final String NAME = "session store";
@@ -45,7 +45,9 @@ public final class SessionKeeper implements AutoCloseable {
     private boolean unsynced;
 
     /**
-     * @param store owned from now on
+     * Creates a keeper that is not yet started.
+     *
+     * @param store the store, which this keeper takes ownership of
      */
     public SessionKeeper(SessionStore store, WorkerTable workers, PoolClock clock) {
         this.store = store;
@@ -53,7 +55,10 @@ public final class SessionKeeper implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Recalls every worker, then begins to write. After the journal was replayed, before the first miner comes. */
+    /**
+     * Loads all stored workers, then starts saving periodically. Call after the journal has been replayed and before
+     * the first miner connects.
+     */
     public void start() {
         long now = clock.epochMillis();
         inTurn.start(
@@ -64,7 +69,10 @@ public final class SessionKeeper implements AutoCloseable {
                 this::round);
     }
 
-    /** Saves every worker that has changed. One thread at a time: the keeper's, or the closing one after it has ended. */
+    /**
+     * Saves every worker that has changed. Called by one thread at a time: the keeper's, or the closing thread after
+     * the keeper's has stopped.
+     */
     void round() {
         boolean isLong = ++rounds % LONG_ROUNDS == 0;
         inTurn.guarded(() -> {
@@ -85,7 +93,8 @@ public final class SessionKeeper implements AutoCloseable {
         boolean refused = false;
         for (Worker worker : workers.list()) {
             WorkerState state = worker.state();
-            boolean fits = worker.name().length() <= SessionStore.MAX_NAME_CHARS; // with many addresses it does not
+            // A name with many merged-mining addresses can exceed the limit.
+            boolean fits = worker.name().length() <= SessionStore.MAX_NAME_CHARS;
             if (fits && state != null && !state.equals(worker.saved)) {
                 if (store.save(worker.name(), state)) {
                     worker.saved = state;
@@ -126,7 +135,10 @@ public final class SessionKeeper implements AutoCloseable {
                 : ComponentHealth.up(NAME, "remembers workers");
     }
 
-    /** Writes what has changed, then closes the store. Once the pipeline has ended, so that nothing changes any more. */
+    /**
+     * Saves pending changes, then closes the store. Call after the pipeline has stopped, so that nothing changes
+     * afterwards.
+     */
     @Override
     public void close() {
         inTurn.close(this::round, store::close);

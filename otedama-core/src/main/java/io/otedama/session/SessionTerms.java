@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param multiplier the coin's share multiplier M
  * @param minDifficulty the pool's floor
- * @param maxDifficulty the pool's ceiling; the network's difficulty is one as well
+ * @param maxDifficulty the pool's ceiling; the network difficulty is also a ceiling
  * @param versionMask header version bits that miners may roll (BIP 320), 0 for none
- * @param extranonce1Size bytes
- * @param extranonce2Size bytes
+ * @param extranonce1Size the size of extranonce1 in bytes
+ * @param extranonce2Size the size of extranonce2 in bytes
  * @param authenticator admits workers and names the owner of their work
  * @param perOwner true if each session's coinbase pays the miner's own account, as in solo mining. A session then works
  *     for only one account, which must have a payout script
@@ -41,7 +41,7 @@ public record SessionTerms(
         Runnable redifficulty,
         FirmwareTable firmware,
         int widestMask) {
-    /** Terms of a pool whose chain leaves all bits to miners that BIP 323 does. */
+    /** Creates settings for a chain that lets miners roll all the version bits of BIP 323. */
     public SessionTerms(
             VardiffPolicy vardiff,
             long multiplier,
@@ -73,7 +73,7 @@ public record SessionTerms(
                 WIDEST_MASK);
     }
 
-    /** Terms of a pool that knows what firmware takes, and nothing of its difficulties. */
+    /** Creates settings whose firmware table has only coinbase sizes, and no difficulties. */
     public SessionTerms(
             VardiffPolicy vardiff,
             long multiplier,
@@ -103,7 +103,7 @@ public record SessionTerms(
                 FirmwareTable.sizesOnly());
     }
 
-    /** Terms of a pool whose coinbases are the same for all owners. */
+    /** Creates settings for a pool whose coinbases are the same for all owners. */
     public SessionTerms(
             VardiffPolicy vardiff,
             long multiplier,
@@ -131,20 +131,21 @@ public record SessionTerms(
                 redifficulty);
     }
 
-    /** The same, where blocks may have these bits of the version changed at most. */
+    /** Returns a copy in which miners may roll at most these version bits. */
     public SessionTerms rolling(int widest) {
         return with(firmware, widest & WIDEST_MASK);
     }
 
-    /** The same, with what firmware needs on this algorithm, unless that is known already. */
+    /** Returns a copy with the firmware table for this algorithm, unless a table is already set. */
     public SessionTerms on(String algorithm) {
         return firmware.equals(FirmwareTable.sizesOnly()) ? on(algorithm, null) : this;
     }
 
     /**
-     * The same, with what firmware needs on this algorithm; an operator's own minimum is not undercut.
+     * Returns a copy with the firmware table for this algorithm. The table never goes below a minimum difficulty that
+     * the operator configured.
      *
-     * @param rows file of an operator's own rows, null: none
+     * @param rows a file with the operator's own firmware entries, or null for none
      */
     public SessionTerms on(String algorithm, @Nullable Path rows) {
         boolean ownMinimum = !minDifficulty.equals(vardiff.floorDifficulty());
@@ -152,13 +153,18 @@ public record SessionTerms(
         return with(known, widestMask);
     }
 
-    /** BIP 320: the sixteen version bits that are free for miners. */
+    /** The sixteen version bits that BIP 320 leaves to miners. */
     public static final int BIP320_MASK = 0x1fffe000;
 
-    /** BIP 323: the most that miners may ever roll; what Stratum V2 means by version rolling. */
+    /**
+     * The version bits of BIP 323: the most that miners may ever roll, and what Stratum V2 means by version rolling.
+     */
     public static final int WIDEST_MASK = 0x1fffffe0;
 
-    /** True for a mask without holes that leaves alone what the network reads: no bits at all are fine too. */
+    /**
+     * Returns whether a mask is contiguous and avoids the version bits that the network interprets. An empty mask is
+     * valid too.
+     */
     public static boolean isUsableMask(int mask) {
         int upper = mask + Integer.lowestOneBit(mask);
         return (mask & ~WIDEST_MASK) == 0 && (upper & mask) == 0;

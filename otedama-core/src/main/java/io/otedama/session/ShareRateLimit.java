@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Detects a session that sends more than one share a second. Confined to the session's event loop. */
 final class ShareRateLimit {
-    /** Enough shares that a miner at half the limit rarely exceeds it by chance. */
+    /** The sample size, large enough that a miner at half the limit rarely exceeds it by chance. */
     private static final int SAMPLE_SHARES = 32;
 
     private static final long SAMPLE_NS = TimeUnit.SECONDS.toNanos(SAMPLE_SHARES);

@@ -9,7 +9,7 @@ public final class ShareSubmission {
     /** The submitting worker; null if the name is not authorized on this connection. */
     public @Nullable Worker worker;
 
-    /** Number of the job ({@code MiningJob.number()}), -1 when the id cannot be a job's. */
+    /** The job's number ({@code MiningJob.number()}), or -1 if the submitted job id is invalid. */
     public long jobNumber;
 
     /** The miner-selected job; null if {@link #jobNumber} identifies the job. */
@@ -21,7 +21,7 @@ public final class ShareSubmission {
     /** The extranonce2 bytes before the last 8, as a big-endian number; only custom jobs have room for them. */
     public long extranonce2High;
 
-    /** Number of extranonce2 bytes that were sent. */
+    /** The number of extranonce2 bytes that were sent. */
     public int extranonce2Size;
 
     /** The cached merkle root of a miner that always sends the same extranonce2, otherwise null. */
@@ -37,7 +37,7 @@ public final class ShareSubmission {
 
     public boolean hasVersionBits;
 
-    /** True when {@link #versionBits} is the header's whole version, as Stratum V2 sends it. */
+    /** Whether {@link #versionBits} is the header's whole version, as Stratum V2 sends it. */
     public boolean isWholeVersion;
 
     /**
@@ -59,7 +59,9 @@ public final class ShareSubmission {
     /** An opaque value that is returned with the verdict. */
     public long token;
 
-    /** The answer to a coin family's {@link io.otedama.chain.Puzzle}, in place of the header fields; otherwise null. */
+    /**
+     * The solution to a coin family's {@link io.otedama.chain.Puzzle}, in place of the header fields; otherwise null.
+     */
     public byte @Nullable [] answer;
 
     public ShareSubmission() {}

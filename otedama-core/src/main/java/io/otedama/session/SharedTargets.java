@@ -29,7 +29,7 @@ final class SharedTargets {
 
     private SharedTargets() {}
 
-    /** Returns what {@link ShareTarget#of} does. */
+    /** Returns the cached result of {@link ShareTarget#of}. */
     static ShareTarget shareTarget(Difficulty difficulty, long multiplier) {
         int slot = slotOf(difficulty);
         Share known = SHARES.get(slot);

@@ -8,7 +8,7 @@ public final class StaticVardiff implements VardiffPolicy {
     private static final Vardiff NEVER = new Vardiff() {
         @Override
         public void onShare(long nowNs) {
-            // nothing is counted
+            // A static difficulty needs no statistics.
         }
 
         @Override
@@ -18,7 +18,7 @@ public final class StaticVardiff implements VardiffPolicy {
 
         @Override
         public void onChanged(long nowNs) {
-            // nothing was counted
+            // There are no statistics to reset.
         }
     };
 
@@ -33,7 +33,7 @@ public final class StaticVardiff implements VardiffPolicy {
         return difficulty;
     }
 
-    /** The same stateless object for every session: also what a session uses whose miner asked for a fixed difficulty. */
+    /** Returns the same stateless instance for every session. */
     @Override
     public Vardiff open(long nowNs) {
         return NEVER;

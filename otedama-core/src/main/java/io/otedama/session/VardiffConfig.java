@@ -18,7 +18,9 @@ public record VardiffConfig(Duration interval, Difficulty startDifficulty) {
     public static final Difficulty DEFAULT_START = Difficulty.of(1024);
 
     /**
-     * @throws ConfigurationException when the interval is out of range
+     * Validates the interval.
+     *
+     * @throws ConfigurationException if the interval is out of range
      */
     public VardiffConfig {
         if (interval.compareTo(MIN_INTERVAL) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
@@ -41,7 +43,7 @@ public record VardiffConfig(Duration interval, Difficulty startDifficulty) {
         return new VardiffConfig(interval, newStart);
     }
 
-    /** The interval in nanoseconds. */
+    /** Returns the interval in nanoseconds. */
     public long intervalNs() {
         return interval.toNanos();
     }

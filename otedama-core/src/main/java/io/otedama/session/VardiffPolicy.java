@@ -38,6 +38,6 @@ public interface VardiffPolicy {
         return null;
     }
 
-    /** State for one session that begins at {@code nowNs} of the pool's monotonic clock. */
+    /** Creates the vardiff state of a session that starts at {@code nowNs} on the pool's monotonic clock. */
     Vardiff open(long nowNs);
 }

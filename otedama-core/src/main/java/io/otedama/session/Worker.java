@@ -17,17 +17,20 @@ import org.jspecify.annotations.Nullable;
  * in the pool, shared by all connections that use it; an owner can have many workers. Thread-safe.
  */
 public final class Worker {
-    /** Longest user name; longer ones are refused. */
+    /** The maximum length of a user name; longer ones are rejected. */
     public static final int MAX_NAME_CHARS = SessionStore.MAX_NAME_CHARS;
 
-    /** How long the last difficulty is a good start for a new connection. */
+    /** How long the last difficulty is reused as the starting difficulty of a new connection. */
     public static final long REMEMBER_MILLIS = 15 * 60_000L;
 
     private final int id;
     private final String name;
     private final WorkerTable table;
 
-    /** Connections and shares on their way to the journal; the table keeps a worker that has any. */
+    /**
+     * The reference count: connections plus shares in flight to the journal. The table keeps a worker while it is
+     * positive.
+     */
     final AtomicInteger uses = new AtomicInteger();
 
     private volatile boolean journaled;
@@ -39,7 +42,7 @@ public final class Worker {
     private volatile HardwareFloor.@Nullable Detected hardwareFloor;
     private final AtomicLong lastShareMillis = new AtomicLong(Long.MIN_VALUE / 2);
 
-    /** What the session store holds of it; {@link SessionKeeper}'s thread only. */
+    /** The state last saved to the session store. Accessed only by {@link SessionKeeper}'s thread. */
     @Nullable
     WorkerState saved;
 
@@ -50,29 +53,29 @@ public final class Worker {
         this.owner = owner;
     }
 
-    /** The id by which the journal refers to this worker; never reused. */
+    /** Returns the id by which the journal refers to this worker. Ids are never reused. */
     public int id() {
         return id;
     }
 
-    /** The name in the journal: the canonical user name, followed by any merged-mining addresses. */
+    /** Returns the name used in the journal: the canonical user name, followed by any merged-mining addresses. */
     public String name() {
         return name;
     }
 
-    /** The name that people see: {@link #name()} without merged-mining addresses. */
+    /** Returns the name for display: {@link #name()} without merged-mining addresses. */
     public String displayName() {
         return MergedName.worker(name);
     }
 
-    /** Whom the work is credited to: the canonical account that the authenticator gave. */
+    /** Returns the canonical account, as given by the authenticator, that the work is credited to. */
     public String account() {
         return owner.account();
     }
 
     /**
-     * The account and payout script from the latest login. A worker restored from the journal has no script until it
-     * logs in.
+     * Returns the account and payout script from the latest login. A worker restored from the journal has no script
+     * until it logs in.
      */
     public Owner owner() {
         return owner;
@@ -106,39 +109,42 @@ public final class Worker {
         }
     }
 
-    /** True once a worker record is in the journal. */
+    /** Returns whether the journal has a record for this worker. */
     public boolean isJournaled() {
         return journaled;
     }
 
-    /** Called by the journal thread; false when the record could not be kept. */
+    /**
+     * Sets whether the journal has a record for this worker. Called by the journal thread, with false if the record
+     * could not be stored.
+     */
     public void markJournaled(boolean value) {
         journaled = value;
     }
 
-    /** True while a connection uses it, or a share of it is on its way. */
+    /** Returns whether a connection uses this worker or one of its shares is in flight. */
     public boolean isInUse() {
         return uses.get() > 0;
     }
 
-    /** Whether nobody uses it, and no share of it was credited for {@link SessionKeeper#FORGET_MS}. */
+    /** Returns whether the worker is unused and has had no share credited for {@link SessionKeeper#FORGET_MS}. */
     boolean isForgotten(long nowMillis) {
-        // the first of the two is kept for one worker of a connection alone
+        // The lastShareMillis field is updated for only one worker of each connection, so check the statistics too.
         long last = Math.max(lastShareMillis.get(), statistics.lastShareMillis());
         return !isInUse() && nowMillis - last > SessionKeeper.FORGET_MS;
     }
 
-    /** Connections that use it, and shares of it on their way. */
+    /** Returns the reference count: the connections that use this worker plus its shares in flight. */
     public int uses() {
         return uses.get();
     }
 
-    /** Of its last credited share; null before the first. */
+    /** Returns the difficulty of the last credited share, or null before the first. */
     public @Nullable Difficulty lastDifficulty() {
         return lastDifficulty;
     }
 
-    /** The difficulty that the operator fixed, or null under vardiff. */
+    /** Returns the difficulty that the operator fixed, or null under vardiff. */
     public @Nullable Difficulty fixedDifficulty() {
         return fixedDifficulty;
     }
@@ -148,13 +154,13 @@ public final class Worker {
         fixedDifficulty = difficulty;
     }
 
-    /** What this worker did since the pool started, or as far back as the journal reaches. */
+    /** Returns this worker's statistics since the pool started, or as far back as the journal reaches. */
     public WorkerStatistics statistics() {
         return statistics;
     }
 
     /** Records the difficulty of a share that was just credited, as the start for the next connection. */
-    @SuppressWarnings("ReferenceEquality") // only spares a write
+    @SuppressWarnings("ReferenceEquality") // The identity comparison only avoids a redundant write.
     public void rememberDifficulty(Difficulty difficulty, long epochMillis) {
         if (lastDifficulty != difficulty) {
             lastDifficulty = difficulty;
@@ -162,7 +168,7 @@ public final class Worker {
         lastShareMillis.lazySet(epochMillis);
     }
 
-    /** The hardware floor that one of its connections detected last, or null. Not kept over a restart. */
+    /** Returns the hardware floor last detected on one of the worker's connections, or null. It is not persisted. */
     HardwareFloor.@Nullable Detected hardwareFloor() {
         return hardwareFloor;
     }
@@ -171,15 +177,15 @@ public final class Worker {
         hardwareFloor = detected;
     }
 
-    /** Where to start after a reconnect, or null when nothing recent is known. */
+    /** Returns the starting difficulty for a reconnect, or null if the worker has no recent share. */
     @Nullable
     Difficulty rememberedDifficulty(long nowMillis) {
         return nowMillis - lastShareMillis.get() <= REMEMBER_MILLIS ? lastDifficulty : null;
     }
 
     /**
-     * Takes back what was remembered over a restart. What the journal knew is kept where it is newer or more; a time in the
-     * future, from a clock that was wrong, counts as now.
+     * Restores the state persisted in the session store. Values from the journal are kept where they are newer or
+     * larger. A time in the future, caused by a wrong clock, counts as now.
      */
     void recall(WorkerState state, long nowMillis) {
         long seen = Math.min(state.lastSeenMillis(), nowMillis);
@@ -188,10 +194,10 @@ public final class Worker {
         }
         statistics.recall(seen, state.acceptedShares(), state.rejectedShares());
         long firstLogin = TimeUnit.SECONDS.toMillis(state.firstLoginSeconds());
-        statistics.loggedIn("", firstLogin == 0 ? seen : Math.min(firstLogin, seen)); // the user agent is not stored
+        statistics.loggedIn("", firstLogin == 0 ? seen : Math.min(firstLogin, seen)); // The user agent is not stored.
     }
 
-    /** What to remember over a restart, or null when it never had a share credited. Any thread. */
+    /** Returns the state to persist, or null if the worker has never had a share credited. Thread-safe. */
     @Nullable
     WorkerState state() {
         Difficulty last = lastDifficulty;

@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class WorkerTable {
-    /** Between two looks through a table in which nobody may leave. */
+    /** The minimum interval between scans of a full table in which no worker could be evicted. */
     static final long LOOK_MS = 60_000;
 
     private final int maxWorkers;
     private final Map<String, Worker> byName = new ConcurrentHashMap<>();
 
-    /** What a session store remembers of names that have not come back; kept, since a name that leaves early returns again. */
+    /**
+     * The persisted state of workers that are not in the table. It is kept after a login, because a worker that is
+     * removed before its first share may log in again.
+     */
     private final Map<String, Recalled> recalled = new ConcurrentHashMap<>();
 
     /** Difficulties that the operator fixed, by display name; they also apply to logins with new addresses. */
@@ -40,23 +43,26 @@ public final class WorkerTable {
     private volatile SessionEvents events = SessionEvents.NONE;
 
     /**
-     * @param maxWorkers names that may be known at one time; one more is refused
+     * Creates an empty table.
+     *
+     * @param maxWorkers the maximum number of workers at one time; further names are rejected
      */
     public WorkerTable(int maxWorkers) {
         this.maxWorkers = maxWorkers;
     }
 
     /**
-     * The worker of that name, counted as used by one more connection.
+     * Returns the worker with this name, creating it if necessary, and adds a reference for one connection.
      *
-     * @param owner whom its work belongs to from now on
-     * @return null when the table is full
+     * @param owner the owner to whom its work is credited from now on
+     * @return null if the table is full
      */
     public @Nullable Worker acquire(String name, Owner owner) {
         return byName.compute(name, (n, known) -> {
             Worker worker = known == null || isSomebodyElses(known, owner) ? null : known;
             if (worker == null) {
-                if ((known == null && byName.size() >= maxWorkers) || nextId.get() < 0) { // ids are never used twice
+                // An overflowed counter means that the ids are exhausted; they are never reused.
+                if ((known == null && byName.size() >= maxWorkers) || nextId.get() < 0) {
                     return null;
                 }
                 worker = new Worker(nextId.getAndIncrement(), n, owner, this);
@@ -72,13 +78,16 @@ public final class WorkerTable {
         });
     }
 
-    /** The ledger ties an id to one account for ever, so a name needs a new id when its owner changes. */
+    /**
+     * Returns whether the worker belongs to another account. The ledger ties an id to one account permanently, so a
+     * name needs a new id when its owner changes.
+     */
     private static boolean isSomebodyElses(Worker known, Owner owner) {
         return (known.isJournaled() || known.isInUse()) && !known.account().equals(owner.account());
     }
 
     /**
-     * As {@link #acquire(String, Owner)}; but in a full table, workers that nobody uses make room when they have had no share
+     * Like {@link #acquire(String, Owner)}, but if the table is full, evicts unused workers that have had no share
      * credited for {@link SessionKeeper#FORGET_MS}.
      */
     public @Nullable Worker acquire(String name, Owner owner, long nowMillis) {
@@ -120,7 +129,7 @@ public final class WorkerTable {
         return logins;
     }
 
-    /** The worker of that name; null when none is known. */
+    /** Returns the worker with this name, or null if there is none. */
     public @Nullable Worker find(String name) {
         return byName.get(name);
     }
@@ -149,13 +158,13 @@ public final class WorkerTable {
         worker.release();
     }
 
-    /** Takes a worker out unless somebody has begun to use it again. */
+    /** Removes a worker, unless it has been acquired again or journaled. */
     void removeUnused(Worker worker) {
         byName.computeIfPresent(
                 worker.name(), (n, known) -> known.uses.get() <= 0 && !known.isJournaled() ? null : known);
     }
 
-    /** Puts a worker back that the journal knows. Called before the pool starts. */
+    /** Restores a worker from the journal. Called before the pool starts. */
     public Worker restore(int id, String name) {
         Worker worker = new Worker(id, name, Owner.of(MinerAuthenticator.accountOf(name)), this);
         worker.markJournaled(true);
@@ -172,7 +181,9 @@ public final class WorkerTable {
         }
     }
 
-    /** What a session store remembers of that name. Called before the pool starts, after the last {@link #restore}. */
+    /**
+     * Applies a worker's state from the session store. Called before the pool starts, after the last {@link #restore}.
+     */
     void recall(String name, WorkerState state, long nowMillis) {
         Worker known = byName.get(name);
         if (known == null) {
@@ -182,7 +193,10 @@ public final class WorkerTable {
         }
     }
 
-    /** An id that the journal knows, with or without its name, is not given out again. Called before the pool starts. */
+    /**
+     * Reserves an id that appears in the journal, with or without its name, so that it is not assigned again. Called
+     * before the pool starts.
+     */
     public void reserve(int id) {
         nextId.accumulateAndGet(id + 1, Math::max);
     }
@@ -191,7 +205,7 @@ public final class WorkerTable {
         return byName.size();
     }
 
-    /** A copy, in no particular order. */
+    /** Returns a copy of the workers, in no particular order. */
     public List<Worker> list() {
         return new ArrayList<>(byName.values());
     }

@@ -14,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class DuplicateFilter {
-    /** Previous blocks whose shares are remembered. */
+    /** The number of previous blocks whose shares are tracked. */
     public static final int BLOCKS_KEPT = 4;
 
-    /** Two kilobytes: as many shares as a set holds clear it many times over. */
+    /**
+     * The number of slots (two kilobytes) of the spare set that are cleared per share. The shares that fill one set are
+     * enough to clear it many times over.
+     */
     private static final int CLEARED_SLOTS = 256;
 
     /** An entry takes 8 bytes, in a table that may be only a third full. */
@@ -25,16 +28,21 @@ public final class DuplicateFilter {
 
     private final int initialCapacity;
 
-    // most recently current first; a block that is current again moves to the front and is the last to be forgotten
+    // Ordered by most recent use as the tip. A block that becomes the tip again moves to the front and is evicted last.
     private final @Nullable Hash256[] blocks = new Hash256[BLOCKS_KEPT];
     private final HashSegments[] sets = new HashSegments[BLOCKS_KEPT];
 
-    /** For the next block; cleared a little with every share, so that no block has to wait for it. */
+    /**
+     * The set for the next block. It is cleared incrementally with every share, so that a new block does not have to
+     * wait for it.
+     */
     private HashSegments spare;
 
     /**
-     * @param initialCapacity shares per previous block that need no growth
-     * @param maxCapacity shares per previous block; one more is refused
+     * Creates an empty filter.
+     *
+     * @param initialCapacity the number of shares per previous block that fit without growing
+     * @param maxCapacity the maximum number of shares per previous block; further shares are rejected
      */
     public DuplicateFilter(int initialCapacity, int maxCapacity) {
         this.initialCapacity = initialCapacity;
@@ -43,10 +51,10 @@ public final class DuplicateFilter {
     }
 
     /**
-     * Takes the memory of all sets now. Else each of the first five blocks takes that of one, and every share waits meanwhile: a tenth of a
-     * second for a set of four million. Call it before any share comes.
+     * Allocates the memory of all sets now. Otherwise each of the first five blocks allocates one set while all shares
+     * wait, which takes a tenth of a second for a set of four million. Call before the first share arrives.
      *
-     * @param mostBytes sets that might need more than this together are left as they are
+     * @param mostBytes the memory limit; nothing is allocated if the sets together might need more
      */
     public void reserve(long mostBytes) {
         if ((BLOCKS_KEPT + 1L) * initialCapacity * MAX_ENTRY_BYTES > mostBytes) {
@@ -60,7 +68,7 @@ public final class DuplicateFilter {
         spare.reset(initialCapacity);
     }
 
-    /** There is work on this previous block from now on; a known one keeps its set. */
+    /** Makes this previous block the current tip. A block that is already tracked keeps its set. */
     public void onPreviousBlock(Hash256 previousBlock) {
         int known = find(previousBlock);
         if (known == 0) {
@@ -80,7 +88,7 @@ public final class DuplicateFilter {
         sets[0] = set;
     }
 
-    /** Returns whether shares on this previous block are remembered. */
+    /** Returns whether shares on this previous block are tracked. */
     public boolean keeps(Hash256 previousBlock) {
         return find(previousBlock) >= 0;
     }
@@ -95,7 +103,7 @@ public final class DuplicateFilter {
         return sets[i].add(headerHash);
     }
 
-    /** Takes back a hash that could not be recorded. */
+    /** Removes the hash of a share that could not be recorded. */
     public void remove(Hash256 previousBlock, byte[] headerHash) {
         int i = find(previousBlock);
         if (i >= 0) {
@@ -116,7 +124,7 @@ public final class DuplicateFilter {
     public enum Result {
         NEW,
         DUPLICATE,
-        /** The set has reached its named limit. */
+        /** The set has reached its maximum capacity. */
         FULL,
         /** The previous block is older than those kept. */
         BLOCK_FORGOTTEN

@@ -14,7 +14,7 @@ final class FingerprintSet {
     private long[] slots = new long[MIN_SLOTS];
     private int size;
 
-    /** Slots that {@link #clearSome} has cleared since the set was given up. */
+    /** The number of slots that {@link #clearSome} has cleared since the set was retired. */
     private int cleared;
 
     /** Empties the set. It keeps its memory, and grows if that is too little for this many entries. */
@@ -33,7 +33,7 @@ final class FingerprintSet {
      * Clears part of a set that is no longer needed; {@link #reset} does the rest. No other method may be called in
      * between.
      *
-     * @return true when all is cleared
+     * @return true once all slots are cleared
      */
     boolean clearSome(int atMostSlots) {
         int to = cleared + Math.min(atMostSlots, slots.length - cleared);
@@ -60,7 +60,8 @@ final class FingerprintSet {
     }
 
     /**
-     * Backward-shift deletion: later members of the probe run move up, so that no search ends too early.
+     * Removes a fingerprint by backward-shift deletion: later entries of the probe run move up, so that no search ends
+     * too early.
      *
      * @return false if the fingerprint was not in the set
      */

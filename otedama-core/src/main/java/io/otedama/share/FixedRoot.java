@@ -16,7 +16,7 @@ public final class FixedRoot {
 
     public FixedRoot() {}
 
-    /** Writes it into the header; false when it is not known for this job. */
+    /** Writes the cached merkle root into the header. Returns false if none is cached for this job. */
     boolean writeTo(byte[] header, Job job) {
         if (job.number() != jobNumber) {
             return false;
@@ -25,7 +25,7 @@ public final class FixedRoot {
         return true;
     }
 
-    /** Takes it from a header of this job. */
+    /** Caches the merkle root of a header of this job. */
     void readFrom(byte[] header, Job job) {
         System.arraycopy(header, BlockHeader.MERKLE_OFFSET, root, 0, Hash256.BYTES);
         jobNumber = job.number();

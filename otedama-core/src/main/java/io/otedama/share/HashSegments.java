@@ -29,7 +29,7 @@ final class HashSegments {
         Arrays.setAll(segments, i -> new FingerprintSet());
     }
 
-    /** Empties it; keeps the memory, grows it when it is less than asked for. */
+    /** Empties the set. It keeps its memory, and grows if that is too little for the given capacity. */
     void reset(int capacity) {
         for (FingerprintSet segment : segments) {
             segment.reset(share(capacity));
@@ -38,14 +38,17 @@ final class HashSegments {
         clearing = 0;
     }
 
-    /** Clears some of what nobody needs any more; {@link #reset} does the rest. Nothing else may be called in between. */
+    /**
+     * Clears part of a set that is no longer needed; {@link #reset} does the rest. No other method may be called in
+     * between.
+     */
     void clearSome(int atMostSlots) {
         if (clearing < SEGMENTS && segments[clearing].clearSome(atMostSlots)) {
             clearing++;
         }
     }
 
-    /** An eighth more than the mean: what falls into one part varies by far less. */
+    /** Returns the capacity of one segment: an eighth above the mean, which is far more than segment sizes vary. */
     private static int share(int capacity) {
         int mean = capacity / SEGMENTS;
         return capacity == 0 ? 0 : mean + mean / 8 + 1;
@@ -69,7 +72,7 @@ final class HashSegments {
         return size;
     }
 
-    /** Never zero, which marks an empty slot. */
+    /** Returns the 64-bit fingerprint of a hash. It is never zero, which marks an empty slot. */
     private static long fingerprint(byte[] hash) {
         long folded = (long) LittleEndian.LONGS.get(hash, 0) * MIXER + (long) LittleEndian.LONGS.get(hash, 8);
         return folded == 0 ? Long.MIN_VALUE : folded;

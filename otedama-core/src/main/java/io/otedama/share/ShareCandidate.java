@@ -21,16 +21,18 @@ public final class ShareCandidate {
     public @Nullable Job job;
     public @Nullable JobVariant variant;
 
-    /** What the share must meet and is worth; null when the session never had this job. */
+    /**
+     * The target that the share must meet, which also sets its credit; null if the job was never sent to the session.
+     */
     public @Nullable ShareTarget target;
 
     public int workerId;
     public long extranonce1;
     public int extranonce1Size;
-    /** The last 8 bytes, or all when there are fewer. */
+    /** The last 8 bytes of extranonce2, or all of it if it is shorter. */
     public long extranonce2;
 
-    /** What stands before them, at most 8 bytes. */
+    /** The extranonce2 bytes before the last 8; at most 8 bytes. */
     public long extranonce2High;
 
     public int extranonce2Size;
@@ -40,7 +42,10 @@ public final class ShareCandidate {
     public int versionMask;
     public boolean hasVersionBits;
 
-    /** Keeps the merkle root from share to share where the extranonce never changes, else null. Stays with the thread that validates. */
+    /**
+     * The merkle root cache of a miner whose extranonce never changes, otherwise null. Used only by the validating
+     * thread.
+     */
     public @Nullable FixedRoot fixedRoot;
 
     /** A rejection known before hashing. The hash is still computed, because the share may be a block. */
@@ -49,28 +54,30 @@ public final class ShareCandidate {
     /** Result: the header's double SHA-256, the key of the duplicate filter. Internal order. */
     public final byte[] headerHash = new byte[Hash256.BYTES];
 
-    /** Result: the upper 64 bits of the proof of work, unsigned. */
+    /** Result: the upper 64 bits of the proof-of-work hash, unsigned. */
     public long proofHigh = -1;
 
-    /** Result: the 64 bits below them. */
+    /** Result: the next 64 bits of the proof-of-work hash. */
     public long proofLow;
 
     /** Result: the hash meets the network target. */
     public boolean isBlock;
 
-    /** Result: it is a block, or may solve one of a merged chain. Stays with the thread that validated. */
+    /**
+     * Result: the share is a block, or may solve a block of a merge-mined chain. Used only by the validating thread.
+     */
     public boolean isSolution;
 
-    /** Result: blocks of merged chains that the hash solves; mostly none. */
+    /** Result: the blocks of merge-mined chains that the hash solves; usually none. */
     public List<SolvedBlock> solvedAlong = List.of();
 
-    /** Scratch of the validator: the 80 header bytes. */
+    /** The validator's scratch buffer for the 80 header bytes. */
     final byte[] header = new byte[BlockHeader.BYTES];
 
     public ShareCandidate() {}
 
     /** Sets the job, coinbase variant and target, skipping writes that would change nothing. */
-    @SuppressWarnings("ReferenceEquality") // only spares a write
+    @SuppressWarnings("ReferenceEquality") // The identity comparison only avoids a redundant write.
     public void use(@Nullable Job newJob, @Nullable JobVariant newVariant, @Nullable ShareTarget newTarget) {
         if (job != newJob) {
             job = newJob;
@@ -83,13 +90,16 @@ public final class ShareCandidate {
         }
     }
 
-    /** Takes over claim and result; the header scratch stays behind. */
+    /** Copies the submitted fields and the results, but not the header scratch buffer. */
     public void copyFrom(ShareCandidate other) {
         copyFrom(other, true);
     }
 
     /**
-     * @param toBeValidated false when the hash is known: the variant, which nobody asks for afterwards, stays behind too
+     * Copies the submitted fields and the results, but not the header scratch buffer.
+     *
+     * @param toBeValidated false if the hash is already known; the coinbase variant is then no longer needed and is not
+     *     copied
      */
     public void copyFrom(ShareCandidate other, boolean toBeValidated) {
         use(other.job, toBeValidated ? other.variant : null, other.target);
@@ -123,7 +133,10 @@ public final class ShareCandidate {
         refusal = null;
     }
 
-    /** The header this share solves. Only after validation, on the validating thread, when {@link #isSolution}. Allocates. */
+    /**
+     * Returns the block solution of this share. Call only after validation, on the validating thread, and if
+     * {@link #isSolution} is set. Allocates.
+     */
     public Solution toSolution() {
         Job solved = job;
         JobVariant paid = variant;

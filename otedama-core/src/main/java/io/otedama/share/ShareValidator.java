@@ -32,7 +32,7 @@ public final class ShareValidator {
     private final PowHasher names;
     private final boolean powIsHeaderHash;
     private final byte[] fold = new byte[2 * Hash256.BYTES];
-    /** Of the candidates that are hashed at once. */
+    /** The headers of the candidates that are hashed in one batch. */
     private byte[][] headers = new byte[0][];
 
     private byte[][] powHashes = new byte[0][];
@@ -47,11 +47,11 @@ public final class ShareValidator {
     }
 
     /**
-     * Fills in {@code headerHash}, {@code isBlock}, {@code isSolution} and {@code solvedAlong}.
+     * Validates a share, and fills in {@code headerHash}, {@code isBlock}, {@code isSolution} and {@code solvedAlong}.
      *
-     * @param c a candidate with job and variant
-     * @param nowSeconds wall clock, seconds since 1970
-     * @return {@link ShareVerdict#ACCEPTED} or the reason to refuse
+     * @param c a candidate with its job and variant set
+     * @param nowSeconds the wall-clock time, in seconds since 1970
+     * @return {@link ShareVerdict#ACCEPTED} or the reason for rejection
      */
     public ShareVerdict validate(ShareCandidate c, long nowSeconds) {
         makeRoom(1);
@@ -65,10 +65,10 @@ public final class ShareValidator {
     }
 
     /**
-     * As {@link #validate(ShareCandidate, long)}, of several at once: an algorithm may hash them together in less time.
+     * Like {@link #validate(ShareCandidate, long)}, for a batch of shares, which some algorithms hash faster together.
      *
-     * @param verdicts gets what is said of each
-     * @param count how many entries of both arrays are meant
+     * @param verdicts receives the verdict of each candidate
+     * @param count the number of entries used in both arrays
      */
     public void validate(ShareCandidate[] candidates, ShareVerdict[] verdicts, int count, long nowSeconds) {
         makeRoom(count);
@@ -85,7 +85,7 @@ public final class ShareValidator {
         }
     }
 
-    /** How many candidates are hashed at once when several are validated. */
+    /** Returns how many candidates the algorithm hashes in parallel during batch validation. */
     public int lanes() {
         return hasher.lanes();
     }
@@ -173,7 +173,10 @@ public final class ShareValidator {
         System.arraycopy(fold, 0, c.header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
     }
 
-    /** Puts the coinbase in one piece, which is hashed faster than three; most shares in a row are for the same one. */
+    /**
+     * Copies the coinbase into one buffer, which hashes faster than three parts. Consecutive shares usually have the
+     * same coinbase, so the copy is mostly skipped.
+     */
     private void layOut(JobVariant variant, int extranonceSize) {
         byte[] prefix = variant.coinbasePrefix();
         byte[] suffix = variant.coinbaseSuffix();

@@ -25,7 +25,7 @@ public enum ShareVerdict {
     RESERVE_SPENT(20, "the pool's reserve is spent, shares cannot be paid at the moment"),
     OVERLOADED(20, "too many shares per second"),
     STOPPING(20, "pool is stopping"),
-    /** The job is dead, but every work source is down, so the miner has no better one. */
+    /** The job has expired, but every work source is down, so the miner has no newer one. */
     NO_WORK(21, "the pool has no valid work at the moment"),
     /** The hash that the miner sent with the share is not the share's hash. */
     WRONG_RESULT(20, "the submitted hash is wrong");
@@ -38,7 +38,7 @@ public enum ShareVerdict {
         this.message = message;
     }
 
-    /** Stratum V1 error code, 0 when there is none. */
+    /** Returns the Stratum V1 error code, or 0 if there is none. */
     public int code() {
         return code;
     }

@@ -15,7 +15,7 @@ import java.util.Arrays;
 public final class BooksDifference {
     private BooksDifference() {}
 
-    /** Returns the first difference as a phrase, looking at balances, then credited work, then the raw state. */
+    /** Describes the first difference, comparing balances, then credited work, then the raw state. */
     public static String first(LedgerSnapshot snapshot, Accounting recomputed) {
         try (Accounting kept = new Accounting(new InMemoryJournal())) {
             kept.restore(snapshot.state());

@@ -40,9 +40,9 @@ public final class BooksMarker {
     }
 
     /**
-     * Returns when the mark is durable.
+     * Writes a SNAPSHOT record, and returns once it is durable.
      *
-     * @throws PoolException when the journal does not take it
+     * @throws PoolException if the journal cannot store the record
      */
     static void write(SharePipeline pipeline, long nowMillis, long sequence, Hash256 digest) {
         SnapshotRecord record =

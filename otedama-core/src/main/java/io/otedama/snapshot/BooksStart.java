@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class BooksStart {
     private static final Logger LOG = LoggerFactory.getLogger(BooksStart.class);
 
-    /** Every start begins with its record. */
+    /** How many records are searched for a BOOT record. Every run begins with one. */
     private static final int MOST_BEFORE_BOOT = 1_000;
 
     private final ShareJournal journal;
@@ -36,7 +36,9 @@ public final class BooksStart {
     private Optional<LedgerSnapshot> begin = Optional.empty();
 
     /**
-     * @param store null: there are no snapshots
+     * Creates a start-up helper for a journal.
+     *
+     * @param store the snapshot store, or null if there are no snapshots
      */
     public BooksStart(ShareJournal journal, @Nullable LedgerStore store) {
         this.journal = journal;
@@ -72,7 +74,7 @@ public final class BooksStart {
         return snapshot.replayFrom();
     }
 
-    /** Returns the chain that the journal belongs to, without asking a node; empty before the first start. */
+    /** Returns the chain that the journal belongs to, without querying a node; empty before the first start. */
     public static Optional<Network> chainOf(JournalSource journal, @Nullable LedgerStore store) {
         return new StoredSnapshots(store, journal, LOG::debug)
                 .newest()
@@ -80,7 +82,10 @@ public final class BooksStart {
                 .or(() -> chainOfFirstStart(journal));
     }
 
-    /** Only without a good snapshot: what is before one may be deleted or damaged. */
+    /**
+     * Reads the chain from the journal's first BOOT record. Used only if there is no valid snapshot, because records
+     * before a snapshot may be deleted or damaged.
+     */
     private static Optional<Network> chainOfFirstStart(JournalSource journal) {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
             for (int i = 0; i < MOST_BEFORE_BOOT && cursor.next(); i++) {
@@ -94,16 +99,16 @@ public final class BooksStart {
         return Optional.empty();
     }
 
-    /** The snapshot that {@link #restore} has used. */
+    /** Returns the snapshot that {@link #restore} used, if any. */
     public Optional<LedgerSnapshot> begin() {
         return begin;
     }
 
     /**
-     * Verifies that the journal reaches the newest snapshot. Missing records may include a payment that was sent,
-     * which would otherwise be made again.
+     * Verifies that the journal reaches the newest snapshot. Missing records may include a payment that was sent, which
+     * would otherwise be made again.
      *
-     * @throws JournalException when the journal ends before a snapshot does
+     * @throws JournalException if the journal ends before a snapshot
      */
     public void checkEnd() {
         List<Long> newestFirst = stored.sequences();
@@ -123,7 +128,10 @@ public final class BooksStart {
         }
     }
 
-    /** A journal in memory keeps windows only, and pays nobody after a restart. */
+    /**
+     * Verifies that the journal starts at record 1. An in-memory journal is exempt, because it keeps only share windows
+     * and pays nobody after a restart.
+     */
     private void checkWhole() {
         long first = journal.firstSequence();
         if (first != 1 && !(journal instanceof InMemoryJournal)) {

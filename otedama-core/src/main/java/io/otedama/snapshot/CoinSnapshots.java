@@ -13,7 +13,9 @@ public final class CoinSnapshots implements LedgerStore {
     private final String chain;
 
     /**
-     * @param pool used and not closed
+     * Creates a view for one chain.
+     *
+     * @param pool the pool's snapshot store, which this view does not close
      */
     public CoinSnapshots(LedgerStore pool, String chain) {
         this.pool = pool;
@@ -21,15 +23,18 @@ public final class CoinSnapshots implements LedgerStore {
     }
 
     /**
-     * Whether the pool has a valid snapshot from before this coin was added, in which case the journal holds the
-     * coin's whole history.
+     * Returns whether the pool has a valid snapshot from before this coin was added, in which case the journal holds
+     * the coin's whole history.
      */
     public boolean areYounger() {
         List<Long> all = pool.sequences();
         return withCoin(all) < all.size();
     }
 
-    /** How many of them, the newest first, are not from before this coin. There may be thousands: few are read. */
+    /**
+     * Returns how many of the newest snapshots do not predate this coin. Uses binary search, because there may be
+     * thousands.
+     */
     private int withCoin(List<Long> newestFirst) {
         int from = 0;
         int to = newestFirst.size();
@@ -48,7 +53,7 @@ public final class CoinSnapshots implements LedgerStore {
         try {
             return pool.load(sequence).of(chain).isEmpty();
         } catch (LedgerStoreException e) {
-            return false; // damaged: it may have had them
+            return false; // A damaged snapshot may have included the coin.
         }
     }
 
@@ -78,7 +83,7 @@ public final class CoinSnapshots implements LedgerStore {
                 "snapshots of " + chain + " are read-only, because they are part of the pool's snapshots");
     }
 
-    /** The pool's store stays open. */
+    /** Does nothing; the pool's store stays open. */
     @Override
     public void close() {}
 

@@ -29,7 +29,11 @@ public final class CoinsStart {
     private final Map<String, MergedBooks> coins = new LinkedHashMap<>();
     private final Set<String> unknown = new TreeSet<>();
 
-    /** @param wanted empty ledgers of the coins that are currently merge-mined */
+    /**
+     * Creates a start-up helper for a journal.
+     *
+     * @param wanted empty ledgers of the coins that are currently merge-mined
+     */
     public CoinsStart(JournalSource journal, List<MergedBooks> wanted) {
         this.journal = journal;
         this.told = ProgressJournal.logged(journal, "merged mining");
@@ -76,7 +80,7 @@ public final class CoinsStart {
         return unknown;
     }
 
-    /** Every chain that a journal has records of besides the pool's own. */
+    /** Returns the merge-mined chains that have records in the journal from the given sequence on. */
     public static Set<String> chains(JournalSource journal, long from) {
         Set<String> found = new TreeSet<>();
         JournalScan.withoutShares(journal, from, record -> {

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * Takes snapshots on a follower node of a cluster. The leader's SNAPSHOT records give the sequence and the digest, and
  * the ledger recomputed here must match them. Not thread-safe; the calling thread may be interrupted.
  *
- * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} takes its snapshots by itself
+ * @deprecated public only for Otedama's own modules; a pool that has a {@code LedgerStore} takes snapshots
+ *     automatically
  */
 @Deprecated(forRemoval = true)
 public final class FollowedSnapshots {
@@ -35,7 +36,7 @@ public final class FollowedSnapshots {
     private final LedgerStore store;
     private final StoredSnapshots stored;
 
-    /** Coins that are or were merge-mined: chain and ticker. */
+    /** The tickers of the coins that are or were merge-mined, by chain. */
     private final Map<String, String> coins = new TreeMap<>();
 
     private @Nullable Mark newest;
@@ -44,6 +45,8 @@ public final class FollowedSnapshots {
     private record Mark(long sequence, Hash256 digest) {}
 
     /**
+     * Creates a snapshot taker for a follower.
+     *
      * @param journal this node's replica of the journal
      * @param store this node's snapshot store
      */

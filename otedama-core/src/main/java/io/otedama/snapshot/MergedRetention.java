@@ -9,8 +9,8 @@ import java.util.function.LongConsumer;
  * formerly merge-mined coin that is not in the snapshots, because its balances are needed if the coin is mined again.
  * Not thread-safe.
  *
- * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} keeps what its merged
- *     coins need by itself
+ * @deprecated public only for Otedama's own modules; a pool that has a {@code LedgerStore} retains the records of its
+ *     merge-mined coins automatically
  */
 @Deprecated(forRemoval = true)
 public final class MergedRetention implements LongConsumer {
@@ -20,6 +20,8 @@ public final class MergedRetention implements LongConsumer {
     private boolean hasCoins;
 
     /**
+     * Creates a retention policy for a journal.
+     *
      * @param inSnapshots whether snapshots hold the ledgers of all coins
      */
     public MergedRetention(ShareJournal journal, BooleanSupplier inSnapshots) {
@@ -36,7 +38,10 @@ public final class MergedRetention implements LongConsumer {
         }
     }
 
-    /** Also behind what is retained: who has an address there, and with which number, older records say. */
+    /**
+     * Returns whether the journal has records of a merge-mined coin. Records after the retention point count too,
+     * because they depend on older records for the workers' ids and addresses.
+     */
     private boolean findCoins() {
         long end = journal.durableSequence();
         boolean found = !CoinsStart.chains(journal, Math.max(journal.firstSequence(), searched + 1))

@@ -13,13 +13,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param intervalNanos the minimum time between two reports
  * @param told receives the last sequence read
- *
- * @deprecated public for the pool's own modules alone; nothing takes its place
+ * @deprecated public only for Otedama's own modules; there is no replacement
  */
 @Deprecated(forRemoval = true)
 @SuppressWarnings("removal")
 public record ProgressJournal(JournalSource journal, long intervalNanos, LongConsumer told) implements JournalSource {
-    /** Records between two looks at the time. */
+    /** The number of records between two checks of the clock. */
     static final int STEP = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProgressJournal.class);

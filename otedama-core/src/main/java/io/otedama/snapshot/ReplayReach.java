@@ -26,18 +26,25 @@ final class ReplayReach {
 
     private final JobRecord job = new JobRecord();
 
-    /** The record with which each previous block entered; they leave as in the duplicate filter. */
+    /**
+     * The sequence of the job record with which each previous block entered the duplicate filter. Entries are evicted
+     * in the same order as there.
+     */
     private final Map<Hash256, Long> entered = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
 
     private final ArrayDeque<Mark> marks = new ArrayDeque<>(MAX_MARKS + 1);
 
-    /** In the order of the journal, from its first record or from an earlier answer of {@link #from} on. */
+    /**
+     * Observes a record. Records must arrive in journal order, starting at the first record or at a sequence that
+     * {@link #from} returned earlier.
+     */
     void onRecord(RecordView record) {
         if (record.type() != RecordType.JOB) {
             return;
         }
         job.wrap(record);
-        entered.putIfAbsent(job.previousBlock(), record.sequence()); // a use, also when it is there
+        // This counts as a use even if the block is already present.
+        entered.putIfAbsent(job.previousBlock(), record.sequence());
         Mark last = marks.peekLast();
         if (last == null || record.epochMillis() - last.epochMillis >= MARK_MS) {
             marks.add(new Mark(record.epochMillis(), record.sequence()));
@@ -48,10 +55,10 @@ final class ReplayReach {
     }
 
     /**
-     * The first record that a start has to read.
+     * Returns the sequence of the first record that a start-up must replay.
      *
-     * @param sequence the last record so far
-     * @param epochMillis its time
+     * @param sequence the sequence of the last record so far
+     * @param epochMillis the time of that record
      */
     long from(long sequence, long epochMillis) {
         long first = entered.values().stream().reduce(sequence + 1, Math::min);

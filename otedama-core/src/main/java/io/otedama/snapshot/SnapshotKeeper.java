@@ -43,12 +43,12 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class SnapshotKeeper implements AutoCloseable {
-    /** How many snapshots a start may need: the newest, and the one that it was verified against. */
+    /** The number of snapshots that a start-up may need: the newest, and the one that it was verified against. */
     public static final int KEPT = 2;
 
     private static final long LOOK_MS = 1_000;
 
-    /** After a failure. */
+    /** The delay before a failed snapshot is retried. */
     static final long RETRY_MS = 60_000;
 
     private static final long WAIT_MS = 30_000;
@@ -76,7 +76,9 @@ public final class SnapshotKeeper implements AutoCloseable {
     private volatile long tryFromMillis;
 
     /**
-     * @param store used and not closed
+     * Creates a keeper that is not yet started.
+     *
+     * @param store the snapshot store, which this keeper does not close
      * @param retain receives the first journal record that is still needed, whenever that changes
      */
     public SnapshotKeeper(
@@ -130,7 +132,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         }
     }
 
-    /** Takes a snapshot when one is due. The keeper's thread. */
+    /** Takes a snapshot if one is due. Runs on the keeper's thread. */
     void round() {
         long now = clock.epochMillis();
         long records = journal.durableSequence() - lastSequence;
@@ -141,7 +143,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         }
     }
 
-    /** Returns false after a failure that does not indicate a wrong ledger. */
+    /** Tries to take a snapshot. Returns false after a failure that does not indicate a wrong ledger. */
     private boolean attempt() {
         if (differs) {
             return true;
@@ -149,7 +151,8 @@ public final class SnapshotKeeper implements AutoCloseable {
         try {
             take();
             return true;
-        } catch (IllegalStateException | ArithmeticException e) { // also what the books say to a record that cannot be
+        } catch (IllegalStateException
+                | ArithmeticException e) { // The ledger also throws these for an impossible record.
             differs = true;
             health = ComponentHealth.down(
                             NAME,
@@ -188,7 +191,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         }
         Optional<LedgerSnapshot> base = stored.newest();
         LedgerSnapshot snapshot = prove(claims, base);
-        journal.force(); // a snapshot that outlives its records would keep the pool from starting
+        journal.force(); // A snapshot that survives a crash without its records would prevent the pool from starting.
         store.save(snapshot);
         LedgerSnapshot read = readBack(snapshot);
         BooksMarker.write(ring, clock.epochMillis(), snapshot.sequence(), snapshot.digest());
@@ -200,8 +203,8 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * The only step that occupies the ledger's thread: the ledger is written into memory, and nothing is hashed.
-     * {@code SnapshotStallMeasurement} prints how long that takes.
+     * Captures the state of all ledgers. This is the only step that occupies the ledger's thread: the ledger is
+     * serialised into memory, and nothing is hashed. {@code SnapshotStallMeasurement} prints how long that takes.
      */
     private List<Claim> ask() {
         return ring.ask(own -> Stream.concat(Stream.of(own), coins.stream().map(MergedBooks::books))
@@ -210,8 +213,8 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /**
-     * Proves the pool's own books, then those of each merged coin. A coin that the older snapshot lacks is recomputed from the journal's
-     * first record: nothing of its time was deleted yet.
+     * Verifies the primary ledger, then that of each merge-mined coin. A coin that the older snapshot lacks is
+     * recomputed from the journal's first record, because none of its records has been deleted yet.
      */
     private LedgerSnapshot prove(List<Claim> claims, Optional<LedgerSnapshot> base) {
         Iterator<Claim> claim = claims.iterator();
@@ -247,7 +250,10 @@ public final class SnapshotKeeper implements AutoCloseable {
         journal.archiveBefore(Math.min(newest.replayFrom(), before.replayFrom()));
     }
 
-    /** The ledger of a coin that a snapshot lacks is recomputed from the journal's first record. */
+    /**
+     * Returns whether the snapshot includes every merge-mined coin. The ledger of a missing coin must be recomputed
+     * from the journal's first record.
+     */
     private boolean hasCoins(LedgerSnapshot snapshot) {
         return coins.stream().allMatch(coin -> snapshot.of(coin.chain()).isPresent());
     }
@@ -270,7 +276,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         return health;
     }
 
-    /** Ends the keeper's thread, after what it is doing. */
+    /** Stops the keeper's thread once its current work is done. */
     @Override
     public void close() {
         end();
@@ -285,7 +291,7 @@ public final class SnapshotKeeper implements AutoCloseable {
 
     private boolean end() {
         closing = true;
-        boolean ended = Threads.end(thread, WAIT_MS); // waits for a round under way, not for those to come
+        boolean ended = Threads.end(thread, WAIT_MS); // Waits for a round in progress, but not for scheduled ones.
         if (!ended) {
             LOG.warn("Interrupted a ledger snapshot at shutdown; the next start replays more of the journal");
         }

@@ -19,11 +19,13 @@ public record SnapshotPolicy(long records, Duration interval) {
 
     public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-    /** Every 1,000,000 records, at least every hour. */
+    /** The default policy: every 1,000,000 records, and at least every hour. */
     public static final SnapshotPolicy DEFAULT = new SnapshotPolicy(1_000_000, Duration.ofHours(1));
 
     /**
-     * @throws ConfigurationException with everything that is out of range
+     * Validates the policy.
+     *
+     * @throws ConfigurationException listing every value that is out of range
      */
     public SnapshotPolicy {
         ConfigChecks checks = new ConfigChecks("snapshots.");

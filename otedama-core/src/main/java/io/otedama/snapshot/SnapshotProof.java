@@ -17,7 +17,7 @@ import java.util.Optional;
  * takes about as long as a start-up that replays as many records. Not thread-safe.
  */
 final class SnapshotProof {
-    /** Records between two looks at whether it is to end. */
+    /** The number of records between two checks for interruption. */
     private static final int INTERRUPT_STEP = 65_536;
 
     private final JournalSource journal;
@@ -36,20 +36,20 @@ final class SnapshotProof {
     }
 
     /** The state of the live ledger between two records. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
+    @SuppressWarnings("ArrayRecordComponent") // Claims are never compared with equals.
     record Claim(long sequence, long retainFrom, byte[] state) {
-        /** Call it on the ledger's thread. */
+        /** Captures the ledger's current state. Call it on the ledger's thread. */
         static Claim of(Accounting books) {
             return new Claim(books.lastSequence(), books.retainFrom(), books.state());
         }
     }
 
     /**
-     * The snapshot, once the claim is proved.
+     * Verifies the claimed state against the journal, and returns it as a snapshot.
      *
-     * @param base an older snapshot that was proved itself; empty: the journal is read from its first record
+     * @param base an older, verified snapshot; if empty, the journal is read from its first record
      * @throws IllegalStateException if the ledger differs from the journal
-     * @throws JournalException when the journal cannot be read, or does not begin at record 1 and there is no base
+     * @throws JournalException if the journal cannot be read, or does not begin at record 1 and there is no base
      */
     LedgerSnapshot prove(Claim claim, Optional<LedgerSnapshot> base) {
         long first = journal.firstSequence();
@@ -60,7 +60,7 @@ final class SnapshotProof {
         return recompute(claim, base);
     }
 
-    /** As {@link #prove}, but without a base from the journal's first record on, whichever that is. */
+    /** Like {@link #prove}, but without a base it starts at the journal's first record even if that is not record 1. */
     LedgerSnapshot recompute(Claim claim, Optional<LedgerSnapshot> base) {
         LedgerSnapshot computed = compute(claim.sequence, base);
         if (!Arrays.equals(computed.state(), claim.state)) {
@@ -73,7 +73,7 @@ final class SnapshotProof {
         return computed.with(List.of(), claim.retainFrom);
     }
 
-    /** What the journal gives up to a record. */
+    /** Returns the snapshot obtained by replaying the journal up to the given record. */
     LedgerSnapshot compute(long sequence, Optional<LedgerSnapshot> base) {
         long from = base.map(LedgerSnapshot::replayFrom).orElse(journal.firstSequence());
         try (Accounting books = new Accounting(journal);
@@ -119,7 +119,7 @@ final class SnapshotProof {
                 state);
     }
 
-    /** The pool's snapshot with the ledger of one more coin, as of the same record. */
+    /** Returns the pool's snapshot with the ledger of one more coin added, as of the same record. */
     static LedgerSnapshot withCoin(LedgerSnapshot pool, String chain, String ticker, LedgerSnapshot its) {
         List<CoinState> coins = new ArrayList<>(pool.coins());
         coins.add(new CoinState(chain, ticker, its.format(), its.state()));

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class StoredSnapshots {
-    /** Of so many that are taken by the number of records one stays for good: old blocks are explained from there. */
+    /**
+     * One in this many count-triggered snapshots is kept permanently, as a starting point for explaining the payouts of
+     * old blocks.
+     */
     static final int ONE_STAYS_OF = 20;
 
     private final @Nullable LedgerStore store;
@@ -33,7 +36,9 @@ public final class StoredSnapshots {
     private final Consumer<String> warnings;
 
     /**
-     * @param store null: there are none
+     * Creates a finder for a store.
+     *
+     * @param store the snapshot store, or null if there are no snapshots
      * @param warnings receives the reason for each unusable snapshot
      */
     public StoredSnapshots(@Nullable LedgerStore store, JournalSource journal, Consumer<String> warnings) {
@@ -47,12 +52,12 @@ public final class StoredSnapshots {
         return first(sequences());
     }
 
-    /** As {@link #newest()}. */
+    /** Returns the oldest usable snapshot; empty if there is none or the store fails. */
     public Optional<LedgerSnapshot> oldest() {
         return first(sequences().stream().sorted().toList());
     }
 
-    /** Of all that the store lists, the newest first; none when it does not work. */
+    /** Returns the sequences of all snapshots in the store, newest first; empty if the store fails. */
     public List<Long> sequences() {
         try {
             return new ArrayList<>(store == null ? List.of() : store.sequences());
@@ -84,11 +89,12 @@ public final class StoredSnapshots {
     }
 
     /**
-     * Deletes what no start needs any more.
+     * Deletes the snapshots that no start-up needs any more.
      *
-     * @param newest a start needs these two
-     * @param records between two that are taken
-     * @param dropsOldRecords whether the journal does: then only those stay that a block may need which is recorded late
+     * @param newest the newest snapshot, which is kept along with the previous one
+     * @param records the number of records between two snapshots
+     * @param dropsOldRecords whether the journal deletes old records; if so, an older snapshot is kept only if a block
+     *     that is recorded late may need it
      */
     void dropOlder(LedgerSnapshot newest, LedgerSnapshot before, long records, boolean dropsOldRecords) {
         boolean isWhole = journal.firstSequence() == 1 && !dropsOldRecords;
@@ -106,8 +112,8 @@ public final class StoredSnapshots {
     }
 
     /**
-     * Whether it is the last one of a start that did not close, and the journal still goes on from it. That start may have left a block,
-     * whose weights are recomputed from here.
+     * Returns whether this is the last snapshot of a run that did not shut down cleanly, and the journal still has the
+     * records after it. That run may have left a block whose weights are recomputed from this snapshot.
      */
     private boolean precedesSuddenEnd(long sequence, List<Long> ascending) {
         if (sequence < journal.firstSequence()) {
@@ -133,9 +139,9 @@ public final class StoredSnapshots {
     }
 
     /**
-     * Restores into new books and compares, and so those of each coin that is merge-mined.
+     * Restores a snapshot into a new ledger and compares the result, then does the same for each merge-mined coin.
      *
-     * @throws LedgerStoreException when they are not what was saved
+     * @throws LedgerStoreException if a restored ledger differs from what was saved
      */
     static void checkRestores(LedgerSnapshot snapshot, JournalSource journal) {
         String name = "the snapshot of record " + snapshot.sequence();
@@ -153,7 +159,7 @@ public final class StoredSnapshots {
             }
         } catch (LedgerStoreException e) {
             throw e;
-        } catch (RuntimeException e) { // whatever bytes nobody has written can make the books say
+        } catch (RuntimeException e) { // Corrupt bytes can make the ledger throw any exception.
 
             throw new LedgerStoreException(name + " cannot be restored: " + e.getMessage(), e);
         }

@@ -19,7 +19,7 @@ public record AccountIssue(Kind kind, long amount, List<String> workers) {
     public enum Kind {
         /** Valid work earns less than it should. */
         UNCREDITED_WORK,
-        /** The miner's hardware submits no shares as easy as those that it is asked for. */
+        /** The miner's hardware does not submit shares as easy as its assigned difficulty. */
         HARDWARE_FLOOR,
         /** The miner's jobs build on an outdated block. */
         STALE_TIP,

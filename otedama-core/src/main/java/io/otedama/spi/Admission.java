@@ -54,7 +54,11 @@ public sealed interface Admission {
      * @param remark a warning for the miner; empty for none
      */
     record Admitted(Owner owner, @Nullable String worker, String remark) implements Admission {
-        /** @throws IllegalArgumentException if the name is empty, too long or not printable ASCII */
+        /**
+         * Validates the worker name.
+         *
+         * @throws IllegalArgumentException if the name is empty, too long or not printable ASCII
+         */
         public Admitted {
             if (worker != null
                     && (worker.isEmpty()

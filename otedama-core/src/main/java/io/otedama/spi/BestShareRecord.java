@@ -22,7 +22,11 @@ public final class BestShareRecord extends RecordView {
 
     public BestShareRecord() {}
 
-    /** @param difficulty the highest difficulty that the share's hash satisfies */
+    /**
+     * Encodes the record into the buffer.
+     *
+     * @param difficulty the highest difficulty that the share's hash satisfies
+     */
     public BestShareRecord encode(ByteBuffer bytes, long epochMillis, int workerId, Difficulty difficulty) {
         begin(bytes, RecordType.BEST_SHARE, BYTES, epochMillis);
         bytes.putInt(24, workerId).putInt(28, difficulty.scale()).putLong(32, difficulty.unscaled());

@@ -105,7 +105,7 @@ public final class BlockRecord extends RecordView {
         return buffer.getInt(offset + 76);
     }
 
-    /** Base units. */
+    /** Returns the coinbase value in base units. */
     public long coinbaseValue() {
         return buffer.getLong(offset + 80);
     }

@@ -23,10 +23,13 @@ public interface BlockRelay extends PoolComponent {
     /** Gives the relay access to the pool's status. Called once, before {@code attach}. */
     default void host(RelayHost pool) {}
 
-    /** The pool is submitting a found block to its nodes, or has one from a previous run that no node accepted. */
+    /**
+     * Called when the pool is submitting a found block to its nodes, or has one from a previous run that no node
+     * accepted.
+     */
     void onFound(FoundBlock block);
 
-    /** A new block template has arrived, possibly on a new tip. */
+    /** Called when a new block template has arrived, possibly on a new tip. */
     void onTemplate(BlockTemplate template);
 
     /**
@@ -37,13 +40,13 @@ public interface BlockRelay extends PoolComponent {
      */
     default void attachMerged(MergedNode node, Network network) {}
 
-    /** A merge-mined chain has work on a new tip. */
+    /** Called when a merge-mined chain has work on a new tip. */
     default void onMergedWork(Network network, MergedWork work) {}
 
-    /** A merge-mined chain's daemon accepted one of the pool's blocks and can now serve it in full. */
+    /** Called when a merge-mined chain's daemon has accepted one of the pool's blocks and can serve it in full. */
     default void onMergedFound(Network network, Hash256 block, int height) {}
 
-    /** The pool is shutting down, so it should no longer be advertised to miners. */
+    /** Called when the pool starts shutting down, so that it is no longer advertised to miners. */
     default void onDraining() {}
 
     /** Returns the peer pools that miners can fail over to, those that are ready first. */

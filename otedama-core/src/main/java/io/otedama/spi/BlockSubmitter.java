@@ -5,13 +5,13 @@ import java.util.Optional;
 
 /** Submits found blocks to one node. It is called on a dedicated thread and may block up to its own timeout. */
 public interface BlockSubmitter {
-    /** Name of the node, without secrets. */
+    /** Returns the node's name, without credentials. */
     String name();
 
     /**
      * Submits a block.
      *
-     * @param rawBlock the whole serialised block; not modified, not kept
+     * @param rawBlock the whole serialised block; must not be modified or retained
      * @return the node's response
      * @throws io.otedama.error.NodeException if the node is unreachable, the outcome is unknown, or the node lacks the
      *     block's parent; the caller retries

@@ -24,7 +24,7 @@ import java.nio.ByteBuffer;
  * can be upgraded one at a time.
  */
 public final class BootRecord extends RecordView {
-    /** Longest name of a pool. */
+    /** The maximum length of a pool name. */
     public static final int MAX_NAME_CHARS = 63;
 
     private static final int NAME_OFFSET = 66;
@@ -37,14 +37,15 @@ public final class BootRecord extends RecordView {
     /**
      * Format 3.
      *
-     * @deprecated a constant is copied into its callers, and cannot follow new formats: use {@link #newestFormat()}
+     * @deprecated constants are inlined into their callers, so this one cannot track new formats; use
+     *     {@link #newestFormat()}
      */
     @Deprecated
     public static final int NEWEST = FORGET_ORPHANS;
 
     public BootRecord() {}
 
-    /** The newest format that this version writes and reads. */
+    /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
         return RESTORES;
     }
@@ -92,17 +93,19 @@ public final class BootRecord extends RecordView {
         return format() >= RECALL;
     }
 
-    /** Whether {@link BestShareRecord}s may follow. */
+    /** Returns whether {@link BestShareRecord}s may follow. */
     public boolean keepsBestShares() {
         return format() >= RECALL;
     }
 
-    /** Whether {@link ReversalRecord}s, {@link WithdrawalRecord}s and the block status {@code LOST} may follow. */
+    /**
+     * Returns whether {@link ReversalRecord}s, {@link WithdrawalRecord}s and the block status {@code LOST} may follow.
+     */
     public boolean allowsReversals() {
         return format() >= REVERSALS;
     }
 
-    /** Whether {@link OverpaymentRecord}s, {@link WriteOffRecord}s and the notes about a restore may follow. */
+    /** Returns whether {@link OverpaymentRecord}s, {@link WriteOffRecord}s and the notes about a restore may follow. */
     @Internal
     public boolean tracksRestores() {
         return format() >= RESTORES;

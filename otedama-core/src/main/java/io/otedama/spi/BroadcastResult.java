@@ -22,7 +22,7 @@ public record BroadcastResult(Outcome outcome, String reason) {
         REJECTED
     }
 
-    /** True when the node has it. */
+    /** Returns whether the node has the transaction. */
     public boolean isSuccess() {
         return outcome == Outcome.ACCEPTED || outcome == Outcome.KNOWN;
     }

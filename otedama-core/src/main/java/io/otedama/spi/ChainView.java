@@ -29,18 +29,18 @@ public interface ChainView {
     }
 
     /**
-     * The whole serialised block, when a node has it.
+     * Returns the whole serialised block, if a node has it.
      *
-     * @throws io.otedama.error.NodeException when no node can be asked
+     * @throws io.otedama.error.NodeException if no node is reachable
      */
     default Optional<byte[]> block(Hash256 blockHash) {
         return Optional.empty();
     }
 
     /**
-     * The 80 bytes of a block's header, when a node has it.
+     * Returns a block's 80-byte header, if a node has it.
      *
-     * @throws io.otedama.error.NodeException when no node can be asked
+     * @throws io.otedama.error.NodeException if no node is reachable
      */
     default Optional<byte[]> header(Hash256 blockHash) {
         return block(blockHash).map(raw -> Arrays.copyOf(raw, BlockHeader.BYTES));

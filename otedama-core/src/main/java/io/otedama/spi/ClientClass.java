@@ -32,10 +32,13 @@ public enum ClientClass {
     /** Firmware without a practical size limit. */
     STANDARD(16_000);
 
-    /** Most classes that there may be. */
+    /** The maximum number of classes. */
     static final int MAX_CLASSES = 8;
 
-    /** {@code datum_coinbaser.c} fills a budget of 755 bytes, and counts three too few for the fixed parts. */
+    /**
+     * The largest coinbase that DATUM Gateway builds by default: {@code datum_coinbaser.c} fills a budget of 755 bytes,
+     * and undercounts the fixed parts by three.
+     */
     private static final int DATUM_DEFAULT_BYTES = 758;
 
     private static final List<ClientClass> ALL = List.of(values());
@@ -46,7 +49,7 @@ public enum ClientClass {
         this.maxCoinbaseBytes = maxCoinbaseBytes;
     }
 
-    /** Every class, in ascending order of {@link #maxCoinbaseBytes()}. */
+    /** Returns all classes, in ascending order of {@link #maxCoinbaseBytes()}. */
     public static List<ClientClass> all() {
         return ALL;
     }
@@ -56,7 +59,7 @@ public enum ClientClass {
         return FirmwareTable.sizesOnly().of(userAgent).clientClass();
     }
 
-    /** The largest class whose coinbase fits into this many bytes. */
+    /** Returns the largest class whose coinbase limit is at most this many bytes. */
     static ClientClass ofBytes(int coinbaseBytes) {
         ClientClass found = ALL.get(0);
         for (ClientClass candidate : ALL) {
@@ -67,14 +70,15 @@ public enum ClientClass {
         return found;
     }
 
-    /** Greatest coinbase transaction, bytes without witness. */
+    /** Returns the maximum size of the coinbase transaction, in bytes without witness. */
     public int maxCoinbaseBytes() {
         return maxCoinbaseBytes;
     }
 
     /**
-     * Greatest coinbase transaction that an upstream pool may supply, bytes without witness. DATUM Gateway, whose
-     * limit for stock Antminers and unknown firmware is the source of ours, builds up to 758 bytes for them.
+     * Returns the maximum size of a coinbase transaction from an upstream pool, in bytes without witness. DATUM
+     * Gateway, whose limit for stock Antminers and unknown firmware is the source of ours, builds up to 758 bytes for
+     * them.
      */
     @Internal
     public int maxUpstreamCoinbaseBytes() {

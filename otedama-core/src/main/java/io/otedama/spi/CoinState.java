@@ -8,5 +8,5 @@ package io.otedama.spi;
  * @param format the version of {@code state}; unsupported versions are not read
  * @param state the serialised ledger; shared, so do not modify it
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared as a whole
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared with equals.
 public record CoinState(String chain, String ticker, int format, byte[] state) {}

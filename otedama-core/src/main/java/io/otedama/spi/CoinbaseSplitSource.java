@@ -8,10 +8,10 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface CoinbaseSplitSource {
-    /** Split id of a coinbase that pays the miner whose job it is. */
+    /** The split id of a coinbase that pays the miner to whom the job was sent. */
     long OWNER_SPLIT = -1;
 
-    /** Split id of a coinbase that pays the pool alone. */
+    /** The split id of a coinbase that pays only the pool. */
     long POOL_SPLIT = 0;
 
     /**
@@ -55,6 +55,6 @@ public interface CoinbaseSplitSource {
      * @param script output script; not modified
      * @param value base units, greater than 0
      */
-    @SuppressWarnings("ArrayRecordComponent") // serialised, never compared
+    @SuppressWarnings("ArrayRecordComponent") // Outputs are serialised, but never compared with equals.
     record Output(byte[] script, long value) {}
 }

@@ -25,13 +25,13 @@ public record ComponentHealth(
         List<ComponentHealth> parts,
         String cause,
         String remedy) {
-    /** The key of the fact that the pool adds to say when a component stopped being up, in epoch milliseconds. */
+    /** The key of the fact that the pool adds to record when a component stopped being up, in epoch milliseconds. */
     public static final String SINCE = "sinceMillis";
 
     public ComponentHealth {
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
         parts = List.copyOf(parts);
-        cause = Objects.requireNonNullElse(cause, ""); // what older pools report has neither
+        cause = Objects.requireNonNullElse(cause, ""); // Reports from older versions have neither a cause nor a remedy.
         remedy = Objects.requireNonNullElse(remedy, "");
     }
 

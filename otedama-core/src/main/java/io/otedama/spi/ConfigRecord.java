@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
  * are paid. An empty scheme means that the pool keeps the whole reward from here on.
  */
 public final class ConfigRecord extends RecordView {
-    /** Longest text of the parameters. */
+    /** The maximum length of the parameter text. */
     public static final int MAX_PARAMETER_CHARS = 1_000;
 
     private static final int SCHEME_OFFSET = 32;
@@ -33,8 +33,10 @@ public final class ConfigRecord extends RecordView {
     public ConfigRecord() {}
 
     /**
-     * @param parameters canonical text, {@code key=value,key=value} in the order of the keys
-     * @param donationAccount account text, empty when nothing is donated
+     * Encodes a format 1 record.
+     *
+     * @param parameters the canonical text, {@code key=value,key=value}, sorted by key
+     * @param donationAccount the account that receives the donation, or empty if there is none
      */
     public ConfigRecord encode(
             ByteBuffer bytes,
@@ -53,7 +55,7 @@ public final class ConfigRecord extends RecordView {
      * Encodes a format 2 record, which keeps shares that are not yet paid for.
      *
      * @param scheme the scheme's name, or empty for none
-     * @param parameters as of {@link #encode}
+     * @param parameters as for {@link #encode}
      */
     public ConfigRecord encodeKeeping(
             ByteBuffer bytes,
@@ -81,7 +83,7 @@ public final class ConfigRecord extends RecordView {
         return buffer.getInt(offset + 28);
     }
 
-    /** Name of the payout scheme; empty when there is none any more. */
+    /** Returns the name of the payout scheme, or an empty string if there is none from this record on. */
     public String scheme() {
         return text(SCHEME_OFFSET);
     }

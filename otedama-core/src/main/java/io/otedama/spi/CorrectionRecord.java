@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
  * </pre>
  */
 public final class CorrectionRecord extends RecordView {
-    /** Longest reason. */
+    /** The maximum length of the reason. */
     public static final int MAX_REASON_CHARS = 500;
 
     private static final int FROM_OFFSET = 32;
@@ -27,7 +27,9 @@ public final class CorrectionRecord extends RecordView {
     public CorrectionRecord() {}
 
     /**
-     * @param amount base units, greater than 0
+     * Encodes the record into the buffer.
+     *
+     * @param amount the amount in base units, greater than 0
      */
     public CorrectionRecord encode(
             ByteBuffer bytes, long epochMillis, long amount, String from, String to, String reason) {
@@ -47,7 +49,7 @@ public final class CorrectionRecord extends RecordView {
         return format() == ADDITIONAL_FORMAT;
     }
 
-    /** Base units. */
+    /** Returns the amount in base units. */
     public long amount() {
         return buffer.getLong(offset + 24);
     }

@@ -32,12 +32,15 @@ public final class EarningsRecord extends RecordView {
         return record;
     }
 
-    /** The number by which {@linkplain ShareRecord#earningsSlot shares} name this account until the next start. */
+    /**
+     * Returns the number by which {@linkplain ShareRecord#earningsSlot shares} refer to this account until the next
+     * start.
+     */
     public int slot() {
         return buffer.getInt(offset + 24);
     }
 
-    /** The confirmations after which a coinbase receipt can be spent. */
+    /** Returns the number of confirmations after which a coinbase receipt can be spent. */
     public int maturity() {
         return buffer.getInt(offset + 28);
     }
@@ -46,7 +49,7 @@ public final class EarningsRecord extends RecordView {
         return text(ADDRESS_OFFSET);
     }
 
-    /** How receipts are matched to work, in the form of the {@code pays} setting. */
+    /** Returns the rule that matches receipts to work, in the syntax of the {@code pays} setting. */
     public String rule() {
         return text(ADDRESS_OFFSET, 1);
     }

@@ -14,7 +14,7 @@ public enum EntryKind {
     ORPHAN(4, Category.CORRECTION),
     /** Money that the operator moved between accounts, or two spellings of an address that were merged. */
     CORRECTION(5, Category.CORRECTION),
-    /** The credit for a lost block was taken back. */
+    /** The credit for a lost block was reversed. */
     REVERSAL(6, Category.CORRECTION),
     /** A confirmed payment. The amount is positive if a reorganisation undid the confirmation. */
     PAYMENT(7, Category.PAYMENT),

@@ -55,7 +55,7 @@ public record Firmware(
 
     /** How a firmware uses version rolling (AsicBoost). */
     public enum Rolling {
-        /** Leaves the version as it is. */
+        /** Does not roll the version. */
         NO,
         /** Negotiates with {@code mining.configure} and rolls the bits it is granted. */
         ASKS,
@@ -65,7 +65,7 @@ public record Firmware(
         NEEDS
     }
 
-    /** How much of the name is recognised, 0 when it is another one's. */
+    /** Returns the number of characters of the user agent that this row matches, or 0 if it does not match. */
     int fit(String lowerCaseName) {
         if (userAgent.startsWith("*")) {
             return lowerCaseName.contains(userAgent.substring(1)) ? userAgent.length() - 1 : 0;

@@ -21,10 +21,10 @@ final class FirmwareReader {
     private static final String NOTHING = "-";
     private static final String ONLY = "only ";
 
-    /** What web pages and editors put in the place of a space, or of nothing. */
+    /** Matches the non-standard spaces and invisible characters that web pages and editors insert. */
     private static final Pattern UNSEEN = Pattern.compile("[\\h\u200b\ufeff]");
 
-    /** A spreadsheet puts tabs between columns. */
+    /** Matches the tabs that a spreadsheet puts between columns. */
     private static final Pattern TABS = Pattern.compile("\t+");
 
     private final String file;
@@ -39,7 +39,9 @@ final class FirmwareReader {
     }
 
     /**
-     * @throws ConfigurationException with every line that is not understood
+     * Parses the lines into firmware rows.
+     *
+     * @throws ConfigurationException listing every invalid line
      */
     List<Firmware> read(List<String> lines) {
         List<Firmware> rows = new ArrayList<>();
@@ -114,13 +116,13 @@ final class FirmwareReader {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // told below, like a number out of range
+            // Reported below, like a number that is out of range.
         }
         String range = most == Integer.MAX_VALUE ? least + " or more" : least + " to " + most;
         throw wrong(column + " is '" + text + "'", "Write a number of bytes, " + range);
     }
 
-    /** That of this pool's algorithm, null when the cell has none. */
+    /** Returns the cell's difficulty for this pool's algorithm, or null if it has none. */
     private @Nullable Difficulty difficulty(String cell) {
         Difficulty found = null;
         if (!cell.equals(NOTHING)) {

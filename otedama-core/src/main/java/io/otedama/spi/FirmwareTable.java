@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * the resource {@code firmware.txt}; an operator's rows take precedence. Immutable.
  */
 public final class FirmwareTable {
-    /** System property that names an operator's file. */
+    /** The system property that names an operator's firmware file. */
     public static final String PROPERTY = "otedama.firmware";
 
     private static final String FILE = "firmware.txt";
 
-    /** Rows of one file. */
+    /** The maximum number of rows in a file. */
     public static final int MAX_ROWS = 1_000;
 
     private static final FirmwareTable SIZES_ONLY = builtIn("", null);
@@ -41,7 +41,7 @@ public final class FirmwareTable {
         this.behind = behind;
     }
 
-    /** The built-in rows without their difficulties, which depend on the algorithm. */
+    /** Returns the built-in rows without their difficulties, which depend on the algorithm. */
     public static FirmwareTable sizesOnly() {
         return SIZES_ONLY;
     }
@@ -82,7 +82,7 @@ public final class FirmwareTable {
         return rows == null ? all : all.behind(rows, algorithm, floor);
     }
 
-    /** No shell has replaced {@code ~/} behind an equals sign. */
+    /** Parses a path, expanding a leading {@code ~/}, which shells do not expand after an equals sign. */
     private static Path path(String typed) {
         try {
             return typed.startsWith("~/")
@@ -138,7 +138,7 @@ public final class FirmwareTable {
         return behind == null ? Firmware.UNKNOWN : behind.of(userAgent);
     }
 
-    /** All rows, in matching order. */
+    /** Returns all rows, in matching order. */
     public List<Firmware> rows() {
         return behind == null
                 ? rows

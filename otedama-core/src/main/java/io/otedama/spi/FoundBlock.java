@@ -29,7 +29,7 @@ import java.util.List;
  * @param transactions all but the coinbase
  * @param mweb Litecoin's extension block; empty without
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by hash, never by content
+@SuppressWarnings("ArrayRecordComponent") // Blocks are compared by hash, never by content.
 public record FoundBlock(
         int height,
         Hash256 hash,
@@ -41,7 +41,7 @@ public record FoundBlock(
     private static final int VERSION_BYTES = 4;
     private static final int LOCK_TIME_BYTES = 4;
 
-    /** Room for the count of transactions, the coinbase's witness and the mark of an extension block. */
+    /** The allowance for the transaction count, the coinbase's witness and the extension block's marker. */
     private static final int OTHER_BYTES = 64;
 
     public FoundBlock {
@@ -68,7 +68,7 @@ public record FoundBlock(
         int at = in.position() + coinbase.length();
         Sha256d sha = new Sha256d();
         List<TemplateTransaction> transactions = new ArrayList<>();
-        for (long i = 1; i != count; i++) { // a count that is a lie ends with the bytes
+        for (long i = 1; i != count; i++) { // A false count fails when the bytes run out.
             RawTransaction transaction = RawTransaction.parse(rawBlock, at);
             transactions.add(transaction.inBlock(sha));
             at += transaction.length();

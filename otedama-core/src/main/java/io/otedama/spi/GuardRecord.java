@@ -25,10 +25,10 @@ public record GuardRecord(
         long atMillis,
         List<StandingEvent> events,
         @Nullable Ban ban) {
-    /** Longest subject: the longest network, a space, the longest worker's name. */
+    /** The maximum length of a subject: the longest network, a space and the longest worker name. */
     public static final int MAX_SUBJECT_CHARS = 60 + SessionStore.MAX_NAME_CHARS;
 
-    /** Kinds of events kept for one subject. */
+    /** The maximum number of event kinds stored for one subject. */
     public static final int MAX_EVENTS = 64;
 
     public GuardRecord {

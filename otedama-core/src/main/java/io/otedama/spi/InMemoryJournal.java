@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Records are stored in chunks of 1 MiB, and new records are appended to the newest chunk.
  */
 public final class InMemoryJournal implements ShareJournal {
-    /** Bytes of one chunk. */
+    /** The size of one chunk, in bytes. */
     public static final int CHUNK_BYTES = 1 << 20;
 
     /** The default number of chunks, which holds about 600,000 shares. */
@@ -33,7 +33,9 @@ public final class InMemoryJournal implements ShareJournal {
     }
 
     /**
-     * @param maxChunks memory bound in MiB, at least 2
+     * Creates an empty journal.
+     *
+     * @param maxChunks the memory limit in MiB, at least 2
      */
     public InMemoryJournal(int maxChunks) {
         if (maxChunks < 2) {
@@ -78,7 +80,7 @@ public final class InMemoryJournal implements ShareJournal {
 
     @Override
     public void flush() {
-        // memory has nothing to force
+        // There is no disk to sync.
     }
 
     @Override
@@ -107,7 +109,7 @@ public final class InMemoryJournal implements ShareJournal {
 
     @Override
     public void close() {
-        // readable as long as it is referred to
+        // The journal stays readable for as long as it is referenced.
     }
 
     private static final class Chunk {

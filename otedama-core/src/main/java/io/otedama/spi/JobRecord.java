@@ -43,7 +43,7 @@ public final class JobRecord extends RecordView {
      *
      * @param earningsAccount empty if earnings are not shared
      * @param own the latest template of the pool's own node, or null
-     * @param subsidy of that template, in base units
+     * @param subsidy the block subsidy of that template, in base units
      */
     public static JobRecord ofUpstream(
             long epochMillis, MiningJob job, String earningsAccount, @Nullable BlockTemplate own, long subsidy) {
@@ -63,11 +63,11 @@ public final class JobRecord extends RecordView {
     }
 
     /**
-     * The network work is derived from {@code bits}.
+     * Encodes the record of an issued job. The network work is derived from {@code bits}.
      *
-     * @param coinbaseValue subsidy and fees, base units
-     * @param subsidy the block subsidy, base units
-     * @param splitId of the standard variant; 0 when the pool's output takes all
+     * @param coinbaseValue the subsidy plus fees, in base units
+     * @param subsidy the block subsidy, in base units
+     * @param splitId the split id of the standard coinbase variant; 0 if the pool's output receives everything
      */
     public JobRecord encode(
             ByteBuffer bytes, long epochMillis, MiningJob job, long coinbaseValue, long subsidy, long splitId) {
@@ -136,17 +136,17 @@ public final class JobRecord extends RecordView {
         return buffer.getInt(offset + 68);
     }
 
-    /** Work that a block of this job takes on average. */
+    /** Returns the expected work to find a block on this job. */
     public Work networkWork() {
         return new Work(buffer.getLong(offset + 72), buffer.getLong(offset + 80));
     }
 
-    /** Base units. */
+    /** Returns the coinbase value in base units. */
     public long coinbaseValue() {
         return buffer.getLong(offset + 88);
     }
 
-    /** The block subsidy without fees, in base units. */
+    /** Returns the block subsidy without fees, in base units. */
     public long subsidy() {
         return buffer.getLong(offset + 104);
     }

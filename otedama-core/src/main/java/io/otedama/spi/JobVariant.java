@@ -11,6 +11,6 @@ package io.otedama.spi;
  * @param coinbasePrefix bytes before the extranonce; shared, never modified
  * @param coinbaseSuffix bytes after the extranonce; shared, never modified
  */
-@SuppressWarnings("ArrayRecordComponent") // shared on purpose on the share path; never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are deliberately shared on the share path, and never compared.
 public record JobVariant(
         ClientClass clientClass, String owner, long splitId, byte[] coinbasePrefix, byte[] coinbaseSuffix) {}

@@ -5,11 +5,11 @@ public interface JournalCursor extends AutoCloseable {
     /**
      * Moves to the next durable record.
      *
-     * @return false when there is none at the moment; may be asked again later
+     * @return false if there is none yet; the call may be repeated later
      */
     boolean next();
 
-    /** The current record; the same object every time, valid until the next call of {@link #next()}. */
+    /** Returns the current record. The object is reused, and is valid only until the next call of {@link #next()}. */
     RecordView record();
 
     @Override

@@ -18,12 +18,12 @@ public interface JournalSource {
         return new SharelessCursor(readFrom(sequence));
     }
 
-    /** The first sequence still held, 1 when nothing was dropped. */
+    /** Returns the first sequence still held, which is 1 if no record has been deleted. */
     long firstSequence();
 
     /**
-     * Returns the last sequence of the backup that this journal was restored from, or 0 if it never was. After a restore
-     * the pool holds payouts for every wallet transaction that the journal lacks, whomever it pays.
+     * Returns the last sequence of the backup that this journal was restored from, or 0 if it never was. After a
+     * restore the pool holds payouts for every wallet transaction that the journal lacks, regardless of its recipients.
      */
     default long restoredSequence() {
         return 0;

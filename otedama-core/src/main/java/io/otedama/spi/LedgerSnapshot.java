@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param state the serialised ledger; shared, so do not modify it
  * @param coins the ledgers of all coins ever merge-mined; empty if there are none or they were not included
  */
-@SuppressWarnings("ArrayRecordComponent") // compare the digest
+@SuppressWarnings("ArrayRecordComponent") // Compare snapshots by their digest instead.
 public record LedgerSnapshot(
         long sequence,
         int format,
@@ -30,7 +30,11 @@ public record LedgerSnapshot(
         long retainFrom,
         byte[] state,
         List<CoinState> coins) {
-    /** @throws IllegalArgumentException if the sequences are inconsistent or the pool name is invalid */
+    /**
+     * Validates the snapshot's metadata.
+     *
+     * @throws IllegalArgumentException if the sequences are inconsistent or the pool name is invalid
+     */
     public LedgerSnapshot {
         if (sequence < 1 || retainFrom < 1 || retainFrom > replayFrom || replayFrom > sequence + 1) {
             throw new IllegalArgumentException("inconsistent ledger snapshot of record " + sequence + ": retainFrom is "
@@ -58,7 +62,7 @@ public record LedgerSnapshot(
         this(sequence, format, poolName, genesis, digest, replayFrom, retainFrom, state, List.of());
     }
 
-    /** Returns a copy with these merge-mined ledgers, which need the journal from {@code theirRetainFrom} on. */
+    /** Returns a copy with these merge-mined ledgers, which need the journal from {@code coinsRetainFrom} on. */
     public LedgerSnapshot with(List<CoinState> others, long theirRetainFrom) {
         return new LedgerSnapshot(
                 sequence,
@@ -88,7 +92,7 @@ public record LedgerSnapshot(
                 .findFirst();
     }
 
-    /** SHA-256, in the order of its bytes. */
+    /** Returns the SHA-256 of a ledger state, not byte-reversed. */
     public static Hash256 digest(byte[] state) {
         return Hash256.ofInternal(Sha256.of(state));
     }

@@ -21,7 +21,7 @@ public interface LedgerStore extends AutoCloseable {
     List<Long> sequences();
 
     /**
-     * The snapshot of that sequence, checked against its digest.
+     * Returns the snapshot with this sequence, verified against its digest.
      *
      * @throws LedgerStoreException if it is missing, damaged or written by a newer version; the message names the cause
      *     and the location

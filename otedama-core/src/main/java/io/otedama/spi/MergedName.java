@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * accounts. Stateless.
  */
 public final class MergedName {
-    /** Longest name with all its addresses, and the longest user name of Stratum V2. */
+    /** The maximum length of a name including all its addresses, which is also Stratum V2's limit for user names. */
     public static final int MAX_CHARS = 255;
 
     private static final char SEPARATOR = '.';
@@ -19,16 +19,16 @@ public final class MergedName {
 
     private MergedName() {}
 
-    /** Returns the name without its addresses: {@code ADDRESS.WORKER}, which is what people see. */
+    /** Returns the name without its merged-mining addresses, for display: {@code ADDRESS.WORKER}. */
     public static String worker(String name) {
         return name.indexOf('=') < 0 ? name : ADDRESSES.matcher(name).replaceFirst("");
     }
 
     /**
-     * The account that a worker has on a chain.
+     * Returns a worker's account on a merge-mined chain.
      *
-     * @param ticker of the chain, as {@link #of} wrote it
-     * @return empty when it has none
+     * @param ticker the chain's ticker, as {@link #of} wrote it
+     * @return an empty string if the worker has no account there
      */
     public static String account(String worker, String ticker) {
         String begin = SEPARATOR + ticker + "=";
@@ -41,9 +41,9 @@ public final class MergedName {
     }
 
     /**
-     * The name of a worker with these accounts, in one spelling.
+     * Returns the canonical name of a worker with these accounts.
      *
-     * @param accounts by ticker, in the order in which the pool names its chains
+     * @param accounts the accounts by ticker, in the order of the pool's chains
      */
     public static String of(String worker, Map<String, String> accounts) {
         StringBuilder name = new StringBuilder(worker);

@@ -22,9 +22,9 @@ public final class MergedRecord extends RecordView {
     public MergedRecord() {}
 
     /**
-     * Wraps a finished record.
+     * Wraps a complete record.
      *
-     * @param chain name of the chain that it is about
+     * @param chain the name of the chain that the record belongs to
      */
     public static MergedRecord of(String chain, RecordView record) {
         int at = CHAIN_OFFSET + textBytes(chain);
@@ -37,12 +37,12 @@ public final class MergedRecord extends RecordView {
         return merged;
     }
 
-    /** Name of the chain that the record is about. */
+    /** Returns the name of the chain that the wrapped record belongs to. */
     public String chain() {
         return text(CHAIN_OFFSET);
     }
 
-    /** A copy of the record, with the sequence of this one. */
+    /** Returns a copy of the wrapped record, with this record's sequence. */
     public RecordView record() {
         RecordView inner = new RecordView().wrap(buffer, offset + CHAIN_OFFSET + textBytesAt(CHAIN_OFFSET));
         ByteBuffer copy = LittleEndian.bytes(inner.length());

@@ -39,7 +39,9 @@ public interface MetricsSink {
     /** Records durations. */
     interface LatencyRecorder {
         /**
-         * @param nanos duration; negative values (a clock that stepped) count as 0
+         * Records one duration.
+         *
+         * @param nanos the duration; a negative value, caused by a clock step, counts as 0
          */
         void record(long nanos);
     }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A mining job as front ends see it, with the fields they encode for miners. Immutable. */
 public interface MiningJob {
-    /** Unique and increasing within one start of the pool; never reused. */
+    /** Returns the job number, which is unique and increasing within one run of the pool. */
     long number();
 
-    /** {@link #number()} as lower-case hex without leading zeros: the job id that miners see. */
+    /** Returns the job id that miners see: {@link #number()} as lower-case hex without leading zeros. */
     String id();
 
     Purpose purpose();
@@ -25,10 +25,10 @@ public interface MiningJob {
 
     int bits();
 
-    /** Earliest header time that is legal, seconds since 1970. */
+    /** Returns the earliest valid header time, in seconds since 1970. */
     long minTime();
 
-    /** Header time to start from, seconds since 1970. */
+    /** Returns the header time that miners start from, in seconds since 1970. */
     long curTime();
 
     Target networkTarget();
@@ -51,7 +51,7 @@ public interface MiningJob {
         return null;
     }
 
-    /** Siblings of the coinbase on the way to the merkle root. */
+    /** Returns the merkle branch: the sibling hashes on the path from the coinbase to the merkle root. */
     List<Hash256> merkleBranch();
 
     /**

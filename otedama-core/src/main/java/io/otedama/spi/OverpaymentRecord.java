@@ -10,7 +10,8 @@ import java.util.Map;
 /**
  * A journal record of what a wallet transaction paid beyond its payees' balances, typically from credits that a
  * restored backup lacks. It opens the accounts that it names, and takes effect with the {@link PaymentIntentRecord}
- * that books the transaction. Until then, a later record of this type replaces it. A record of format 2 describes a
+ * that records the transaction in the ledger. Until then, a later record of this type replaces it. A record of
+ * format 2 describes a
  * coinbase that the backup lacks. It has the block's hash as its txid, and takes effect at once.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
@@ -35,7 +36,7 @@ public final class OverpaymentRecord extends RecordView {
      *
      * @param newestPaidBlock the height of the pool's newest block whose reward it may have paid
      * @param chainHeight an upper bound on the height of the chain at that moment
-     * @param completeUntilMillis the journal lacks no work from before this time, in epoch milliseconds
+     * @param completeUntilMillis the journal contains all work from before this time, in epoch milliseconds
      */
     public record Timing(int newestPaidBlock, int chainHeight, long completeUntilMillis) {}
 

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * and script are equal. Coinbases pay the script, while a wallet pays only accounts whose name is an address.
  */
 public final class Owner {
-    /** Longest account text: what a user name can be. */
+    /** The maximum length of an account name, which equals that of a user name. */
     public static final int MAX_ACCOUNT_CHARS = 127;
 
-    /** Longest script of any address: a witness version, a length and a program of 40 bytes (BIP 141). */
+    /** The maximum length of any address's script: a witness version, a length and a 40-byte program (BIP 141). */
     public static final int MAX_SCRIPT_BYTES = 42;
 
     private final String account;
@@ -20,7 +20,8 @@ public final class Owner {
     private final int hash;
 
     private Owner(String account, byte @Nullable [] script) {
-        boolean readable = account.chars().allMatch(c -> c >= ' ' && c <= '~'); // it ends up in journals and tables
+        // The name ends up in journals and database tables.
+        boolean readable = account.chars().allMatch(c -> c >= ' ' && c <= '~');
         if (account.isEmpty() || account.length() > MAX_ACCOUNT_CHARS || !readable) {
             throw new IllegalArgumentException(
                     "an account is 1 to " + MAX_ACCOUNT_CHARS + " printable ASCII characters, not '" + account + "'");
@@ -40,10 +41,10 @@ public final class Owner {
     }
 
     /**
-     * An account that a coinbase can pay, whatever its name. A shared coinbase, as in {@code tides}, pays the script from
-     * the account's latest login, also after a restart.
+     * Returns an owner that a coinbase can pay even if the account name is not an address. A shared coinbase, as in
+     * {@code tides}, pays the script from the account's latest login, even after a restart.
      *
-     * @param script output script, copied
+     * @param script the output script, which is copied
      */
     public static Owner of(String account, byte[] script) {
         return new Owner(account, script.clone());
@@ -59,9 +60,9 @@ public final class Owner {
     }
 
     /**
-     * A copy of the output script.
+     * Returns a copy of the output script.
      *
-     * @throws IllegalStateException when there is none
+     * @throws IllegalStateException if the owner has none
      */
     public byte[] script() {
         if (script == null) {

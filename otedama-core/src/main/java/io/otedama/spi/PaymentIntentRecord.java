@@ -32,15 +32,17 @@ public final class PaymentIntentRecord extends RecordView {
 
     public PaymentIntentRecord() {}
 
-    /** Bytes of a record of this shape. */
+    /** Returns the size in bytes of a record with these counts and this transaction size. */
     public static int bytes(int inputs, int outputs, int transactionBytes) {
         return INPUTS_OFFSET + inputs * INPUT_BYTES + outputs * OUTPUT_BYTES + transactionBytes;
     }
 
     /**
-     * @param fee of the transaction, base units
-     * @param transaction serialised with witness, as it is broadcast
-     * @throws IllegalArgumentException when the record would be longer than {@link RecordView#MAX_BYTES}
+     * Encodes the record into the buffer.
+     *
+     * @param fee the transaction fee, in base units
+     * @param transaction the transaction serialised with witness, as it is broadcast
+     * @throws IllegalArgumentException if the record would be longer than {@link RecordView#MAX_BYTES}
      */
     public PaymentIntentRecord encode(
             ByteBuffer bytes,
@@ -84,7 +86,7 @@ public final class PaymentIntentRecord extends RecordView {
         return hash(32);
     }
 
-    /** Base units. */
+    /** Returns the transaction fee in base units. */
     public long fee() {
         return buffer.getLong(offset + 64);
     }
@@ -108,7 +110,7 @@ public final class PaymentIntentRecord extends RecordView {
                 buffer.getInt(at), buffer.getLong(at + Integer.BYTES), buffer.getLong(at + Integer.BYTES + Long.BYTES));
     }
 
-    /** A copy of the transaction as it is broadcast. */
+    /** Returns a copy of the transaction as it is broadcast. */
     public byte[] transaction() {
         byte[] raw = new byte[buffer.getInt(offset + 80)];
         buffer.get(offset + outputsOffset() + outputs() * OUTPUT_BYTES, raw);

@@ -21,7 +21,7 @@ import java.nio.ByteBuffer;
  * </pre>
  */
 public final class PaymentNoteRecord extends RecordView {
-    /** Longest text; what is longer is cut. */
+    /** The maximum length of the text; longer texts are truncated. */
     public static final int MAX_TEXT_CHARS = 500;
 
     private static final int TEXT_OFFSET = 64;
@@ -59,7 +59,7 @@ public final class PaymentNoteRecord extends RecordView {
 
     public PaymentNoteRecord() {}
 
-    /** Bytes that any such record fits. */
+    /** Returns the maximum size of a note record, in bytes. */
     public static int maxBytes() {
         return TEXT_OFFSET + Short.BYTES + MAX_TEXT_CHARS;
     }

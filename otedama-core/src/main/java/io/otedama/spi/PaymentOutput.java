@@ -9,7 +9,7 @@ import java.util.Arrays;
  * @param script scriptPubKey, for example of {@code Address.parse(text, network).script()}; shared, not to be modified
  * @param amount base units, positive
  */
-@SuppressWarnings("ArrayRecordComponent") // equality is by content, see below
+@SuppressWarnings("ArrayRecordComponent") // The equals method below compares by content.
 public record PaymentOutput(byte[] script, long amount) {
     public PaymentOutput {
         if (script.length == 0) {

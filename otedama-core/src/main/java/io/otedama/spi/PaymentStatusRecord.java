@@ -24,7 +24,7 @@ public final class PaymentStatusRecord extends RecordView {
     public enum Status {
         /** A node accepted the transaction. */
         BROADCAST(1),
-        /** It has enough confirmations. Final, unless it is {@link #UNDONE}. */
+        /** The transaction has enough confirmations. Final, unless it is {@link #UNDONE}. */
         CONFIRMED(2),
         /** Another transaction spent one of its inputs; the operator must resolve it. */
         CONFLICTED(3),
@@ -54,7 +54,9 @@ public final class PaymentStatusRecord extends RecordView {
     public PaymentStatusRecord() {}
 
     /**
-     * @param txid the transaction that the status is about: one of the payment's own
+     * Encodes the record into the buffer.
+     *
+     * @param txid the transaction that the status refers to, which must be one of the payment's own
      */
     public PaymentStatusRecord encode(
             ByteBuffer bytes, long epochMillis, long paymentId, Status status, int confirmations, Hash256 txid) {

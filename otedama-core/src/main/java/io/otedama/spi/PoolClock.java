@@ -2,10 +2,10 @@ package io.otedama.spi;
 
 /** The pool's source of time, which tests can replace. Thread-safe. */
 public interface PoolClock {
-    /** Monotonic nanoseconds with an arbitrary origin; for intervals. */
+    /** Returns monotonic nanoseconds from an arbitrary origin, for measuring intervals. */
     long nanoTime();
 
-    /** Wall clock, milliseconds since 1970; for records and header times. */
+    /** Returns the wall-clock time in milliseconds since 1970, for records and header times. */
     long epochMillis();
 
     static PoolClock system() {

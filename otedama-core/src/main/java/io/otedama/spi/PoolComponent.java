@@ -6,7 +6,7 @@ package io.otedama.spi;
  * called from any thread at any time.
  */
 public interface PoolComponent extends AutoCloseable {
-    /** Short name for logs, health and errors, without secrets. */
+    /** Returns a short name for logs, health checks and errors, without secrets. */
     String name();
 
     /**

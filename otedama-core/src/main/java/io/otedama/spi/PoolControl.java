@@ -38,7 +38,7 @@ public interface PoolControl {
      * Returns the reputation of an address or worker, with the events behind it.
      *
      * @param addressOrWorker an IP address, a banned network, the user name of a worker, or {@code ADDRESS WORKER}
-     * @return empty when nothing is known of it
+     * @return empty if the subject is unknown
      */
     Optional<Standing> standing(String addressOrWorker);
 
@@ -49,7 +49,7 @@ public interface PoolControl {
      * Sets a fixed share difficulty for all connections of a worker from its next job, or restores vardiff for null.
      * The pool's bounds and the network difficulty still apply. The setting is lost on restart.
      *
-     * @return false when no such worker is known
+     * @return false if the worker is unknown
      */
     boolean fixDifficulty(String worker, @Nullable Difficulty difficulty);
 
@@ -74,7 +74,7 @@ public interface PoolControl {
      *
      * @param subject address or worker
      * @param score 0 is neutral, negative is bad, positive is good
-     * @param step the current sanction: {@code NONE}, {@code WARNED}, {@code DROPPED}, …
+     * @param step the current sanction: {@code NONE}, {@code WARN}, {@code DROP}, …
      * @param events the recent events that changed the score, newest first
      * @param ban its active ban, or null
      */

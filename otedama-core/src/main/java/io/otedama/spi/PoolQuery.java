@@ -13,38 +13,40 @@ public interface PoolQuery {
     /** The maximum number of rows per page. */
     int MAX_PAGE = 500;
 
-    /** Most buckets of five minutes that one series spans: 31 days. */
+    /** The maximum number of five-minute buckets in one series, which covers 31 days. */
     int MAX_BUCKETS = 8_928;
 
-    /** Cursor of the first page: the newest rows. */
+    /** The cursor for the first page, which has the newest rows. */
     long NEWEST = Long.MAX_VALUE;
 
     /** Returns the last journal record that the results reflect. */
     StorePosition position();
 
-    /** Balances of an account; empty when there is none of that name. */
+    /** Returns an account's balances; empty if there is no account with that name. */
     Optional<StoredAccount> account(String name);
 
     /**
-     * Accounts by name, the pool's own among them.
+     * Returns accounts ordered by name, including the pool's own.
      *
-     * @param after an empty text, or the name of the last account of the page before
+     * @param after an empty string, or the name of the last account on the previous page
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredAccount> accounts(String after, int limit);
 
-    /** Workers of an account by id, at most {@link #MAX_PAGE}, those with an id greater than {@code afterId}. */
+    /**
+     * Returns an account's workers with an id greater than {@code afterId}, ordered by id; at most {@link #MAX_PAGE}.
+     */
     List<StoredWorker> workers(String account, int afterId, int limit);
 
     /**
-     * Blocks, newest first.
+     * Returns blocks, newest first.
      *
-     * @param before {@link #NEWEST}, or the sequence of the last block of the page before
+     * @param before {@link #NEWEST}, or the sequence of the last block on the previous page
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredBlock> blocks(long before, int limit);
 
-    /** One block; empty when the store has none of that hash. */
+    /** Returns the block with this hash; empty if the store does not have it. */
     default Optional<StoredBlock> block(Hash256 hash) {
         List<StoredBlock> page = blocks(NEWEST, MAX_PAGE);
         while (!page.isEmpty()) {
@@ -62,7 +64,7 @@ public interface PoolQuery {
      * Returns rounds, newest first. The first is the current round, which has no block yet. An empty store has no
      * rounds.
      *
-     * @param before {@link #NEWEST}, or the first sequence of the last round of the page before
+     * @param before {@link #NEWEST}, or the first sequence of the last round on the previous page
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredRound> rounds(long before, int limit);
@@ -76,15 +78,15 @@ public interface PoolQuery {
     /**
      * Returns an account's credits per block, newest first. Blocks that credit it nothing are omitted.
      *
-     * @param before {@link #NEWEST}, or the sequence of the last block of the page before
+     * @param before {@link #NEWEST}, or the sequence of the last block on the previous page
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredBlockCredit> credits(String account, long before, int limit);
 
     /**
-     * Payments, newest first, with all their outputs.
+     * Returns payments with all their outputs, newest first.
      *
-     * @param before {@link #NEWEST}, or the id of the last payment of the page before
+     * @param before {@link #NEWEST}, or the id of the last payment on the previous page
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredPayment> payments(long before, int limit);
@@ -95,9 +97,9 @@ public interface PoolQuery {
     }
 
     /**
-     * Payments that pay an account, newest first, with that account's outputs only.
+     * Returns the payments to an account, newest first, with only that account's outputs.
      *
-     * @param before {@link #NEWEST}, or the id of the last payment of the page before
+     * @param before {@link #NEWEST}, or the id of the last payment on the previous page
      * @param limit 1 to {@link #MAX_PAGE}
      */
     List<StoredPayment> payments(String account, long before, int limit);

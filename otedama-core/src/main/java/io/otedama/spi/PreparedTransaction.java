@@ -10,11 +10,11 @@ import java.util.List;
  * @param raw full serialisation, witness included; shared, not to be modified
  * @param inputs the UTXOs it spends, which are locked in the wallet
  * @param outputs the payments with their final amounts, in the plan's order and without the change
- * @param change what goes back to the wallet, base units; 0 without change
+ * @param change the amount returned to the wallet, in base units; 0 if there is no change output
  * @param fee base units: inputs = outputs + change + fee
  * @param weight in weight units
  */
-@SuppressWarnings("ArrayRecordComponent") // compare the txid
+@SuppressWarnings("ArrayRecordComponent") // Compare transactions by txid instead.
 public record PreparedTransaction(
         Hash256 txid,
         byte[] raw,

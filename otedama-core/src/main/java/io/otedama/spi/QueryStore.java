@@ -9,13 +9,13 @@ import java.util.Optional;
  */
 public interface QueryStore extends AutoCloseable {
     /**
-     * Binds the store to the journal that it mirrors, before it is filled. Must not block. If the store holds rows from
-     * another journal, one that other pools can reach rejects all further calls, while any other is cleared and
+     * Binds the store to the journal that it mirrors, before it is filled. Must not block. If it holds rows from
+     * another journal, a store that other pools can reach rejects all further calls, and any other store is cleared and
      * rebuilt.
      */
     default void belongTo(JournalSource journal) {}
 
-    /** What the store has applied, {@link StorePosition#NONE} when it is empty. */
+    /** Returns the last journal record that the store has applied, or {@link StorePosition#NONE} if it is empty. */
     StorePosition position();
 
     /**

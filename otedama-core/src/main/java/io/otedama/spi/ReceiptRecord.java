@@ -4,7 +4,7 @@ import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
- * A journal record of money that an upstream pool has paid into the wallet. The ledger books the money with the first
+ * A journal record of money that an upstream pool has paid into the wallet. The ledger records the money with the first
  * record for each transaction and address. A further record only repeats the attempt to match it to work.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length

@@ -47,7 +47,9 @@ public enum RecordType {
     }
 
     /**
-     * @throws IllegalArgumentException for a code that no version ever wrote
+     * Returns the type with a stored code.
+     *
+     * @throws IllegalArgumentException if the code is unknown
      */
     public static RecordType of(int code) {
         RecordType type = code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

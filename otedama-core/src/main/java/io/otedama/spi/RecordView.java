@@ -27,7 +27,7 @@ import java.util.Arrays;
 public class RecordView {
     public static final int HEADER_BYTES = 24;
 
-    /** No record is longer. The largest are payments with their whole transaction. */
+    /** The maximum size of a record. The largest records are payments, which hold their whole transaction. */
     public static final int MAX_BYTES = 512 * 1024;
 
     static final int SEQUENCE_OFFSET = 8;
@@ -38,19 +38,19 @@ public class RecordView {
     /** The underlying buffer; use absolute access from {@link #offset}. */
     protected ByteBuffer buffer = ByteBuffer.allocate(0).order(ByteOrder.LITTLE_ENDIAN);
 
-    /** Where the record begins in {@link #buffer}. */
+    /** The offset at which the record starts in {@link #buffer}. */
     protected int offset;
 
     public RecordView() {}
 
     /** Points this view at a record; {@code bytes} must be little-endian. */
-    @SuppressWarnings("ReferenceEquality") // only spares a write
+    @SuppressWarnings("ReferenceEquality") // The identity comparison only avoids a redundant write.
     public final RecordView wrap(ByteBuffer bytes, int recordOffset) {
         if (bytes.order() != ByteOrder.LITTLE_ENDIAN) {
             throw new IllegalArgumentException(
                     "journal records are little-endian, so the buffer must use that byte order");
         }
-        if (buffer != bytes) { // spares the collector's write barrier where one view serves one buffer
+        if (buffer != bytes) { // Avoids the garbage collector's write barrier when a view is reused on the same buffer.
             buffer = bytes;
         }
         offset = recordOffset;
@@ -85,7 +85,7 @@ public class RecordView {
     /**
      * Validates the record's length, as a journal must before appending it.
      *
-     * @throws JournalException when it is too short or too long
+     * @throws JournalException if it is too short or too long
      */
     public final void requireLength() {
         if (length() < HEADER_BYTES || length() > MAX_BYTES) {
@@ -106,36 +106,39 @@ public class RecordView {
         return buffer.getLong(offset + SEQUENCE_OFFSET);
     }
 
-    /** When it happened, milliseconds since 1970. */
+    /** Returns the time of the recorded event, in milliseconds since 1970. */
     public final long epochMillis() {
         return buffer.getLong(offset + TIME_OFFSET);
     }
 
-    /** Bytes that {@link #putText} takes for this text. */
+    /** Returns the number of bytes that {@link #putText} writes for this text. */
     protected static int textBytes(String text) {
         return Short.BYTES + text.length();
     }
 
-    /** The size of the text that starts at offset {@code at} of the record. */
+    /**
+     * Returns the size in bytes, including the length prefix, of the text that starts at offset {@code at} of the
+     * record.
+     */
     protected final int textBytesAt(int at) {
         return Short.BYTES + buffer.getShort(offset + at);
     }
 
-    /** Writes an ASCII text with its length (2 bytes) in front. */
+    /** Writes an ASCII text, prefixed with its 2-byte length. */
     protected final void putText(int at, String text) {
         byte[] ascii = text.getBytes(StandardCharsets.US_ASCII);
         buffer.putShort(offset + at, (short) ascii.length);
         buffer.put(offset + at + Short.BYTES, ascii);
     }
 
-    /** Reads what {@link #putText} wrote. */
+    /** Reads a text written by {@link #putText}. */
     protected final String text(int at) {
         byte[] ascii = new byte[buffer.getShort(offset + at)];
         buffer.get(offset + at + Short.BYTES, ascii);
         return new String(ascii, StandardCharsets.US_ASCII);
     }
 
-    /** Like {@link #begin}, of a record that ends with these texts, one behind the other from {@code at} on. */
+    /** Like {@link #begin}, for a record that ends with these texts, stored consecutively from offset {@code at}. */
     final void beginWithTexts(ByteBuffer bytes, RecordType type, long epochMillis, int at, String... texts) {
         begin(
                 bytes,
@@ -149,7 +152,7 @@ public class RecordView {
         }
     }
 
-    /** One of those texts, counted from 0. */
+    /** Reads the text with the given zero-based index from the consecutive texts at offset {@code at}. */
     final String text(int at, int number) {
         return number == 0 ? text(at) : text(at + textBytesAt(at), number - 1);
     }
@@ -158,7 +161,7 @@ public class RecordView {
         buffer.put(offset + at, hash.toBytes());
     }
 
-    /** 32 bytes, internal order. */
+    /** Reads a 32-byte hash in internal byte order. */
     protected final Hash256 hash(int at) {
         byte[] bytes = new byte[Hash256.BYTES];
         buffer.get(offset + at, bytes);

@@ -13,7 +13,7 @@ public interface ReportStore {
      *
      * @param number increases with each report of that name, across restarts
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Reports are never compared with equals.
     record Report(long number, byte[] content) {}
 
     /** Publishes a report, replacing the previous one of that name. */

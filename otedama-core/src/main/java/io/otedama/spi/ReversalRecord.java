@@ -9,10 +9,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A journal record that takes back the credits of a {@linkplain BlockRecord.Status#LOST lost} block. A block with more
+ * A journal record that reverses the credits of a {@linkplain BlockRecord.Status#LOST lost} block. A block with more
  * than {@link #MAX_CREDITS} credits takes several records, all but the last of which have format 2. If the block's
- * coinbase paid miners, a last record of format 3 takes back those payments, which it has in the place of credits.
- * A record of format 4 has the same entries and reverses nothing: the pool owes those payments again at its own expense.
+ * coinbase paid miners, a last record of format 3 reverses those payments, which it lists instead of credits.
+ * A record of format 4 has the same entries and reverses nothing: the pool owes those payments again at its own
+ * expense.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
  * followed by that many ASCII characters.
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class ReversalRecord extends RecordView {
-    /** The most credits that fit into one record. */
+    /** The maximum number of credits in one record. */
     public static final int MAX_CREDITS = 25_000;
 
     private static final int CREDITS_OFFSET = 60;
@@ -38,7 +39,7 @@ public final class ReversalRecord extends RecordView {
     /**
      * One account's credit for the block, in base units.
      *
-     * @param unpaid the part that is taken back from the account; the pool absorbs the rest as a loss
+     * @param unpaid the part that is debited from the account; the pool absorbs the rest as a loss
      */
     public record Credit(int account, long credited, long unpaid) {}
 
@@ -114,12 +115,12 @@ public final class ReversalRecord extends RecordView {
         return hash(24);
     }
 
-    /** Empty in a record of {@link #coinbasePayments}. */
+    /** Returns the reversed credits; empty if the record holds {@link #coinbasePayments}. */
     public List<Credit> credits() {
         return hasCoinbasePayments() ? List.of() : entries().toList();
     }
 
-    /** Empty in a record of {@link #credits}. */
+    /** Returns the coinbase payments; empty if the record holds {@link #credits}. */
     public List<CoinbasePayment> coinbasePayments() {
         return hasCoinbasePayments()
                 ? entries()

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
  * whose message contains "in use". A shareable store, such as a database, need not.
  */
 public interface SessionStore extends AutoCloseable {
-    /** Longest user name. */
+    /** The maximum length of a user name. */
     int MAX_NAME_CHARS = 127;
 
     /** The default capacity, in workers. */
     int DEFAULT_MAX_WORKERS = 1 << 20;
 
     /**
-     * The state saved last, or null when the name is not known.
+     * Returns the last saved state, or null if the name is unknown.
      *
-     * @throws SessionStoreException when it cannot be read
+     * @throws SessionStoreException if the state cannot be read
      */
     @Nullable
     WorkerState load(String worker);
@@ -32,7 +32,7 @@ public interface SessionStore extends AutoCloseable {
      * Saves a worker's state atomically, replacing the previous one. {@link #load} sees it immediately, but a crash may
      * lose it until {@link #sync} returns.
      *
-     * @return false when the store is full and does not know the name; nothing was changed
+     * @return false, without changing anything, if the name is new and the store is full
      * @throws SessionStoreException if it cannot be saved
      * @throws IllegalArgumentException when the name is empty, too long or not ASCII
      */
@@ -48,10 +48,10 @@ public interface SessionStore extends AutoCloseable {
     /** Makes all saved states survive at least a crash of the process. Blocks on disk I/O. */
     void sync();
 
-    /** Every worker, in no particular order. The action must not change the store. */
+    /** Visits every worker, in no particular order. The action must not modify the store. */
     void forEach(BiConsumer<String, WorkerState> action);
 
-    /** Workers known. */
+    /** Returns the number of stored workers. */
     int size();
 
     /** Syncs and releases all files. Idempotent. */
@@ -65,7 +65,8 @@ public interface SessionStore extends AutoCloseable {
      */
     static void checkName(String worker) {
         boolean valid = !worker.isEmpty() && worker.length() <= MAX_NAME_CHARS;
-        for (int i = 0; valid && i < worker.length(); i++) { // no stream: this runs for every worker in every round
+        // Avoids a stream, because this runs for every worker in every round.
+        for (int i = 0; valid && i < worker.length(); i++) {
             valid = worker.charAt(i) < 0x80;
         }
         if (!valid) {

@@ -6,10 +6,10 @@ package io.otedama.spi;
  */
 public interface ShareJournal extends JournalSource, AutoCloseable {
     /**
-     * Copies the record to the end of the log. Not durable yet.
+     * Appends a copy of the record to the log. It is not durable until the next flush.
      *
-     * @return its sequence; also written into the stored record
-     * @throws io.otedama.error.JournalException when it cannot be taken; nothing was appended
+     * @return the record's sequence, which is also written into the stored record
+     * @throws io.otedama.error.JournalException if the record cannot be appended; the log is then unchanged
      */
     long append(RecordView record);
 
@@ -23,7 +23,7 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
      */
     void flush();
 
-    /** The last sequence that survives a crash, 0 when none. Thread-safe. */
+    /** Returns the last sequence that survives a crash, or 0 if there is none. Thread-safe. */
     long durableSequence();
 
     /**
@@ -48,7 +48,7 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
      * Fsyncs all durable records so that they also survive a power loss, for journals whose flush guarantees less.
      * Called before saving data that depends on them. Thread-safe; blocks.
      *
-     * @throws io.otedama.error.JournalException when that failed
+     * @throws io.otedama.error.JournalException if the sync fails
      */
     default void force() {}
 

@@ -164,8 +164,8 @@ public final class ShareRecord extends RecordView {
     }
 
     /**
-     * Like {@link #difficulty()}, but returns {@code known} if it is equal. That is usual within one worker's shares,
-     * and avoids the most expensive step of decoding.
+     * Like {@link #difficulty()}, but returns {@code previous} if it is equal. That is usual within one worker's
+     * shares, and avoids the most expensive step of decoding.
      */
     public Difficulty difficulty(@Nullable Difficulty known) {
         return known != null

@@ -20,7 +20,11 @@ public final class SnapshotRecord extends RecordView {
 
     public SnapshotRecord() {}
 
-    /** @param stateSequence the last record that the ledger had applied */
+    /**
+     * Encodes the record into the buffer.
+     *
+     * @param stateSequence the sequence of the last record that the ledger had applied
+     */
     public SnapshotRecord encode(ByteBuffer bytes, long epochMillis, long stateSequence, Hash256 digest) {
         begin(bytes, RecordType.SNAPSHOT, BYTES, epochMillis);
         bytes.putLong(24, stateSequence);
@@ -32,7 +36,7 @@ public final class SnapshotRecord extends RecordView {
         return buffer.getLong(offset + 24);
     }
 
-    /** The SHA-256 digest of the ledger, in its natural byte order. */
+    /** Returns the SHA-256 digest of the ledger, in its natural byte order. */
     public Hash256 digest() {
         return hash(32);
     }

@@ -30,17 +30,19 @@ public final class SplitRecord extends RecordView {
 
     public SplitRecord() {}
 
-    /** Bytes of a record with that many entries. */
+    /** Returns the size in bytes of a record with this many entries. */
     public static int bytes(int entries) {
         return ENTRIES_OFFSET + entries * ENTRY_BYTES;
     }
 
     /**
-     * @param computedAt sequence of the last record that the split knows of
-     * @param value what the coinbase pays in all, base units
+     * Encodes the record into the buffer.
+     *
+     * @param computedAt the sequence of the last record that the split takes into account
+     * @param value the total value of the coinbase, in base units
      * @param flags {@link #FLAG_REST_TO_OWNER} or 0
-     * @param accounts account ids
-     * @param amounts what the coinbase pays, base units, one for each account
+     * @param accounts the account ids
+     * @param amounts the amount that the coinbase pays to each account, in base units
      * @param carried the part of each amount that settles debt from earlier blocks
      */
     public SplitRecord encode(
@@ -72,7 +74,7 @@ public final class SplitRecord extends RecordView {
         return buffer.getLong(offset + 32);
     }
 
-    /** Base units. */
+    /** Returns the total value of the coinbase, in base units. */
     public long value() {
         return buffer.getLong(offset + 40);
     }
@@ -85,12 +87,12 @@ public final class SplitRecord extends RecordView {
         return buffer.getInt(offset + ENTRIES_OFFSET + entry * ENTRY_BYTES);
     }
 
-    /** Base units. */
+    /** Returns the amount that the coinbase pays to an entry's account, in base units. */
     public long amount(int entry) {
         return buffer.getLong(offset + ENTRIES_OFFSET + entry * ENTRY_BYTES + Integer.BYTES);
     }
 
-    /** The part of {@link #amount} that pays balances from earlier blocks, in base units. */
+    /** Returns the part of {@link #amount} that pays balances from earlier blocks, in base units. */
     public long carried(int entry) {
         return buffer.getLong(offset + ENTRIES_OFFSET + entry * ENTRY_BYTES + Integer.BYTES + Long.BYTES);
     }

@@ -15,7 +15,10 @@ import java.util.List;
  */
 public record Statement(
         String account, long fromMillis, long toMillis, boolean complete, long opening, List<StatementLine> lines) {
-    /** The most lines that a {@link PoolQuery} returns: about three years of hourly blocks, fees and payments. */
+    /**
+     * The maximum number of lines that a {@link PoolQuery} returns: about three years of hourly blocks, fees and
+     * payments.
+     */
     public static final int MAX_LINES = 100_000;
 
     public Statement {
@@ -30,7 +33,7 @@ public record Statement(
         return total(EntryKind.Category.CORRECTION);
     }
 
-    /** Payments, their fees and withdrawals; normally negative. */
+    /** Returns the total of payments, their fees and withdrawals, which is normally negative. */
     public long payments() {
         return total(EntryKind.Category.PAYMENT);
     }

@@ -6,7 +6,7 @@ package io.otedama.spi;
  * @param amount signed base units; for {@link EntryKind#ORPHAN}, the change of the immature balance
  */
 public record StatementLine(EntryEvent event, long amount) {
-    /** How the line changes the unpaid balance, in base units. */
+    /** Returns the amount by which the line changes the unpaid balance, in base units. */
     public long change() {
         return event.kind() == EntryKind.ORPHAN ? 0 : amount;
     }

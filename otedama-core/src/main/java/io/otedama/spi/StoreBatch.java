@@ -42,7 +42,7 @@ public record StoreBatch(
         entries = List.copyOf(entries);
     }
 
-    /** A batch without statement entries. */
+    /** Creates a batch without statement entries. */
     public StoreBatch(
             StorePosition after,
             StorePosition position,

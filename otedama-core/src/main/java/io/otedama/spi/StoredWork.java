@@ -10,21 +10,21 @@ import io.otedama.chain.Work;
  * corroborated if, when it is added, the history has work from {@link #corroboratedFrom} to {@link #corroboratedTo}:
  * between two weeks and one week before it. Shares that a wrong clock has dated far ahead therefore expire nothing.
  *
- * @param bucketMillis begin of the bucket, milliseconds since 1970, a multiple of its length
+ * @param bucketMillis the start of the bucket, in milliseconds since 1970, a multiple of its length
  * @param lengthMillis {@link #BUCKET_MILLIS} or {@link #HOUR_MILLIS}
  * @param shares number of shares
  */
 public record StoredWork(String account, long bucketMillis, long lengthMillis, Work work, long shares) {
-    /** Length of a new bucket: five minutes. */
+    /** The length of a recent bucket: five minutes. */
     public static final long BUCKET_MILLIS = 300_000;
 
-    /** Length of an old bucket. */
+    /** The length of an old bucket: one hour. */
     public static final long HOUR_MILLIS = 3_600_000;
 
-    /** Age in days at which buckets become hours. */
+    /** The age in days at which five-minute buckets are merged into hourly ones. */
     public static final int FINE_DAYS = 31;
 
-    /** Age in days at which buckets are removed. */
+    /** The age in days at which buckets are deleted. */
     public static final int KEPT_DAYS = 400;
 
     private static final long DAY_MILLIS = 24 * HOUR_MILLIS;

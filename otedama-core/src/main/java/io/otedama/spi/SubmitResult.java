@@ -9,9 +9,9 @@ public record SubmitResult(Outcome outcome, String reason) {
     public static final SubmitResult ACCEPTED = new SubmitResult(Outcome.ACCEPTED, "");
 
     public enum Outcome {
-        /** In the node's chain now. */
+        /** The block is now in the node's best chain. */
         ACCEPTED,
-        /** The node had it already and it is valid: a success. */
+        /** The node already had the block and considers it valid. This counts as success. */
         DUPLICATE,
         /** Stored, but not in the best chain so far; the block tracker determines the outcome. */
         INCONCLUSIVE,
@@ -19,7 +19,7 @@ public record SubmitResult(Outcome outcome, String reason) {
         REJECTED
     }
 
-    /** True when the node holds the block as valid. */
+    /** Returns whether the node holds the block as valid. */
     public boolean isSuccess() {
         return outcome == Outcome.ACCEPTED || outcome == Outcome.DUPLICATE;
     }

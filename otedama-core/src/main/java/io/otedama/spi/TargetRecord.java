@@ -20,6 +20,8 @@ public final class TargetRecord extends RecordView {
     public TargetRecord() {}
 
     /**
+     * Encodes the record into the buffer.
+     *
      * @param bits the target in compact form
      */
     public TargetRecord encode(ByteBuffer bytes, long epochMillis, int bits) {

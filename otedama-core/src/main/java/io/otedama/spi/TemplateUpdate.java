@@ -6,7 +6,7 @@ import io.otedama.chain.BlockTemplate;
  * A new block template and the node that supplied it.
  *
  * @param reorg true when the source knows that the previous tip is no longer in the best chain; only then may the
- *     height go back
+ *     height decrease
  * @param source name of the node, without secrets
  */
 public record TemplateUpdate(BlockTemplate template, boolean reorg, String source) {}

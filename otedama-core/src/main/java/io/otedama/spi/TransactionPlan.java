@@ -21,9 +21,9 @@ public record TransactionPlan(
 
     /** Who pays the transaction fee. */
     public enum FeePayer {
-        /** The wallet: every output gets exactly its amount. */
+        /** The wallet pays the fee, so every output receives exactly its amount. */
         WALLET,
-        /** The outputs, in proportion to their amounts: see {@link #afterFee}. */
+        /** The outputs pay the fee in proportion to their amounts; see {@link #afterFee}. */
         OUTPUTS
     }
 
@@ -41,17 +41,17 @@ public record TransactionPlan(
         }
     }
 
-    /** A plan without a limit on the fee rate. */
+    /** Creates a plan without a limit on the fee rate. */
     public TransactionPlan(List<PaymentOutput> outputs, FeeRate feeRate, FeePayer feePayer, long maxFee) {
         this(outputs, feeRate, feePayer, maxFee, 0);
     }
 
-    /** Whether a rate, in base units per 1,000 virtual bytes, is within {@link #maxFeeRate}. */
+    /** Returns whether a rate, in base units per 1,000 virtual bytes, is within {@link #maxFeeRate}. */
     public boolean allowsFeeRate(long unitsPerKilobyte) {
         return maxFeeRate == 0 || unitsPerKilobyte <= maxFeeRate;
     }
 
-    /** Sum of all amounts as planned, base units. */
+    /** Returns the sum of all planned amounts, in base units. */
     public long total() {
         return outputs.stream().mapToLong(PaymentOutput::amount).reduce(0, Math::addExact);
     }
@@ -61,8 +61,8 @@ public record TransactionPlan(
      * down. The remaining units are taken from the outputs with the largest remainders, earlier ones first, so the
      * deductions add up to exactly {@code fee}.
      *
-     * @return in the order of the plan
-     * @throws IllegalArgumentException when some output would get nothing
+     * @return the reduced outputs, in the order of the plan
+     * @throws IllegalArgumentException if an output would receive nothing
      */
     public List<PaymentOutput> afterFee(long fee) {
         long[] cuts = Apportionment.divide(

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A transaction's status in the mempool or the chain, as a wallet reports it.
  *
- * @param confirmations 1 if it is in the tip, 0 if it is not in the best chain; for a transaction that is {@link
- *     Status#CONFLICTED} because its inputs no longer exist, the depth of the blocks that replaced the ones containing
- *     those inputs
+ * @param confirmations 1 if it is in the tip, 0 if it is not in the best chain; for a transaction that is
+ *     {@link Status#CONFLICTED} because its inputs no longer exist, the depth of the blocks that replaced the ones
+ *     containing those inputs
  * @param block the best-chain block that contains it, null if there is none, or {@link Hash256#ZERO} if the wallet
- *     cannot tell; a payment counts as confirmed only if the pool's nodes also have that block
+ *     cannot determine it; a payment counts as confirmed only if the pool's nodes also have that block
  * @param height of that block, -1 when there is none
  * @param conflict id of the transaction that spent its input; null when there is none or it could not be found
  */
@@ -28,7 +28,7 @@ public record TransactionState(
         UNKNOWN,
         /** In the mempool. */
         IN_MEMPOOL,
-        /** In a block of the best chain; a reorganisation may still take it back. */
+        /** In a block of the best chain; a reorg may still undo the confirmation. */
         CONFIRMED,
         /**
          * It cannot confirm, because another transaction spends one of its inputs or a reorg removed an input. A reorg

@@ -8,7 +8,7 @@ import io.otedama.chain.Hash256;
  * @param index the output's position in its transaction, as an unsigned 32-bit integer
  */
 public record TxOutPoint(Hash256 txid, int index) {
-    /** {@code txid:index}, as every Bitcoin tool writes it. */
+    /** Returns the conventional {@code txid:index} notation. */
     @Override
     public String toString() {
         return txid + ":" + Integer.toUnsignedString(index);

@@ -14,10 +14,10 @@ import java.util.function.Consumer;
  * @param coinbasePrefix the coinbase up to and including the upstream's extranonce1
  * @param extranonceBytes the size of extranonce2
  * @param versionMask the version bits that may be rolled
- * @param target what a share must meet
+ * @param target the target that a share must meet
  * @param clean whether the upstream no longer accepts shares of its earlier jobs
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // Jobs are never compared with equals.
 public record UpstreamJob(
         BlockHeader header,
         byte[] coinbasePrefix,

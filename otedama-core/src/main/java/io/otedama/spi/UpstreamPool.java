@@ -9,16 +9,16 @@ import java.math.BigInteger;
  */
 public interface UpstreamPool extends AutoCloseable {
 
-    /** The time between two shares that suits a connection. */
+    /** The desired time between two shares on an upstream connection, in seconds. */
     int SECONDS_PER_SHARE = 5;
 
     /** Returns the host and port, for logs. Contains no credentials. */
     String address();
 
-    /** Begins to connect, and returns at once. */
+    /** Starts connecting, and returns immediately. */
     void start(Request request, Listener listener);
 
-    /** Asks for the difficulty that suits this hashrate, now and on later connections. The upstream may ignore it. */
+    /** Requests the difficulty that suits this hashrate, now and on later connections. The upstream may ignore it. */
     void announceHashrate(BigInteger hashesPerSecond);
 
     /**
@@ -64,21 +64,23 @@ public interface UpstreamPool extends AutoCloseable {
         LOGIN,
         /** The upstream does not grant the requested extranonce size. */
         EXTRANONCE,
-        /** The upstream asked for a new connection, which follows. */
+        /** The upstream requested a reconnect, and a new connection follows. */
         REDIRECT
     }
 
     /** Receives an upstream's messages, from one thread at a time. Implementations do not block. */
     interface Listener {
 
-        /** A new job has arrived. */
+        /** Called when a new job has arrived. */
         void onJob(UpstreamJob job);
 
-        /** The share target has changed, and the upstream may already apply it to the jobs that it sent earlier. */
+        /**
+         * Called when the share target has changed. The upstream may already apply it to the jobs that it sent earlier.
+         */
         void onTarget(Target target);
 
         /**
-         * The connection has ended or could not be established. Its jobs are worthless.
+         * Called when the connection has closed or could not be established. Its jobs are no longer valid.
          *
          * @param reason one short line for the operator, without credentials
          */
@@ -90,14 +92,14 @@ public interface UpstreamPool extends AutoCloseable {
         }
 
         /**
-         * The upstream has rejected a share, whose verdict follows.
+         * Called when the upstream has rejected a share, before the share's verdict is delivered.
          *
-         * @param reason the upstream's own words, as one short line without credentials
+         * @param reason the upstream's error message, as one short line without credentials
          */
         default void onRejection(String reason) {}
 
         /**
-         * The upstream has sent a message for the operator.
+         * Called when the upstream has sent a message for the operator.
          *
          * @param text one short line without credentials
          */

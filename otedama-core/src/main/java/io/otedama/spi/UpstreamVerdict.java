@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** What became of a share that was forwarded to an {@link UpstreamPool}. */
+/** The outcome of a share that was forwarded to an {@link UpstreamPool}. */
 public enum UpstreamVerdict {
     ACCEPTED,
     /** Rejected because its job is stale or unknown. */
@@ -11,7 +11,7 @@ public enum UpstreamVerdict {
     LOW_DIFFICULTY,
     /** Rejected for another reason. */
     REJECTED,
-    /** No response came in time, although the protocol answers every share at once. */
+    /** No response arrived in time, although the protocol responds to every share immediately. */
     TIMED_OUT,
     /** Sent, but the connection ended first or the upstream has not acknowledged it. It may have counted. */
     UNCONFIRMED,

@@ -27,7 +27,7 @@ public interface Wallet {
         POOL,
         /** Somebody else, such as the operator with the wallet's own commands. */
         OTHER,
-        /** The wallet cannot tell. */
+        /** The wallet cannot determine the origin. */
         UNKNOWN
     }
 
@@ -43,10 +43,10 @@ public interface Wallet {
     }
 
     /**
-     * Verifies that the wallet has the keys to sign payments, without making one. Called by {@code check}, and by a running
-     * pool until it succeeds.
+     * Verifies that the wallet has the keys to sign payments, without making one. Called by {@code check}, and by a
+     * running pool until it succeeds.
      *
-     * @throws io.otedama.error.ConfigurationException if it has not
+     * @throws io.otedama.error.ConfigurationException if it lacks them
      */
     default void checkCanSign() {}
 
@@ -81,7 +81,7 @@ public interface Wallet {
     /**
      * Broadcasts a transaction. Idempotent: a transaction that is already in the mempool or a block counts as success.
      *
-     * @param raw full serialisation, as prepared; not modified, not kept
+     * @param raw full serialisation, as prepared; must not be modified or retained
      * @param txid its id
      * @throws IllegalArgumentException when {@code raw} is not the transaction {@code txid}
      */
@@ -125,8 +125,8 @@ public interface Wallet {
     }
 
     /**
-     * Returns who built an outgoing transaction. With it, the pool tells a payment that its journal has lost from a
-     * withdrawal, even if nobody has marked the journal as restored.
+     * Returns who built an outgoing transaction. The pool uses this to distinguish a payment that its journal has lost
+     * from a withdrawal, even if nobody has marked the journal as restored.
      */
     default Origin origin(Hash256 txid) {
         return Origin.UNKNOWN;
@@ -154,8 +154,9 @@ public interface Wallet {
     }
 
     /**
-     * The outputs of one transaction that pay addresses outside this wallet; empty if the wallet does not know it. The default
-     * searches {@link #sentSince(Predicate)}; override it if the wallet can look up a single transaction.
+     * Returns the outputs of one transaction that pay addresses outside this wallet; empty if the wallet does not know
+     * it. The default searches {@link #sentSince(Predicate)}; override it if the wallet can look up a single
+     * transaction.
      */
     default List<PaymentOutput> sentBy(Hash256 txid) {
         return sentSince(txid::equals).stream()
@@ -165,8 +166,9 @@ public interface Wallet {
     }
 
     /**
-     * Whether the wallet has no record of a transaction although it spends this wallet's UTXOs, as happens after restoring an
-     * old backup. The pool holds payouts while a confirmed payment is missing. Returns false if the wallet cannot tell.
+     * Returns whether the wallet has no record of a transaction although it spends this wallet's UTXOs, as happens
+     * after restoring an old backup. The pool holds payouts while a confirmed payment is missing. Returns false if the
+     * wallet cannot tell.
      *
      * @param inputs the UTXOs that the transaction spends
      */
@@ -176,7 +178,7 @@ public interface Wallet {
 
     /**
      * Returns what confirmed transactions have paid to these addresses, in any order, including immature coinbases.
-     * Transactions that spend this wallet's own coins must be left out, or the pool would share its own money as
+     * Transactions that spend this wallet's own UTXOs must be left out, or the pool would share its own money as
      * income. Only a pool that shares the earnings of upstream pools calls this.
      *
      * @param addresses in their canonical spelling
@@ -217,7 +219,7 @@ public interface Wallet {
      * Returns why the wallet's history may be incomplete: its daemon is syncing or rescanning.
      *
      * @param newest the newest block that the caller knows, or null
-     * @param height of that block
+     * @param height the height of that block
      * @return empty if it is up to date or cannot tell
      */
     default Optional<String> lag(@Nullable Hash256 newest, int height) {

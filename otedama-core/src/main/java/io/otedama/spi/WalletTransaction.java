@@ -10,7 +10,7 @@ import java.util.List;
  * @param outputs all of them, in order, the change included if the chain shows it; empty if the payees are unknown
  * @param fee base units
  */
-@SuppressWarnings("ArrayRecordComponent") // compare the txid
+@SuppressWarnings("ArrayRecordComponent") // Compare transactions by txid instead.
 public record WalletTransaction(
         Hash256 txid, byte[] raw, List<TxOutPoint> inputs, List<PaymentOutput> outputs, long fee) {
     public WalletTransaction {

@@ -33,7 +33,9 @@ public final class WeighingRecord extends RecordView {
     }
 
     /**
-     * @param part from 0 on
+     * Encodes one part of the weights into the buffer.
+     *
+     * @param part the zero-based index of this part
      */
     public WeighingRecord encode(
             ByteBuffer bytes, long epochMillis, Hash256 block, long moment, int part, int parts, byte[] content) {
@@ -47,7 +49,7 @@ public final class WeighingRecord extends RecordView {
         return hash(24);
     }
 
-    /** The last record that counts for the block, or {@link #NO_MOMENT}. */
+    /** Returns the sequence of the last record that counts for the block, or {@link #NO_MOMENT}. */
     public long moment() {
         return buffer.getLong(offset + 56);
     }
@@ -60,7 +62,7 @@ public final class WeighingRecord extends RecordView {
         return buffer.getInt(offset + 68);
     }
 
-    /** A copy. */
+    /** Returns a copy of this part's content. */
     public byte[] content() {
         byte[] content = new byte[length() - CONTENT_OFFSET];
         buffer.get(offset + CONTENT_OFFSET, content);

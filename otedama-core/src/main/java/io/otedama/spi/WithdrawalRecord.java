@@ -4,7 +4,7 @@ import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
- * A journal record that books money the operator took out of one of the pool's own accounts.
+ * A journal record of money that the operator withdrew from one of the pool's own accounts.
  *
  * <p>These fields follow the 24-byte {@linkplain RecordView record header}. A text is stored as a 2-byte length
  * followed by that many ASCII characters.
@@ -34,7 +34,7 @@ public final class WithdrawalRecord extends RecordView {
         return record;
     }
 
-    /** The amount in base units. */
+    /** Returns the amount in base units. */
     public long amount() {
         return buffer.getLong(offset + 24);
     }

@@ -23,8 +23,10 @@ public final class WorkerRecord extends RecordView {
     public WorkerRecord() {}
 
     /**
+     * Encodes the record into the buffer.
+     *
      * @param name the user name as sent
-     * @param account canonical text of the account
+     * @param account the canonical account name
      */
     public WorkerRecord encode(ByteBuffer bytes, long epochMillis, int workerId, String name, String account) {
         beginWithTexts(bytes, RecordType.WORKER, epochMillis, NAME_OFFSET, name, account);

@@ -28,14 +28,18 @@ import java.nio.ByteBuffer;
  */
 public record WorkerState(
         Difficulty difficulty, long lastSeenMillis, long acceptedShares, long rejectedShares, long firstLoginSeconds) {
-    /** Length in every store. */
+    /** The encoded size in every store. */
     public static final int BYTES = 40;
 
-    /** No difficulty between {@link Difficulty#MIN} and {@link Difficulty#MAX} has a scale beyond this, either way. */
+    /**
+     * The maximum absolute decimal scale of any difficulty between {@link Difficulty#MIN} and {@link Difficulty#MAX}.
+     */
     private static final int MAX_SCALE = 64;
 
     /**
-     * @throws IllegalArgumentException when a count or the time is negative
+     * Validates the state.
+     *
+     * @throws IllegalArgumentException if a count or the time is negative
      */
     public WorkerState {
         if (lastSeenMillis < 0 || acceptedShares < 0 || rejectedShares < 0) {
@@ -43,7 +47,7 @@ public record WorkerState(
                     + lastSeenMillis + ", accepted " + acceptedShares + ", rejected " + rejectedShares);
         }
         if (firstLoginSeconds != Integer.toUnsignedLong((int) firstLoginSeconds)) {
-            firstLoginSeconds = 0; // from a clock that was wrong; the layout cannot hold it
+            firstLoginSeconds = 0; // The time came from a wrong clock, and does not fit the layout.
         }
     }
 
@@ -52,7 +56,7 @@ public record WorkerState(
         this(difficulty, lastSeenMillis, acceptedShares, rejectedShares, 0);
     }
 
-    /** Writes {@value #BYTES} bytes from {@code offset} on; leaves the position alone. */
+    /** Writes {@value #BYTES} bytes at {@code offset}, without changing the buffer's position. */
     public void encode(ByteBuffer target, int offset) {
         target.putLong(offset, difficulty.unscaled());
         target.putInt(offset + 8, difficulty.scale());
@@ -63,9 +67,9 @@ public record WorkerState(
     }
 
     /**
-     * Reads {@value #BYTES} bytes from {@code offset} on; leaves the position alone.
+     * Reads {@value #BYTES} bytes at {@code offset}, without changing the buffer's position.
      *
-     * @throws IllegalArgumentException when they are no worker state
+     * @throws IllegalArgumentException if the bytes are not a valid worker state
      */
     public static WorkerState decode(ByteBuffer source, int offset) {
         int scale = source.getInt(offset + 8);

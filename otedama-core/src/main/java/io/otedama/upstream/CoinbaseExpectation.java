@@ -9,14 +9,18 @@ import java.util.regex.Pattern;
 /**
  * What an upstream's coinbase must pay, so that a solo pool cannot keep the reward. Immutable.
  *
- * @param basisPoints the least part of all outputs that goes to {@code address}, 1 to 10,000
+ * @param basisPoints the minimum share of the total output value that must go to {@code address}, 1 to 10,000
  */
 public record CoinbaseExpectation(String address, int basisPoints) {
 
     private static final int WHOLE = 10_000;
     private static final Pattern FORM = Pattern.compile("\\s*([^,\\s]+)\\s*,\\s*(\\d{1,3}(?:\\.\\d{1,2})?)\\s*%\\s*");
 
-    /** @throws ConfigurationException if the part is out of range */
+    /**
+     * Validates the percentage.
+     *
+     * @throws ConfigurationException if it is out of range
+     */
     public CoinbaseExpectation {
         if (basisPoints < 1 || basisPoints > WHOLE) {
             throw new ConfigurationException("expect", "has a percentage out of range", "Use 0.01% to 100%");
@@ -37,7 +41,7 @@ public record CoinbaseExpectation(String address, int basisPoints) {
                 parts.group(1), new BigDecimal(parts.group(2)).movePointRight(2).intValueExact());
     }
 
-    /** Returns whether {@code paid} is enough out of {@code total}, both in base units. */
+    /** Returns whether {@code paid} is at least the expected share of {@code total}, both in base units. */
     boolean isMetBy(long paid, long total) {
         BigInteger least = BigInteger.valueOf(total).multiply(BigInteger.valueOf(basisPoints));
         return paid > 0

@@ -19,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class DifficultyDemand {
 
-    /** A new miner's hashrate is underestimated at first, so a sudden fall has to last this long to count. */
+    /**
+     * How long a sudden drop in hashrate must last to count, because a new miner's hashrate is underestimated at first.
+     */
     private static final long FALL_DELAY_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** A margin of 2^-20 keeps an upstream that rounds down to a power of two from halving the difficulty. */
     private static final int MARGIN_SHIFT = 20;
 
     /**
-     * What the upstreams are told.
+     * The difficulty request that is sent to the upstreams.
      *
      * @param minimum the highest minimum difficulty among the miners; null while none submits shares
      */
@@ -73,7 +75,7 @@ final class DifficultyDemand {
         request = new Request(hashrate, minimum);
     }
 
-    /** Thread-safe. */
+    /** Returns the current request. Thread-safe. */
     Request request() {
         return request;
     }

@@ -56,7 +56,7 @@ final class EarningsChecks {
         }
     }
 
-    /** See {@link WorkSources#earningsProblems}. */
+    /** Checks the pool settings that sharing upstream earnings requires; see {@link WorkSources#earningsProblems}. */
     static List<ConfigProblem> checkPool(
             List<WorkSource> sources,
             PayoutTerms payout,

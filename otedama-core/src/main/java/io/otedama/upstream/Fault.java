@@ -59,7 +59,7 @@ enum Fault {
         return remedy;
     }
 
-    /** Returns whether this is a mere outage, which proves nothing against a source that is not in use. */
+    /** Returns whether this is only an outage, which does not count as a failure while the source is idle. */
     boolean isOutage() {
         return isDisconnection() || this == NO_TEMPLATE;
     }

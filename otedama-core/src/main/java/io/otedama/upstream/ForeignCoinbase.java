@@ -19,12 +19,16 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal")
 record ForeignCoinbase(int height, long total, long paid) {
 
-    /** Stands for a coinbase that cannot be parsed, which some chains' transaction formats cause. */
+    /** The placeholder for a coinbase that cannot be parsed, as happens with some chains' transaction formats. */
     static final ForeignCoinbase UNREADABLE = new ForeignCoinbase(0, 0, 0);
 
     private static final int OUTPOINT_BYTES = 36;
 
-    /** @param payee the output script to sum up, or null */
+    /**
+     * Parses a job's coinbase.
+     *
+     * @param payee the output script whose payments are summed, or null
+     */
     static ForeignCoinbase read(UpstreamJob job, byte @Nullable [] payee) {
         byte[] bytes = ByteArrays.concat(job.coinbasePrefix(), new byte[job.extranonceBytes()], job.coinbaseSuffix());
         try {
@@ -48,7 +52,12 @@ record ForeignCoinbase(int height, long total, long paid) {
         }
     }
 
-    /** @param extranonceIsInert whether it lies in the script of an output without value, as DATUM Gateway's does */
+    /**
+     * The totals of a coinbase's outputs.
+     *
+     * @param extranonceIsInert whether the extranonce lies in the script of a zero-value output, as DATUM Gateway's
+     *     does
+     */
     private record Outputs(long total, long paid, boolean extranonceIsInert) {}
 
     private static Outputs readOutputs(ByteBuffer in, UpstreamJob job, byte @Nullable [] payee) {
@@ -73,7 +82,7 @@ record ForeignCoinbase(int height, long total, long paid) {
         return at >= from && at + job.extranonceBytes() <= to;
     }
 
-    /** The transaction has been parsed, so the length is within the buffer. */
+    /** Reads a length-prefixed script. The transaction has already been parsed, so the length is within the buffer. */
     private static byte[] readScript(ByteBuffer in) {
         byte[] script = new byte[(int) CompactSize.read(in)];
         in.get(script);

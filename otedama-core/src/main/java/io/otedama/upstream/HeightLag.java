@@ -16,28 +16,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeightLag {
 
-    /** Two chains are hardly ever this close in height, whatever their difficulties. */
+    /**
+     * A height difference up to this is assumed to be on the same chain, because two chains are hardly ever this close,
+     * whatever their difficulties.
+     */
     private static final int NEAR_BLOCKS = 100;
 
-    /** A greater distance means another chain, even at a similar network difficulty. */
+    /** A height difference above this means another chain, even at a similar network difficulty. */
     private static final int FAR_BLOCKS = 10_000;
 
-    /** The most that one retarget changes Bitcoin's difficulty. */
+    /** The maximum factor by which one retarget changes Bitcoin's difficulty. */
     private static final BigInteger SIMILAR_FACTOR = BigInteger.valueOf(4);
 
-    /** The newest work of a source, or the template of the pool's nodes. */
+    /** A tip to compare against: that of a source's newest work, or of the template of the pool's nodes. */
     record Witness(String name, Source.Tip tip) {}
 
-    /** The height that the source has to reach, and since when. */
+    /** The height that the source must reach, and the time since which it has been behind. */
     private record Goal(int height, long sinceNs) {}
 
     private @Nullable Goal goal;
 
     /**
-     * Returns how the source lags, for the operator, or null if it does not.
+     * Returns a description of the source's lag for the operator, or null if it does not lag.
      *
-     * @param tip the source's; null without work
-     * @param witnesses those to compare it with
+     * @param tip the source's tip, or null if it has no work
+     * @param witnesses the tips to compare it with
      */
     @Nullable
     String update(long nowNs, Source.@Nullable Tip tip, List<Witness> witnesses) {
@@ -58,7 +61,9 @@ final class HeightLag {
     private static @Nullable Witness leader(Source.Tip tip, List<Witness> witnesses) {
         return witnesses.stream()
                 .filter(other -> tip.height() > 0 && other.tip().height() > tip.height())
-                .filter(other -> !other.tip().block().equals(tip.block())) // then one of the two heights is wrong
+                .filter(other -> !other.tip()
+                        .block()
+                        .equals(tip.block())) // With the same previous block, one of the two heights must be wrong.
                 .filter(other -> isSameChain(tip, other.tip()))
                 .max(Comparator.comparingInt(other -> other.tip().height()))
                 .orElse(null);

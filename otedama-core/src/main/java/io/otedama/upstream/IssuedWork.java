@@ -122,7 +122,8 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
     public void forward(byte[] extranonce, int version, int time, int nonce, long proofHigh, long proofLow) {
         boolean onNewerTarget = !work.threshold().isMetBy(proofHigh, proofLow);
         work.job().submitter().submit(ByteArrays.concat(head, extranonce), version, time, nonce, verdict -> {
-            if (verdict.isRejection() && work.isLive()) { // a dead job's share proves nothing
+            // The rejection of a share for an expired job is not informative.
+            if (verdict.isRejection() && work.isLive()) {
                 if (onNewerTarget) {
                     source.onNewerTargetRejected();
                 } else if (verdict != UpstreamVerdict.STALE && verdict != UpstreamVerdict.DUPLICATE) {
@@ -133,7 +134,10 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
         });
     }
 
-    /** The reason for a rejection does not matter here, because many pools send no standard error code. */
+    /**
+     * Returns whether the job has expired or the upstream has raised its difficulty since, which excuses a rejection.
+     * The rejection reason is not used, because many pools send no standard error code.
+     */
     private boolean isOvertaken() {
         return !work.isLive() || source.isHarderThan(work);
     }

@@ -41,7 +41,10 @@ public final class NoNode implements CoinNode, TemplateSource {
         return List.of();
     }
 
-    /** Fails rather than deny knowing a block, which would orphan those that the pool found when it had a node. */
+    /**
+     * Returns a view that always throws. Reporting blocks as unknown would orphan those that the pool found when it had
+     * a node.
+     */
     @Override
     public ChainView chain() {
         return block -> {

@@ -25,7 +25,7 @@ final class NodeTips {
         if (tip != null && !tip.equals(block)) {
             replacedAtNs.put(tip, nowNs);
         }
-        replacedAtNs.remove(block); // a reorganisation may return to it
+        replacedAtNs.remove(block); // A reorg may return to an earlier tip.
         tip = block;
     }
 

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public interface OwnJobs {
 
-    /** Returns the newest block template if a job can be built from it and the nodes still vouch for it, else null. */
+    /**
+     * Returns the newest block template if a job can be built from it and the nodes still consider it valid, otherwise
+     * null.
+     */
     @Nullable
     BlockTemplate template();
 
@@ -24,12 +27,12 @@ public interface OwnJobs {
     /** Issues a job now, and further ones as templates arrive. */
     void resume(Purpose purpose);
 
-    /** Issues no more jobs. */
+    /** Stops issuing jobs. */
     void pause();
 
-    /** Returns whether a session has asked for a job with a new difficulty since the last call. */
+    /** Returns whether a session has requested a job with a new difficulty since the last call. */
     boolean takeRedifficultyRequest();
 
-    /** Returns the next job number, which is then used up. */
+    /** Allocates and returns the next job number. */
     long takeJobNumber();
 }

@@ -55,7 +55,7 @@ final class OwnSource extends Source {
 
     @Override
     void continueTurn(long nowNs) {
-        // OwnJobs follows the templates by itself.
+        // OwnJobs issues a job for each new template automatically.
     }
 
     @Override

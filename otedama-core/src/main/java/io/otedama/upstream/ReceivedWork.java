@@ -38,10 +38,14 @@ final class ReceivedWork {
         this.difficultyCap = Difficulty.powerOfTwoFor(job.target(), shareMultiplier);
         this.fingerprint = fingerprint(job);
         this.receivedSeconds = nowSeconds;
-        var unused = Work.of(Target.ofCompact(job.header().bits())); // the job's journal record needs it
+        // Fail early, because the job's journal record needs this value.
+        var unused = Work.of(Target.ofCompact(job.header().bits()));
     }
 
-    /** Leaves out the time and the version, which miners roll, so that jobs with overlapping headers are alike. */
+    /**
+     * Computes a job's fingerprint. It omits the time and the version, which miners roll, so that jobs with overlapping
+     * header spaces get the same one.
+     */
     private static Hash256 fingerprint(UpstreamJob job) {
         byte[] coinbase = ByteArrays.concat(job.coinbasePrefix(), job.coinbaseSuffix());
         Hash256 root = MerkleTree.fold(Sha256d.of(coinbase), job.merkleBranch());

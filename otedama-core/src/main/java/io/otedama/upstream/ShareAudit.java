@@ -15,17 +15,23 @@ import java.util.Map;
  */
 final class ShareAudit {
 
-    /** An upstream gets some six million shares a year, so this is one false alarm in more than a century. */
+    /**
+     * The bounds of the withholding test. An upstream gets about six million shares a year, so they give one false
+     * alarm in more than a century.
+     */
     private static final SprtBounds BOUNDS = SprtBounds.page(1e9, 2);
 
     private static final int MAX_WORKERS = 65_536;
 
-    /** Stale shares and shares in flight at a disconnect are lost even to an honest upstream. */
+    /**
+     * The fraction of shares that even an honest upstream does not accept: stale shares, and those in flight at a
+     * disconnect.
+     */
     private static final double NORMAL_LOSS = 0.03;
 
     private static final double STANDARD_DEVIATIONS = 5;
 
-    /** Stratum V2 acknowledges in batches, so this many shares may still be waiting. */
+    /** The number of shares that may still be unacknowledged, because Stratum V2 acknowledges in batches. */
     private static final double IN_FLIGHT = 32;
 
     /** The comparison restarts after this many shares, so that a long good history cannot hide a new loss. */

@@ -20,7 +20,7 @@ abstract class Source implements SourceRotation.Candidate {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
 
-    /** How long an idle source may be unreachable before the operator is told. */
+    /** How long an idle source may be unreachable before the operator is warned. */
     private static final long IDLE_GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final double AVERAGING_NS = (double) TimeUnit.HOURS.toNanos(1);
@@ -45,13 +45,13 @@ abstract class Source implements SourceRotation.Candidate {
         }
     }
 
-    /** Takes in what has arrived since the last call, and returns what is wrong now, or null. */
+    /** Processes what has arrived since the last call, and returns the current fault, or null if there is none. */
     abstract @Nullable Fault examine(long nowNs);
 
-    /** Returns null without work. */
+    /** Returns the tip of the source's newest work, or null if it has no work. */
     abstract @Nullable Tip tip();
 
-    /** Begins this source's turn with a job. */
+    /** Starts this source's turn by issuing a job. */
     abstract void beginTurn(long nowNs);
 
     /** Issues a further job during its turn if one is due. */
@@ -64,13 +64,13 @@ abstract class Source implements SourceRotation.Candidate {
         return "";
     }
 
-    /** Returns what needs the operator's attention although the source works, or null. */
+    /** Returns a health issue that needs the operator's attention although the source works, or null. */
     @Nullable
     ComponentHealth issue() {
         return null;
     }
 
-    /** Returns whether it is stuck at a lower height than another source or the nodes. */
+    /** Returns whether the source is stuck at a lower height than another source or the nodes. */
     final boolean isLagging() {
         return lag != null;
     }
@@ -84,7 +84,7 @@ abstract class Source implements SourceRotation.Candidate {
         return Map.of();
     }
 
-    /** Thread-safe. */
+    /** Returns the source's configuration. Thread-safe. */
     @Override
     public final WorkSource config() {
         return config;
@@ -95,12 +95,16 @@ abstract class Source implements SourceRotation.Candidate {
         return health.isHealthy();
     }
 
-    /** Takes in what has arrived. Called for every source before any {@link #compareHeight}. */
+    /** Processes what has arrived since the last call. Called for every source before any {@link #compareHeight}. */
     final void refresh(long nowNs) {
         examined = examine(nowNs);
     }
 
-    /** @param witnesses those whose block heights this source has to keep up with */
+    /**
+     * Checks whether this source lags behind the others.
+     *
+     * @param witnesses the tips whose heights this source must keep up with
+     */
     final void compareHeight(long nowNs, List<HeightLag.Witness> witnesses) {
         lag = heightLag.update(nowNs, tip(), witnesses);
     }

@@ -38,7 +38,7 @@ public record SourceContext(
         Difficulty startDifficulty,
         Supplier<@Nullable Difficulty> highestMinimum) {
 
-    /** Creates the context of a pool that knows nothing of its miners' difficulties. */
+    /** Creates a context without information about the miners' difficulties. */
     public SourceContext(
             Network chain,
             UpstreamPool.Request request,
@@ -63,7 +63,10 @@ public record SourceContext(
                 () -> null);
     }
 
-    /** ASICs discard their work on {@code clean_jobs}, so it is set only when that work has become worthless. */
+    /**
+     * Returns the purpose of a new job on this previous block. ASICs discard their work on {@code clean_jobs}, so it is
+     * set only if that work is obsolete.
+     */
     Purpose purposeOfJobOn(Hash256 previousBlock) {
         Job last = jobs.newest();
         boolean worthless =

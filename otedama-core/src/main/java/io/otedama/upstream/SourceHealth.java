@@ -12,13 +12,16 @@ final class SourceHealth {
 
     static final long FIRST_WAIT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** The longest wait. A source that has not failed for this long since its last wait starts afresh. */
+    /**
+     * The maximum failback delay. The delay is reset once a source has not failed for this long since its last
+     * failback.
+     */
     static final long MAX_WAIT_NS = TimeUnit.MINUTES.toNanos(30);
 
     private @Nullable Fault fault;
     private long faultSinceNs;
 
-    /** The failure whose wait has not ended. */
+    /** The last failure, until its failback delay has passed. */
     private @Nullable Fault failure;
 
     private boolean failureCleared;
@@ -28,7 +31,7 @@ final class SourceHealth {
     /**
      * Records the source's present condition. A momentary failure is reported once, followed by null.
      *
-     * @param inUse whether the miners work for it
+     * @param inUse whether the miners are mining on this source
      */
     void update(long nowNs, @Nullable Fault current, boolean inUse) {
         if (current != null && fault == null) {
@@ -37,7 +40,8 @@ final class SourceHealth {
         fault = current;
         boolean failing = failure != null && !failureCleared;
         if (current != null && (inUse || !current.isOutage())) {
-            if (failure == null) { // before failback, as with shares still in flight, a failure only restarts the wait
+            // Before failback, a further failure (such as from shares still in flight) only restarts the delay.
+            if (failure == null) {
                 boolean relapse = waitNs > 0 && nowNs - failbackNs < MAX_WAIT_NS;
                 waitNs = relapse ? Math.min(2 * waitNs, MAX_WAIT_NS) : FIRST_WAIT_NS;
             }
@@ -55,7 +59,7 @@ final class SourceHealth {
         return fault == null && failure == null;
     }
 
-    /** Returns what is wrong at this moment, or null. */
+    /** Returns the current fault, or null if there is none. */
     @Nullable
     Fault fault() {
         return fault;
@@ -67,7 +71,10 @@ final class SourceHealth {
         return fault == null ? failure : fault;
     }
 
-    /** Returns whether the operator should be told: after a failure, or an idle outage that has lasted this long. */
+    /**
+     * Returns whether the operator should be warned: after a failure, or after an idle outage that has lasted for the
+     * grace period.
+     */
     boolean needsAttention(long nowNs, long graceNs) {
         return failure != null || (fault != null && nowNs - faultSinceNs >= graceNs);
     }

@@ -9,10 +9,13 @@ import io.otedama.spi.UpstreamVerdict;
 @Internal
 public interface SourceObserver {
 
-    /** The miners now work for this source, because the previous one failed or a better one is back. */
+    /**
+     * Called when the miners have switched to this source, because the previous one failed or a preferred one has
+     * recovered.
+     */
     void onFailover(String source);
 
-    /** A share solved a block on an upstream's job, and was forwarded. */
+    /** Called when a share has solved a block on an upstream's job and was forwarded. */
     void onBlock(String source, Solution solution);
 
     void onVerdict(UpstreamVerdict verdict);

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Describes where the hashrate goes, because sources without a priority split it where a list often means failover. */
+/**
+ * Describes how the hashrate is divided among the sources. Sources without a priority split it, although operators
+ * often expect a list to mean failover.
+ */
 final class SourcePlan {
 
     private SourcePlan() {}

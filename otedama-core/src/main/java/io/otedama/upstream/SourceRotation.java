@@ -20,7 +20,10 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
     /** How long a turn waits for its source to reach the block that the miners already build on. */
     static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Every turn begins with a job, so an upstream that alternates valid and invalid jobs could flood the miners. */
+    /**
+     * The minimum time between two fallbacks to an unhealthy source. Every turn begins with a job, so an upstream that
+     * alternates valid and invalid jobs could otherwise flood the miners.
+     */
     private static final long LAST_RESORT_GAP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** What the rotation needs to know of a source. */
@@ -30,7 +33,7 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
 
         boolean isHealthy();
 
-        /** Returns whether it has a job that miners could be given, even if it is not healthy. */
+        /** Returns whether the source has a job that miners could be given, even if it is not healthy. */
         boolean isUsable();
     }
 

@@ -43,7 +43,7 @@ public record SourceStatus(
 
     /** Whether a source is in use, and if not, why. */
     public enum State {
-        /** The miners work for it now. */
+        /** The miners are currently mining on this source. */
         ACTIVE,
         /** Healthy, and waiting for its turn or for a failover. */
         STANDBY,

@@ -41,10 +41,10 @@ public final class SourceSwitch {
     private volatile Report report;
 
     /**
-     * What other threads may read.
+     * An immutable status snapshot for other threads to read.
      *
      * @param active the name of the source in use, or null
-     * @param issue the first issue of a source that works, or null
+     * @param issue the first health issue of a working source, or null
      * @param workNs when a source was last in use
      */
     private record Report(
@@ -54,7 +54,11 @@ public final class SourceSwitch {
             @Nullable ComponentHealth issue,
             long workNs) {}
 
-    /** @param changed asks for a {@link #step} soon; called on any thread, and must not block */
+    /**
+     * Creates a switch whose upstreams are not yet connected.
+     *
+     * @param changed requests a {@link #step} soon; called on any thread, and must not block
+     */
     public SourceSwitch(WorkSources config, SourceContext context, Runnable changed) {
         this.context = context;
         this.plan = config.plan();
@@ -80,12 +84,15 @@ public final class SourceSwitch {
         }
     }
 
-    /** The pool's own nodes build on this block now. */
+    /** Reports the current chain tip of the pool's own nodes. */
     public void onNodeTip(Hash256 block) {
         nodeTips.onTip(context.clock().nanoTime(), block);
     }
 
-    /** Does whatever is due. Call it after every change, and several times a second. */
+    /**
+     * Updates the sources' health, selects the active source and issues any job that is due. Call it after every
+     * change, and several times a second.
+     */
     public void step() {
         long now = context.clock().nanoTime();
         sources.forEach(source -> source.refresh(now));
@@ -100,7 +107,7 @@ public final class SourceSwitch {
         Source before = active;
         Source chosen = rotation.choose(now, this::isBehind);
         active = chosen;
-        report = report(now); // before the job, which a starting pool waits for
+        report = report(now); // Published before the job, because a starting pool waits for that job.
         if (!Objects.equals(chosen, before)) {
             switchOver(now, before, chosen);
         } else if (chosen != null) {
@@ -118,7 +125,10 @@ public final class SourceSwitch {
         }
     }
 
-    /** Leaves out an upstream whose block the nodes have abandoned, even if they did so for a shorter chain. */
+    /**
+     * Returns the tips against which heights are compared. An upstream whose block the nodes have abandoned is omitted,
+     * even if they did so for a shorter chain.
+     */
     private List<HeightLag.Witness> witnesses(@Nullable BlockTemplate template) {
         List<HeightLag.Witness> all = new ArrayList<>();
         if (template != null) {
@@ -133,7 +143,10 @@ public final class SourceSwitch {
         return all;
     }
 
-    /** An upstream can claim any height, so its word does not outweigh the nodes and another upstream that agree. */
+    /**
+     * Returns whether the source, the pool's nodes and at least one upstream agree on the tip. An upstream can claim
+     * any height, so its claim does not outweigh such an agreement.
+     */
     private boolean isConfirmed(Source source, @Nullable BlockTemplate template) {
         return template != null
                 && buildsOn(source, template.previousBlock())
@@ -195,7 +208,7 @@ public final class SourceSwitch {
     }
 
     /**
-     * What an upstream has sent, without any judgement of it.
+     * The raw state of an upstream, without any health assessment.
      *
      * @param previousBlock the block that its newest job builds on; null without a job
      * @param height the height that this job claims; 0 if it is unknown
@@ -212,7 +225,7 @@ public final class SourceSwitch {
                 .toList();
     }
 
-    /** Returns whether the miners work for an upstream pool now. */
+    /** Returns whether the miners are currently mining for an upstream pool. */
     public boolean isMiningUpstream() {
         String name = report.active();
         return name != null && !name.equals(WorkSource.OWN);
@@ -239,7 +252,7 @@ public final class SourceSwitch {
         } else if (failing.isEmpty()) {
             all = ComponentHealth.up(COMPONENT, "mining for " + now.active());
         } else {
-            // Unpaid work comes first: unlike a source that is down, it has no backup.
+            // Report uncredited work first: unlike a source that is down, it has no backup.
             ComponentHealth first = Objects.requireNonNullElse(now.issue(), failing.get(0));
             all = ComponentHealth.degraded(COMPONENT, "mining for " + now.active() + "; " + describe(failing))
                     .because(now.issue() == null ? "a work source is down" : first.cause(), first.remedy());

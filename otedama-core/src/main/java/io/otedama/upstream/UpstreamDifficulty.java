@@ -24,16 +24,28 @@ final class UpstreamDifficulty {
 
     private static final long MIN_GAP_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** An upstream's vardiff lowers the difficulty of a quiet connection, so the request is repeated. */
+    /**
+     * The interval at which the request is repeated, because an upstream's vardiff lowers the difficulty of a quiet
+     * connection.
+     */
     private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** An upstream that grants a request applies it with its next job, which takes up to this long. */
+    /**
+     * The delay before an alarm. An upstream that grants a request applies it with its next job, which can take this
+     * long.
+     */
     private static final long ALARM_DELAY_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Keeps the health issue from flapping with the turns of a weighted source. */
+    /**
+     * How long a cap is still reported after the source's turn, so that the health issue does not flap with the turns
+     * of a weighted source.
+     */
     private static final long BETWEEN_TURNS_NS = TimeUnit.MINUTES.toNanos(10);
 
-    /** Upstreams round a difficulty; less than this part of a share is no loss. */
+    /**
+     * The fraction of a share's credit that may be missing without counting as a loss, because upstreams round
+     * difficulties.
+     */
     private static final double ROUNDING = 0.001;
 
     private final String name;
@@ -45,7 +57,7 @@ final class UpstreamDifficulty {
     private boolean doubled;
     private volatile String cappedWorker = "";
 
-    /** The cap for the operator; null while credit is not capped. */
+    /** The description of the credit cap for the operator; null while credit is not capped. */
     private @Nullable String cap;
 
     private boolean capAnnounced;
@@ -60,7 +72,7 @@ final class UpstreamDifficulty {
         this.announced = demand.request();
     }
 
-    /** Sends the present request. Also called by the starting thread, before the job thread runs. */
+    /** Sends the current request. Also called by the starting thread, before the job thread runs. */
     void announce(long nowNs) {
         announce(nowNs, false);
     }
@@ -79,7 +91,11 @@ final class UpstreamDifficulty {
         demand.onCapped(done, credited);
     }
 
-    /** @param granted the target of the upstream's newest job; null without one */
+    /**
+     * Reports a credit cap and resends the request when due.
+     *
+     * @param granted the target of the upstream's newest job, or null if there is none
+     */
     void update(long nowNs, @Nullable ShareTarget granted, boolean inTurn) {
         DifficultyDemand.Request request = demand.request();
         if (inTurn) {

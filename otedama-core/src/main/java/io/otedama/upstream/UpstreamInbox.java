@@ -43,7 +43,10 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     private @Nullable Target newestTarget;
     private volatile @Nullable Threshold newestThreshold;
 
-    /** Pools differ in whether a raised difficulty applies to earlier jobs; the first rejection settles it. */
+    /**
+     * Whether the upstream applies a raised difficulty to earlier jobs. Pools differ in this, and the first rejection
+     * decides it.
+     */
     private volatile boolean enforcesRaises;
 
     private volatile String lastRejection = "";
@@ -183,7 +186,10 @@ final class UpstreamInbox implements UpstreamPool.Listener {
         }
     }
 
-    /** Returns what a share of this work must meet: the job's target, or a harder one that the upstream enforces. */
+    /**
+     * Returns the threshold that a share for this work must meet: the job's target, or a harder one that the upstream
+     * enforces.
+     */
     Threshold requiredOf(ReceivedWork work) {
         Threshold newest = newestThreshold;
         return enforcesRaises && newest != null && newest.isHarderThan(work.threshold()) ? newest : work.threshold();
@@ -204,7 +210,9 @@ final class UpstreamInbox implements UpstreamPool.Listener {
         }
     }
 
-    /** Returns whether a working connection has ended since the last call, even if it is back already. */
+    /**
+     * Returns whether a working connection has closed since the last call, even if it has already been re-established.
+     */
     synchronized boolean takeInterruption() {
         boolean was = interrupted;
         interrupted = false;

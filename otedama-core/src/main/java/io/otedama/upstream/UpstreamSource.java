@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * An upstream pool as a source: judges its health and issues jobs from its work. The methods that {@link IssuedWork}
+ * An upstream pool as a source: assesses its health and issues jobs from its work. The methods that {@link IssuedWork}
  * calls are thread-safe; the others run on the job thread.
  */
 final class UpstreamSource extends Source {
@@ -28,14 +28,20 @@ final class UpstreamSource extends Source {
     /** How long a job stays valid after its successor has arrived. */
     static final long JOB_OVERLAP_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** The values of the one-byte job counter. Padding, where the upstream leaves any, extends it. */
+    /**
+     * The number of values of the one-byte job counter. Any extranonce padding that the upstream leaves extends the
+     * counter.
+     */
     private static final int COUNTER_VALUES = 256;
 
     private static final int REMEMBERED = 4_096;
     private static final long MIN_JOB_GAP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SLOW_JOB_GAP_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Keeps an upstream's flood of clean jobs from reaching the miners and the journal. */
+    /**
+     * The minimum time between two clean jobs, which keeps an upstream's flood of them from reaching the miners and the
+     * journal.
+     */
     private static final long MIN_CLEAN_GAP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final UpstreamPool pool;
@@ -50,10 +56,16 @@ final class UpstreamSource extends Source {
     private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(SourceSwitch.class));
     private final Set<Hash256> blocks = RecentMap.sharedSet(REMEMBERED);
 
-    /** How often each piece of work was issued. The same work at two difficulties would let a miner pick afterwards. */
+    /**
+     * How often each piece of work was issued, which is its next job counter. Issuing identical work at two
+     * difficulties would let a miner choose the difficulty after finding a share.
+     */
     private final Map<Hash256, Integer> issues = RecentMap.byUse(REMEMBERED);
 
-    /** Pools differ in whether a lower difficulty applies to earlier jobs; the first rejection settles it. */
+    /**
+     * Whether the upstream applies a lowered difficulty to earlier jobs. Pools differ in this, and the first rejection
+     * decides it.
+     */
     private volatile boolean appliesNewerTargets = true;
 
     /** The upstream's reason for the last rejection that counted against it. */
@@ -97,7 +109,7 @@ final class UpstreamSource extends Source {
         return earningsSlot;
     }
 
-    /** Connects. Called before the job thread runs. */
+    /** Connects to the upstream. Called before the job thread runs. */
     void start() {
         difficulty.announce(context.clock().nanoTime());
         pool.start(context.request(), inbox);
@@ -112,7 +124,7 @@ final class UpstreamSource extends Source {
         latest = inbox.latest();
         Fault failure = verdicts.takeFailure();
         if (failure == Fault.UNRESPONSIVE) {
-            pool.reconnect(); // its last job would otherwise look live at failback
+            pool.reconnect(); // Otherwise its last job would still appear live at failback.
         }
         ReceivedWork work = latest.work();
         if (failure != null || work == null) {
@@ -200,7 +212,10 @@ final class UpstreamSource extends Source {
         }
     }
 
-    /** Difficulty changes may use half of the counter's values. The rest is kept for refreshes. */
+    /**
+     * Returns whether a job may be issued for a difficulty change. Such jobs may use half of the counter's values; the
+     * rest are reserved for refreshes.
+     */
     private boolean mayChangeDifficulty(long nowNs, ReceivedWork work) {
         int used = timesIssued(work);
         return used < COUNTER_VALUES / 2
@@ -217,7 +232,8 @@ final class UpstreamSource extends Source {
         if (purpose != Purpose.REDIFFICULTY) {
             broadcast = work;
             broadcastNs = nowNs;
-            var unused = context.own().takeRedifficultyRequest(); // this job serves every session
+            // This job serves every session, so clear any pending request.
+            var unused = context.own().takeRedifficultyRequest();
         }
         if (purpose == Purpose.NEW_BLOCK) {
             cleanNs = nowNs;
@@ -228,7 +244,7 @@ final class UpstreamSource extends Source {
 
     @Override
     void endTurn(long nowNs) {
-        // Its jobs stay valid until the upstream ends them.
+        // The source's jobs stay valid until the upstream expires them.
     }
 
     @Override
@@ -256,7 +272,7 @@ final class UpstreamSource extends Source {
         return verdicts.counts();
     }
 
-    /** Thread-safe. */
+    /** Returns the upstream's raw state. Thread-safe. */
     SourceSwitch.UpstreamState state() {
         ReceivedWork work = inbox.latest().work();
         return new SourceSwitch.UpstreamState(
@@ -266,7 +282,7 @@ final class UpstreamSource extends Source {
                 verdicts.counts());
     }
 
-    // ---- for IssuedWork
+    // ---- called by IssuedWork
 
     ShareAudit audit() {
         return audit;

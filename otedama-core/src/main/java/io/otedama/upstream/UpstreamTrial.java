@@ -27,7 +27,7 @@ public record UpstreamTrial(
     /**
      * Connects, follows redirects, waits for the first job or failure, and closes the connection.
      *
-     * @param key the source's place in the settings
+     * @param key the source's key in the settings
      */
     public static UpstreamTrial of(
             String key, WorkSource source, Network chain, UpstreamPool.Request request, Duration timeout) {

@@ -21,8 +21,10 @@ final class Verdicts {
     private @Nullable Fault failure;
 
     /**
-     * @param excused whether the share was overtaken by a clean job or a difficulty change, so that the upstream may
-     *     rightly reject it
+     * Counts one verdict.
+     *
+     * @param excused whether a clean job or a difficulty change superseded the share, so that the upstream may
+     *     legitimately reject it
      */
     synchronized void add(UpstreamVerdict verdict, boolean excused) {
         counts.merge(verdict, 1L, Long::sum);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param weight this source's share of the hashrate, relative to the healthy sources of the same priority
  * @param expect what the upstream's coinbase must pay; null to accept any
  * @param earningsAccount the wallet address that this upstream pays to; empty if earnings are not shared
- * @param pays how its payments are matched to work
+ * @param pays how the upstream's payments are matched to work
  */
 public record WorkSource(
         String name,

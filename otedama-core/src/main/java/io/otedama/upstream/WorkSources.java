@@ -61,7 +61,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
         return isEmpty() || sources.stream().anyMatch(WorkSource::isOwn);
     }
 
-    /** Returns a line for the operator that says which sources get the hashrate, and which are backups. */
+    /** Returns a line for the operator that states which sources get the hashrate, and which are backups. */
     @Internal
     public String plan() {
         return SourcePlan.describe(sources);
@@ -120,7 +120,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
     }
 
     /**
-     * Returns the problems of a pool's other settings that apply with these sources. An address to pay is needed only
+     * Returns the problems of a pool's other settings that apply with these sources. A payout address is needed only
      * for the pool's own jobs.
      */
     public List<ConfigProblem> applicable(List<ConfigProblem> problems, @Nullable String payoutAddress) {
@@ -131,7 +131,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
     }
 
     /**
-     * Returns what keeps a pool with these sources from sharing their earnings.
+     * Returns the problems that prevent a pool with these sources from sharing their earnings.
      *
      * @param payout the pool's payout scheme, or null
      * @param payoutAddress the pool's own address, or null
@@ -151,7 +151,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
                 .toList();
     }
 
-    /** Returns the number by which share records name a source's earnings account; 0 if it has none. */
+    /** Returns the number by which share records refer to a source's earnings account; 0 if it has none. */
     public int earningsSlot(WorkSource source) {
         return source.earningsAccount().isEmpty() ? 0 : sources.indexOf(source) + 1;
     }
@@ -181,7 +181,10 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
         }
     }
 
-    /** Returns what may cause trouble but does not keep the pool from starting. Call it on valid sources only. */
+    /**
+     * Returns warnings about settings that may cause problems but do not prevent the pool from starting. Call it on
+     * valid sources only.
+     */
     public List<ConfigProblem> warnings() {
         return Stream.concat(extranonceWarnings().stream(), EarningsChecks.warnings(sources).stream())
                 .toList();

@@ -63,7 +63,10 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         }
     }
 
-    /** After the journal was replayed, before the first miner comes. */
+    /**
+     * Starts sampling, if detection is enabled. Call after the journal has been replayed and before the first miner
+     * connects.
+     */
     public void start() {
         if (config.isOn()) {
             workers.observeLogins(this);
@@ -100,7 +103,7 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         events.publish(new PoolEvent.Alarm(alarm.epochMillis(), alarm.kind(), alarm.subject(), alarm.detail()));
     }
 
-    /** Newest first; bounded. Thread-safe. */
+    /** Returns the most recent alarms, newest first. Thread-safe. */
     public List<Alarm> alarms() {
         return log.newestFirst();
     }

@@ -24,8 +24,8 @@ public final class NodeWait {
 
     private final CoinNode node;
     private final Duration timeout;
-    private long deadlineNs; // the starting thread's
-    private boolean told; // the starting thread's
+    private long deadlineNs; // accessed only by the thread that starts the pool
+    private boolean told; // accessed only by the thread that starts the pool
     private volatile boolean abandoned;
 
     public NodeWait(CoinNode node, Duration timeout) {
@@ -37,13 +37,15 @@ public final class NodeWait {
         return System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
     }
 
-    /** Makes whoever waits give up soon. Thread-safe. */
+    /** Makes a wait in progress fail shortly. Thread-safe. */
     public void abandon() {
         abandoned = true;
     }
 
     /**
-     * @throws NodeException when no node answers in time
+     * Waits until the node reports its network.
+     *
+     * @throws NodeException if no node responds in time
      */
     public Network awaitNetwork() {
         deadlineNs = deadline();
@@ -60,7 +62,9 @@ public final class NodeWait {
     }
 
     /**
-     * @throws NodeException when the node gives no template in time; says what the node's health says
+     * Waits for the first job.
+     *
+     * @throws NodeException if the node supplies no template in time; the message includes the node's health detail
      */
     public void awaitFirstJob(JobTable jobs) {
         deadlineNs = deadline();
@@ -99,7 +103,7 @@ public final class NodeWait {
         }
     }
 
-    /** Then the time begins anew. */
+    /** Returns whether the error means that the node is still starting, and if so restarts the timeout. */
     private boolean isStarting(NodeException e) {
         if (e.isTransient()) {
             deadlineNs = deadline();

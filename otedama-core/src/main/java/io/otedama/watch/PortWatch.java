@@ -40,7 +40,7 @@ public final class PortWatch implements AutoCloseable {
         this.errors = errors;
     }
 
-    /** Lets miners in. */
+    /** Starts the front ends so that miners can connect, and schedules the periodic check. */
     public void open(List<FrontEnd> all) {
         for (FrontEnd frontEnd : all) {
             frontEnd.start();
@@ -51,7 +51,7 @@ public final class PortWatch implements AutoCloseable {
         }
     }
 
-    /** Looks whether something has to change. */
+    /** Closes or reopens the ports, depending on whether there is valid work. */
     public synchronized void look() {
         if (closed) {
             return;
@@ -74,14 +74,14 @@ public final class PortWatch implements AutoCloseable {
                 LOG.info("Work is available again; the mining ports are open");
             }
         } catch (RuntimeException | Error e) {
-            if (!reported) { // tried again all the time
+            if (!reported) { // The check repeats constantly, so report only once.
                 reported = true;
                 errors.onError("miners' ports", e, false);
             }
         }
     }
 
-    /** Takes no more miners; leaves those that are there. */
+    /** Stops accepting connections; miners that are already connected stay connected. */
     @Override
     public void close() {
         synchronized (this) {

@@ -18,7 +18,7 @@ public final class WatchedWorkers {
 
     private final WorkerTable workers;
 
-    /** Ids of those with credited shares. */
+    /** The IDs of the workers that had accepted shares in an earlier sample. */
     private final IntHashSet seen = new IntHashSet();
 
     public WatchedWorkers(WorkerTable workers) {

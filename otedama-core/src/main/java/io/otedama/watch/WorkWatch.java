@@ -25,10 +25,10 @@ public final class WorkWatch {
      */
     public static final long MAX_SKEW_SECONDS = 30;
 
-    /** A job is made of a template within so many seconds, or not at all. */
+    /** If no job has been built from a template within this many seconds, none will be. */
     private static final long MAX_JOB_SECONDS = 10;
 
-    /** Name of the component. */
+    /** The name of the health component. */
     public static final String WORK = "work";
 
     private static final String CLOCK = "clock";
@@ -51,24 +51,25 @@ public final class WorkWatch {
      */
     private record Seen(long atNs, Hash256 previousBlock, long sinceNs) {}
 
-    /** A template has come from a node just now. */
+    /** Records a template that has just arrived from a node. */
     public void onTemplate(BlockTemplate template) {
         long now = clock.nanoTime();
         Seen before = last;
         long since = before != null && before.previousBlock.equals(template.previousBlock()) ? before.sinceNs : now;
         last = new Seen(now, template.previousBlock(), since);
-        if (template.curTime() > template.minTime()) { // else the rules of the chain have set it, no clock
+        // Otherwise the chain's minimum time set curTime, not the node's clock.
+        if (template.curTime() > template.minTime()) {
             skewSeconds = clock.epochMillis() / 1000 - template.curTime();
         }
     }
 
-    /** Seconds since the last template, 0 before the first. */
+    /** Returns the seconds since the last template, or 0 before the first. */
     public long templateAgeSeconds() {
         Seen seen = last;
         return seen == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - seen.atNs());
     }
 
-    /** Miners can be given work that is probably not lost. */
+    /** Returns whether there is a job for miners that is probably not stale. */
     public boolean isFresh(Status node) {
         return isFresh(node, MAX_BLIND_SECONDS);
     }
@@ -83,7 +84,10 @@ public final class WorkWatch {
                 && (node == Status.UP || templateAgeSeconds() <= patienceSeconds);
     }
 
-    /** Whether templates have been for another block than the newest job for so long: no job can be made of them. */
+    /**
+     * Returns whether templates have been on a different tip than the newest job for longer than the timeout, which
+     * means that no job can be built from them.
+     */
     private boolean isLeftBehind(long patienceSeconds) {
         MiningJob job = jobs.newest();
         Seen seen = last;
@@ -93,15 +97,17 @@ public final class WorkWatch {
                 && TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - seen.sinceNs) > patienceSeconds;
     }
 
-    /** Why there is no fresh work, given what the node says. */
+    /**
+     * Returns why there is no fresh work: the given node problem, unless no job can be built from the node's templates.
+     */
     public String reason(String node) {
         return isLeftBehind(MAX_JOB_SECONDS) ? "no job can be built from the node's new templates; see the log" : node;
     }
 
     /**
-     * Without work, it names the node's cause where that has one.
+     * Returns the health of the pool's work. If there is no fresh work, it gives the node's cause, if any.
      *
-     * @param portSeconds after so long without work the miners' ports are closed; 0: never
+     * @param portSeconds how long the mining ports stay open without work; 0 if they are never closed
      */
     public ComponentHealth work(ComponentHealth node, long portSeconds) {
         MiningJob job = jobs.newest();

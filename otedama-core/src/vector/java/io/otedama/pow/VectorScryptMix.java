@@ -45,7 +45,7 @@ final class VectorScryptMix implements ScryptMixer {
         }
     }
 
-    /** Each lane has a row of its own to read. */
+    /** Gathers the scratch row that each lane selects; lanes select their rows independently. */
     private void readRows(int[] words) {
         int[] from = rows;
         int[] to = row;
@@ -88,8 +88,9 @@ final class VectorScryptMix implements ScryptMixer {
     }
 
     /**
-     * Longer than a method should be, and without a method for its steps, on purpose: the compiler keeps vectors in registers only
-     * inside one method, and only as many steps as these. Otherwise it makes an object of each, and is slower than without vectors.
+     * Performs one Salsa20 double round. It is deliberately long and has no helper methods: the JIT compiler keeps
+     * vectors in registers only within one method, and only for about this many steps. Otherwise it allocates an object
+     * for each vector, which is slower than scalar code.
      */
     private static void doubleRound(int[] x) {
         IntVector x0 = IntVector.fromArray(SPECIES, x, 0);

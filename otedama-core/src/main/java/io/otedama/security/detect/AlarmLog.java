@@ -15,10 +15,10 @@ import java.util.Map;
  */
 @Internal
 public final class AlarmLog {
-    /** Alarms that are kept; one more pushes out the oldest. */
+    /** The maximum number of alarms kept; the oldest is evicted first. */
     public static final int MAX_ALARMS = 1_000;
 
-    /** Pairs of subject and kind whose last time is remembered. */
+    /** The maximum number of subject and kind pairs whose last alarm time is tracked. */
     static final int MAX_REMEMBERED = 10_000;
 
     private final long reAlarmMs;
@@ -26,14 +26,18 @@ public final class AlarmLog {
     private final Map<Topic, Long> lastMillis = RecentMap.byAge(MAX_REMEMBERED);
 
     /**
-     * @param reAlarmMs the interval, milliseconds
+     * Creates an empty log.
+     *
+     * @param reAlarmMs the interval within which repeats are suppressed, in milliseconds
      */
     public AlarmLog(long reAlarmMs) {
         this.reAlarmMs = reAlarmMs;
     }
 
     /**
-     * @return false when the same was said within the interval
+     * Adds an alarm unless it is a repeat.
+     *
+     * @return false if an alarm of the same kind and subject was added within the interval
      */
     public synchronized boolean offer(Alarm alarm) {
         Topic topic = new Topic(alarm.kind(), alarm.subject());
@@ -41,7 +45,7 @@ public final class AlarmLog {
         if (last != null && alarm.epochMillis() - last < reAlarmMs) {
             return false;
         }
-        lastMillis.remove(topic); // enters again as the youngest
+        lastMillis.remove(topic); // Removed first so that it is reinserted as the newest entry.
         lastMillis.put(topic, alarm.epochMillis());
         if (alarms.size() == MAX_ALARMS) {
             alarms.removeLast();
@@ -50,7 +54,7 @@ public final class AlarmLog {
         return true;
     }
 
-    /** A copy, newest first. */
+    /** Returns a copy of the alarms, newest first. */
     public synchronized List<Alarm> newestFirst() {
         return new ArrayList<>(alarms);
     }

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class AttackDetectors {
-    /** In the order of the counts of {@link WorkerWatch}, as are their tests. */
+    /**
+     * The alarm kind of each storm test. This list and {@code stormTests} are in the order of the counters in
+     * {@link WorkerWatch}.
+     */
     private static final List<AlarmKind> STORMS = List.of(
             AlarmKind.STALE_STORM,
             AlarmKind.DUPLICATE_STORM,
@@ -47,10 +50,10 @@ public final class AttackDetectors {
     }
 
     /**
-     * One round.
+     * Runs one round of detection.
      *
-     * @param samples every worker once that is not gone
-     * @param alarms takes what was noticed
+     * @param samples one sample of each worker that is still present
+     * @param alarms receives the alarms raised
      */
     public void sample(long nowMillis, Iterator<WorkerSample> samples, Consumer<Alarm> alarms) {
         round++;
@@ -148,7 +151,8 @@ public final class AttackDetectors {
                 watch.last.account, name -> new AccountWatch(config.newWithholdingTest(), round));
         account.round = round;
         boolean isBack = watch.firstRound == round && watch.last.seenBefore;
-        if (!isBack || account.firstRound == round) { // else the account has it from before the worker was gone
+        // Otherwise the account already counted this work before the worker's absence.
+        if (!isBack || account.firstRound == round) {
             account.expected += expected;
             account.blocks += blocks;
         }

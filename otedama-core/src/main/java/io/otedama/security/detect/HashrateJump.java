@@ -32,9 +32,9 @@ final class HashrateJump {
     private long activeMs;
 
     /**
-     * Takes what came in the last {@code passedMs}.
+     * Adds the shares and work of the last {@code elapsedMs}.
      *
-     * @return how many times the past rate is seen lately, 0 when that is no jump
+     * @return the ratio of the recent hashrate to the baseline, or 0 if there is no jump
      */
     double observe(JumpConfig config, long passedMs, double shares, double work) {
         boolean jumps = isJump(config, passedMs, shares, work);
@@ -59,17 +59,17 @@ final class HashrateJump {
         return PoissonTail.evidenceAbove(lateShares, tolerated) >= config.evidence();
     }
 
-    /** Work per millisecond in the past. */
+    /** Returns the baseline rate, in work per millisecond. */
     private double rate() {
         return (longWork - middleWork) / (seenMs(LONG_MS) - seenMs(MIDDLE_MS));
     }
 
-    /** Of a window, how much has been filled. */
+    /** Returns the effective time that an exponential window of the given length has observed. */
     private double seenMs(long windowMs) {
         return windowMs * -Math.expm1(-(double) activeMs / windowMs);
     }
 
-    /** After an alarm what is new becomes what is usual. */
+    /** Makes the recent rate the new baseline. Called after an alarm. */
     void accept() {
         double now = lateWork / SHORT_MS;
         longWork = now * seenMs(LONG_MS);

@@ -22,10 +22,10 @@ import java.util.Map;
  */
 @Internal
 public final class LoginEnumeration {
-    /** Addresses that are remembered. */
+    /** The maximum number of IP addresses tracked. */
     public static final int MAX_ADDRESSES = 10_000;
 
-    /** Accounts that are remembered of each. */
+    /** The maximum number of accounts tracked per IP address. */
     public static final int MAX_ACCOUNTS = 256;
 
     private static final int FIRST_ROOM = 4;
@@ -39,20 +39,20 @@ public final class LoginEnumeration {
         this.config = config;
     }
 
-    /** Somebody at that address has named an account, and was admitted or not. */
+    /** Records an admitted or rejected login to an account from an IP address. */
     public synchronized void onLogin(String address, String account, boolean admitted, long nowMillis) {
         Attempts attempts = byAddress.computeIfAbsent(address, a -> new Attempts());
         attempts.add(hash(account), admitted, nowMillis);
     }
 
-    /** A session from that address has had its first share credited. */
+    /** Records that the first share of a session from this IP address was credited. */
     public synchronized void onMined(String address, String account, long nowMillis) {
         Attempts attempts = byAddress.computeIfAbsent(address, a -> new Attempts());
         attempts.remove(hash(account));
         attempts.mined(nowMillis, config.windowMs());
     }
 
-    /** The addresses to alarm about, with how many accounts they tried in vain. */
+    /** Returns the IP addresses that warrant an alarm, each with its number of rejected or idle accounts. */
     public synchronized List<Suspect> suspects(long nowMillis) {
         List<Suspect> found = new ArrayList<>();
         byAddress.entrySet().removeIf(e -> e.getValue().isForgotten(nowMillis, config));

@@ -28,9 +28,9 @@ public final class PoissonTail {
     private PoissonTail() {}
 
     /**
-     * Evidence, in nats, that the mean is above {@code mean}.
+     * Returns the evidence, in nats, that the true mean is above {@code mean}.
      *
-     * @return 0 when {@code count} is not above it; infinite when the mean is 0 and the count is not
+     * @return 0 if {@code count} is not above {@code mean}; infinity if {@code mean} is 0 and the count is positive
      */
     public static double evidenceAbove(double count, double mean) {
         if (count <= mean) {

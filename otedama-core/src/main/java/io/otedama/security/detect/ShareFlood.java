@@ -24,8 +24,10 @@ public record ShareFlood(double perSecond, double evidence) {
     }
 
     /**
-     * @param shares in the window
-     * @param connections that brought them, at least 1
+     * Returns whether the share count significantly exceeds the tolerated rate.
+     *
+     * @param shares the worker's shares in the window
+     * @param connections the number of connections that submitted them, at least 1
      */
     public boolean isFlood(double shares, double connections) {
         double mean = perSecond * WINDOW_MS / 1e3 * Math.max(1, connections);

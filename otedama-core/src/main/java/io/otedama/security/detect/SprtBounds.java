@@ -25,10 +25,10 @@ public record SprtBounds(double upper, double lower) {
     }
 
     /**
-     * Wald's bounds.
+     * Returns Wald's bounds.
      *
-     * @param alpha chance that a true hypothesis is rejected
-     * @param beta chance that a true alternative is rejected
+     * @param alpha the probability of rejecting a true null hypothesis
+     * @param beta the probability of rejecting a true alternative hypothesis
      */
     public static SprtBounds wald(double alpha, double beta) {
         if (!(alpha > 0 && beta > 0 && alpha + beta < 1)) {
@@ -39,11 +39,11 @@ public record SprtBounds(double upper, double lower) {
     }
 
     /**
-     * Page's bounds for {@link WithholdingTest}: ln(1 + alternatives * expectedBlocks) and 0. That class says why honest work then
-     * contains at least so many expected blocks between two false alarms.
+     * Returns Page's bounds for {@link WithholdingTest}: ln(1 + alternatives * expectedBlocks) and 0. That class
+     * explains why honest mining then averages at least {@code expectedBlocks} expected blocks between false alarms.
      *
-     * @param expectedBlocks between two false alarms, on average, at least
-     * @param alternatives tested beside each other
+     * @param expectedBlocks the minimum mean number of expected blocks between two false alarms
+     * @param alternatives the number of alternative hypotheses tested in parallel
      */
     public static SprtBounds page(double expectedBlocks, int alternatives) {
         if (!(expectedBlocks > 0 && alternatives > 0)) {

@@ -18,7 +18,10 @@ package io.otedama.security.detect;
  * @param evidence the threshold in nats; the false positive probability is at most exp(-evidence)
  */
 public record StormTest(double least, double each, double floor, double factor, double evidence) {
-    /** Good shares that the rest of a pool has in addition, so that three shares are no majority. */
+    /**
+     * The number of good shares assumed for the rest of the pool in addition to its real ones, so that a few shares
+     * cannot dominate its rejection rate.
+     */
     static final double PRIOR_SHARES = 50;
 
     public StormTest {

@@ -41,7 +41,7 @@ import java.util.Arrays;
  * <p>The state is one double per alternative. Not thread-safe.
  */
 public final class WithholdingTest {
-    /** No alternative. */
+    /** Returned by {@link #observe} when no alternative has reached the upper bound. */
     public static final int NONE = -1;
 
     private final double[] withheld;
@@ -51,7 +51,9 @@ public final class WithholdingTest {
     private long found;
 
     /**
-     * @param withheld the parts that may be missing, each above 0 and at most 1
+     * Creates a test with one alternative hypothesis per fraction.
+     *
+     * @param withheld the withheld fractions of blocks to test for, each above 0 and at most 1
      */
     public WithholdingTest(SprtBounds bounds, double... withheld) {
         for (double part : withheld) {
@@ -68,10 +70,10 @@ public final class WithholdingTest {
     /**
      * Adds the shares credited since the last call.
      *
-     * @param expectedBlocks sum of d / D of the credited shares
+     * @param expectedBlocks the sum of d / D over the credited shares
      * @param blocks how many of them were blocks
-     * @return which alternative has reached the upper bound (the one that is furthest above it), {@link #NONE} for
-     *     none; all ratios are then reset
+     * @return the index of the alternative that is furthest above the upper bound, in which case all ratios are reset,
+     *     or {@link #NONE} if none has reached it
      */
     public int observe(double expectedBlocks, long blocks) {
         expected += expectedBlocks;
@@ -91,22 +93,22 @@ public final class WithholdingTest {
         return guilty;
     }
 
-    /** The withheld fraction that an alternative hypothesis assumes. */
+    /** Returns the withheld fraction that an alternative hypothesis assumes. */
     public double withheld(int alternative) {
         return withheld[alternative];
     }
 
-    /** The ratio of an alternative now, in nats. */
+    /** Returns the current log-likelihood ratio of an alternative, in nats. */
     public double ratio(int alternative) {
         return ratio[alternative];
     }
 
-    /** Blocks expected in all, since the test was made. */
+    /** Returns the total number of blocks expected since the test was created. */
     public double expectedBlocks() {
         return expected;
     }
 
-    /** Blocks found in all, since the test was made. */
+    /** Returns the total number of blocks found since the test was created. */
     public long foundBlocks() {
         return found;
     }

@@ -63,7 +63,7 @@ public record WorkerSample(
                 false);
     }
 
-    /** All shares it sent. */
+    /** Returns the total number of shares submitted, accepted or rejected. */
     public long shares() {
         return accepted + stale + duplicate + lowDifficulty + malformed + other;
     }

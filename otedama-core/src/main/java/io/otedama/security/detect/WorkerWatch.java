@@ -5,7 +5,7 @@ package io.otedama.security.detect;
  * thread-safe.
  */
 final class WorkerWatch {
-    /** Of the storms. */
+    /** The length of the exponential window for the storm tests. */
     static final long STORM_MS = 600_000;
 
     static final int STALE = 0;
@@ -13,7 +13,7 @@ final class WorkerWatch {
     static final int LOW_DIFFICULTY = 2;
     static final int MALFORMED = 3;
 
-    /** Every share, whatever became of it. */
+    /** The index of the counter of all shares, accepted or rejected. */
     static final int ALL = 4;
 
     static final int COUNTS = 5;
@@ -21,32 +21,36 @@ final class WorkerWatch {
     final WithholdingTest withholding;
     final HashrateJump jump = new HashrateJump();
 
-    /** Shares of the storm window. */
+    /** The decayed share counts in the storm window, by counter index. */
     final double[] recent = new double[COUNTS];
 
-    /** Shares of the flood window, and the connections that brought them. */
+    /**
+     * The decayed share count in the flood window. {@code connections} is the number of connections that submitted
+     * them.
+     */
     double floodShares;
 
     double connections;
     final LastSample last = new LastSample();
     private long lastMillis;
 
-    /** Blocks expected and found since the sample before. */
+    /** The blocks expected since the previous sample. {@code newBlocks} is the number found. */
     double newExpected;
 
     long newBlocks;
 
-    /** The round in which it was seen first. */
+    /** The round in which the worker was first sampled. */
     final long firstRound;
 
-    /** The round in which it was seen last. */
+    /** The round in which the worker was last sampled. */
     long round;
 
-    /** Result of the last {@link #advance}: how many times the usual work, 0 for no jump. */
+    /** The ratio of recent to usual hashrate found by the last {@link #advance}, or 0 if there was no jump. */
     double jumped;
 
     /**
-     * Its windows begin with this sample; blocks expected and found before, as the journal has them, count.
+     * Starts the windows at this sample. Blocks expected and found earlier, as recorded in the journal, count towards
+     * the withholding test.
      */
     WorkerWatch(WorkerSample first, WithholdingTest withholding, long nowMillis, long round) {
         this.firstRound = round;
@@ -58,7 +62,7 @@ final class WorkerWatch {
         this.newBlocks = first.blocks();
     }
 
-    /** What came since the sample before. */
+    /** Adds the activity since the previous sample. */
     void advance(WorkerSample now, long nowMillis, JumpConfig jumps) {
         long passedMs = Math.max(nowMillis - lastMillis, 0);
         lastMillis = nowMillis;
@@ -84,8 +88,11 @@ final class WorkerWatch {
         add(ALL, kept, shares);
         double keptFlood = Math.exp(-(double) passedMs / ShareFlood.WINDOW_MS);
         floodShares = floodShares * keptFlood + (double) shares;
-        connections =
-                Math.max(now.connections(), connections * keptFlood); // those that left have left their shares behind
+        connections = Math.max(
+                now.connections(),
+                connections
+                        * keptFlood); // The count decays with the window, because the shares of closed connections are
+                                      // still in it.
         jumped = jump.observe(jumps, passedMs, (double) now.accepted() - before.accepted, now.work() - before.work);
     }
 
