@@ -137,7 +137,7 @@ public final class Gateway implements PoolComponent {
             }
             made.ensureAdmin(parts.oneTimeKey());
         } catch (RuntimeException | Error e) {
-            SafeClose.close(this); // Vert.x's threads would keep the JVM alive
+            SafeClose.close(this); // Otherwise Vert.x's threads would keep the JVM alive.
             throw e;
         }
     }
@@ -146,7 +146,7 @@ public final class Gateway implements PoolComponent {
         Router router = Router.router(own);
         new HostRule(config.listen().getAddress(), config.origins(), config.addresses()).mountOn(router);
         routes.mountOn(router);
-        // without these Vert.x logs each request that it cannot route
+        // Without these handlers, Vert.x logs every request that it cannot route.
         return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::failed)
                 .errorHandler(
                         ProblemType.NOT_FOUND.status(),
@@ -155,7 +155,7 @@ public final class Gateway implements PoolComponent {
 
     private static void blame(HttpConnection connection, GuardedRequests door, Addresses addresses) {
         InetAddress peer = Addresses.of(connection.remoteAddress());
-        if (!addresses.isProxy(peer)) { // it passes on what others send
+        if (!addresses.isProxy(peer)) { // A proxy only forwards what its clients send.
             door.abused(peer);
         }
     }

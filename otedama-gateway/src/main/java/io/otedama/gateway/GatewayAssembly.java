@@ -86,7 +86,7 @@ final class GatewayAssembly implements AutoCloseable {
     private final AtomicBoolean ticking = new AtomicBoolean();
     private final long timer;
 
-    // the worker's own
+    // Accessed only by the periodic task.
     private Set<PoolControl.Alarm> alarmsSeen = Set.of();
 
     /**
@@ -115,7 +115,8 @@ final class GatewayAssembly implements AutoCloseable {
         this.api = new ApiRouter(routes(config, parts, views), terms);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, terms, clock, watch);
-        listeners = List.of(pictures, memory, events); // who is told last shows what the others know
+        // The event ring comes last, so that the other listeners are up to date when it publishes.
+        listeners = List.of(pictures, memory, events);
         listeners.forEach(pool::addListener);
         this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
@@ -193,7 +194,7 @@ final class GatewayAssembly implements AutoCloseable {
         return new PoolSource.About(shown.card(), shown.startedAt(), address, authenticator.published());
     }
 
-    /** Lets tests check that every route is documented and access-controlled. */
+    /** Returns all routes, so that tests can check that each is documented and access-controlled. */
     List<ApiRoute> routes() {
         return api.routes();
     }
@@ -202,14 +203,14 @@ final class GatewayAssembly implements AutoCloseable {
         return hub.clients();
     }
 
-    /** Event loop. */
+    /** Schedules the periodic tasks on a worker thread. Runs on the event loop. */
     private void tick() {
         if (ticking.compareAndSet(false, true) && !pools.offer(true, this::work)) {
-            ticking.set(false); // too busy: the next second is as good
+            ticking.set(false); // The workers are busy; try again on the next tick.
         }
     }
 
-    /** Worker thread, one at a time. */
+    /** Runs the periodic tasks on a worker thread. Never runs concurrently with itself. */
     private void work() {
         try {
             step(this::learnCredentials);
@@ -253,8 +254,8 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     /**
-     * Creates the first admin key. Called after the server has started, so that a failed start does not use up its one
-     * display.
+     * Creates the first admin key. Called after the server has started, so that a failed start does not waste the only
+     * time that the key is shown.
      */
     void ensureAdmin(@Nullable Consumer<String> oneTimeKey) {
         if (oneTimeKey != null && pool.elsewhere().isEmpty()) {

@@ -20,7 +20,10 @@ import java.util.ArrayDeque;
  * the connection's event loop.
  */
 final class RequestTurns extends ChannelDuplexHandler {
-    /** Queued header blocks and body chunks, two for each of 128 bodiless requests. One more closes the connection. */
+    /**
+     * The maximum number of queued header blocks and body chunks: two for each of 128 requests without a body.
+     * Exceeding it closes the connection.
+     */
     private static final int MAX_WAITING = 256;
 
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
@@ -33,12 +36,14 @@ final class RequestTurns extends ChannelDuplexHandler {
     }
 
     /**
+     * Adds this handler to a connection's pipeline.
+     *
      * @param tooMany called when the connection is closed for queueing too many requests
      */
     static void keepOn(HttpConnection connection, Runnable tooMany) {
         ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
         ChannelHandlerContext encoder = pipeline.context(HttpResponseEncoder.class);
-        if (encoder != null) { // else it is gone already
+        if (encoder != null) { // Without an encoder, the connection is already closed.
             pipeline.addAfter(encoder.name(), null, new RequestTurns(tooMany));
         }
     }

@@ -30,7 +30,7 @@ public final class AddressTable<T> {
         return action.apply(table.computeIfAbsent(source(address), s -> maker.get()));
     }
 
-    /** Addresses in it. */
+    /** Returns the number of entries. */
     synchronized int size() {
         return table.size();
     }

@@ -25,7 +25,8 @@ public record ApiKey(
         @Nullable Long lastUsedAt,
         @Nullable String maker) {
     public ApiKey {
-        scopes = Collections.unmodifiableSet(new TreeSet<>(scopes)); // whose order files and answers keep
+        // Sorted, so that files and responses list the scopes in a stable order.
+        scopes = Collections.unmodifiableSet(new TreeSet<>(scopes));
     }
 
     boolean isValidAt(long epochMillis) {

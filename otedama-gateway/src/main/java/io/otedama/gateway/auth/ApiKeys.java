@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * SHA-256 hash is stored; a slow password hash would add nothing. Thread-safe; creating and deleting block on disk I/O.
  */
 public final class ApiKeys {
-    /** How every key begins. */
+    /** The prefix of every key. */
     public static final String PREFIX = "otk_";
 
     /** The maximum number of keys. */
     public static final int MAX_KEYS = 1_000;
 
-    /** Longest name. */
+    /** The maximum length of a key's name. */
     public static final int MAX_NAME_CHARS = 100;
 
     private static final int ID_BYTES = 6;
@@ -56,9 +56,11 @@ public final class ApiKeys {
     }
 
     /**
-     * @param expiresAt milliseconds since 1970, or null
-     * @param maker id of the credential that it ends with, or null
-     * @throws PoolException when there are too many, or the disk does not take it; there is no such key then
+     * Creates and stores a key.
+     *
+     * @param expiresAt epoch milliseconds, or null for no expiry
+     * @param maker the ID of the creating credential, whose deletion also deletes this key; may be null
+     * @throws PoolException if the key limit is reached or the key cannot be saved; no key is created then
      */
     public Made make(
             String name,
@@ -75,7 +77,7 @@ public final class ApiKeys {
         return new Made(id, PREFIX + id + "_" + secret);
     }
 
-    /** Newest first. */
+    /** Returns all keys, newest first. */
     public List<ApiKey> list() {
         return store.list(false);
     }
@@ -93,8 +95,10 @@ public final class ApiKeys {
     }
 
     /**
-     * @param text as {@link Made#key}
-     * @throws RefusedException when it is not a valid key
+     * Verifies a key.
+     *
+     * @param text the complete key, as in {@link Made#key}
+     * @throws RefusedException if it is not a valid key
      */
     public Caller check(String text) {
         String id = idOf(text);
@@ -119,12 +123,12 @@ public final class ApiKeys {
         return end < 0 ? "" : text.substring(PREFIX.length(), end);
     }
 
-    /** Writes when keys and tokens were last used, if that is a minute old. Waits for the disk. */
+    /** Saves the last-used times of keys and tokens, at most once a minute. Blocks on disk I/O. */
     public void saveUse() {
         store.saveUse();
     }
 
-    /** Writes what is not on disk yet. */
+    /** Saves any unsaved changes. */
     public void close() {
         store.close();
     }

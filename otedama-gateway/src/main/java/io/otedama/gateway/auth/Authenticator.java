@@ -31,14 +31,15 @@ public final class Authenticator {
     private record Published(String keys, Tokens.Published tokens) {}
 
     /**
-     * @param directory null: nothing outlives the process
-     * @param poolName issuer and audience of tokens
-     * @throws io.otedama.error.PoolException when what is in the directory cannot be used
+     * @param directory where credentials are stored; null to keep them in memory only
+     * @param poolName the issuer and audience of tokens
+     * @throws io.otedama.error.PoolException if the files in the directory are unusable
      */
     public Authenticator(@Nullable Path directory, PoolClock clock, String poolName) {
         Path file = keyFile(directory);
         if (directory != null && file != null && Files.notExists(file)) {
-            Tokens.forgetAll(directory); // who deletes the keys wants to be rid of what they made as well
+            // Deleting the key file must also invalidate the tokens that those keys created.
+            Tokens.forgetAll(directory);
         }
         this.clock = clock;
         CredentialStore store = new CredentialStore(file, clock);
@@ -49,9 +50,9 @@ public final class Authenticator {
     }
 
     /**
-     * Reads what a start reads, and makes or deletes nothing.
+     * Reads the same files as at startup, without creating or deleting anything.
      *
-     * @throws PoolException when what is in the directory cannot be used
+     * @throws PoolException if the files in the directory are unusable
      */
     public static void requireReadable(Path directory) {
         CredentialStore store = new CredentialStore(keyFile(directory), PoolClock.system());
@@ -104,7 +105,7 @@ public final class Authenticator {
         return good.tokens;
     }
 
-    /** Makes a key for the operator when there is none, and shows it this once. */
+    /** Creates an admin key if there is none, and passes it to the callback, which is the only time it is revealed. */
     public void ensureAdmin(Consumer<String> oneTimeKey) {
         if (!good.store.hasAdmin()) {
             Set<Scope> all = Set.of(Scope.READ, Scope.ADMIN_READ, Scope.ADMIN_WRITE);

@@ -32,7 +32,7 @@ public record Caller(String id, @Nullable String subject, Set<Scope> scopes, lon
                 && wanted.stream().allMatch(scope -> has(scope) || (scope == Scope.MINER && has(Scope.READ)));
     }
 
-    /** True when this account's private data is the caller's own. */
+    /** Returns whether the caller may read this account's private data as its owner. */
     public boolean owns(String account) {
         return has(Scope.MINER) && account.equals(subject);
     }

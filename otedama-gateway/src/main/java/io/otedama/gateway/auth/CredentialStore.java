@@ -46,8 +46,8 @@ final class CredentialStore {
     private boolean deleted;
 
     /**
-     * @param path null: they live in memory
-     * @throws PoolException when there is a file and it cannot be used
+     * @param path the key file; null to keep credentials in memory only
+     * @throws PoolException if the file exists and is unusable
      */
     CredentialStore(@Nullable Path path, PoolClock clock) {
         this.clock = clock;
@@ -61,7 +61,7 @@ final class CredentialStore {
      *
      * @param hash the hash of a key's secret; null for a token, which is verified by its signature
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
+    @SuppressWarnings("ArrayRecordComponent") // Entries are never compared with equals.
     record Entry(
             @JsonUnwrapped ApiKey key,
             @JsonProperty("sha256") byte @Nullable [] hash) {
@@ -92,12 +92,15 @@ final class CredentialStore {
     }
 
     /**
-     * @param most of its kind, of those that have not expired
-     * @throws PoolException when there are too many, or the disk does not take it; it does not exist then
+     * Adds and saves a credential.
+     *
+     * @param most the maximum number of unexpired credentials of its kind
+     * @throws PoolException if the limit is reached or the change cannot be saved; nothing is added then
      */
     synchronized void add(Entry entry, int most) {
         long now = clock.epochMillis();
-        boolean full = count(entry.isToken()) >= most; // a key that is still known is told that it has expired
+        // Expired keys are kept while there is room, so that their users get an "expired" error.
+        boolean full = count(entry.isToken()) >= most;
         entries.values().removeIf(old -> (full || old.isToken()) && !old.key.isValidAt(now));
         if (count(entry.isToken()) >= most) {
             throw new PoolException("the limit of " + most + (entry.isToken() ? " tokens" : " keys")
@@ -126,18 +129,18 @@ final class CredentialStore {
         return !deleted;
     }
 
-    /** Never waits for the disk. */
+    /** Looks up a credential by ID. Never blocks on disk I/O. */
     Optional<Entry> find(String id) {
         return Optional.ofNullable(entries.get(id));
     }
 
-    /** True when it is there and has not expired. */
+    /** Returns whether the credential exists and has not expired. */
     boolean isGood(String id) {
         return find(id).filter(entry -> entry.key.isValidAt(clock.epochMillis()))
                 .isPresent();
     }
 
-    /** Newest first; of tokens those that have not expired. */
+    /** Returns the keys or the unexpired tokens, newest first. */
     synchronized List<ApiKey> list(boolean tokens) {
         long now = clock.epochMillis();
         return entries.values().stream()
@@ -147,7 +150,7 @@ final class CredentialStore {
                 .toList();
     }
 
-    /** True when some valid key can do the operator's work. */
+    /** Returns whether any valid key has the admin write scope. */
     synchronized boolean hasAdmin() {
         return hasAdmin(id -> true);
     }
@@ -213,7 +216,7 @@ final class CredentialStore {
         return found;
     }
 
-    /** Never waits for the disk. */
+    /** Updates a credential's last-used time. Never blocks on disk I/O. */
     void markUsed(String id) {
         long now = clock.epochMillis();
         if (entries.computeIfPresent(id, (i, e) -> new Entry(e.key.usedAt(now), e.hash)) != null) {
@@ -221,21 +224,21 @@ final class CredentialStore {
         }
     }
 
-    /** Writes when credentials were last used, if that is a minute old. Waits for the disk. */
+    /** Saves the last-used times, at most once a minute. Blocks on disk I/O. */
     synchronized void saveUse() {
         if (!isDeleted() && unsaved && clock.epochMillis() - savedMillis >= SAVE_MILLIS) {
             save();
         }
     }
 
-    /** Writes what is not on disk yet. */
+    /** Saves any unsaved changes. */
     synchronized void close() {
         if (!isDeleted() && unsaved) {
             save();
         }
     }
 
-    /** Deleting the file is how an operator invalidates every credential in it. */
+    /** Returns whether the key file has been deleted, which is how an operator invalidates every credential in it. */
     private boolean isDeleted() {
         if (!deleted && file.isGone()) {
             deleted = true;
@@ -255,7 +258,9 @@ final class CredentialStore {
         savedMillis = clock.epochMillis();
     }
 
-    /** As the file has them and {@link #of} takes them: hashes, and no secrets. */
+    /**
+     * Serializes the credentials in the file format, which {@link #of} also reads. It contains hashes but no secrets.
+     */
     synchronized byte[] content() {
         try {
             return JSON.writeValueAsBytes(new Content(1, entries.values()));

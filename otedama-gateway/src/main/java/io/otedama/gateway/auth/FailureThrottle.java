@@ -11,13 +11,13 @@ import java.time.Duration;
  * expire. Thread-safe.
  */
 public final class FailureThrottle {
-    /** Refused credentials after which an address waits, unless said otherwise. */
+    /** The default number of rejected credentials after which an address is throttled. */
     public static final int MAX_FAILURES = 10;
 
-    /** One is forgotten after this time. */
+    /** One failure expires after each such interval. */
     public static final Duration FORGET = Duration.ofSeconds(30);
 
-    /** Addresses remembered. */
+    /** The maximum number of addresses to track. */
     public static final int MAX_ADDRESSES = 10_000;
 
     private final PoolClock clock;
@@ -32,7 +32,9 @@ public final class FailureThrottle {
                 MAX_ADDRESSES, () -> new StrikeCounter(maxFailures, maxFailures, FORGET.toNanos(), clock.nanoTime()));
     }
 
-    /** Seconds to wait before a credential from there is looked at; 0: none. */
+    /**
+     * Returns the seconds that this address must wait before its next credential is checked; 0 if it is not throttled.
+     */
     public long waitSeconds(InetAddress address) {
         return table.with(
                 address, counter -> counter.verdict(clock.nanoTime()) == StrikeVerdict.CLOSE ? FORGET.toSeconds() : 0L);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A small file that only its owner may read and that is replaced atomically. Without a path, nothing is stored. */
 final class PrivateFile {
-    /** A larger one is not read. */
+    /** The maximum file size to read. */
     static final int MAX_BYTES = 8 << 20;
 
     private final @Nullable Path path;
@@ -23,7 +23,9 @@ final class PrivateFile {
     }
 
     /**
-     * @throws PoolException when it is there and cannot be read, or others can read it too
+     * Reads the file, if it exists.
+     *
+     * @throws PoolException if it cannot be read, or other users can read it too
      */
     synchronized Optional<byte[]> read() {
         if (path == null || !Files.exists(path)) {
@@ -43,7 +45,9 @@ final class PrivateFile {
     }
 
     /**
-     * @throws PoolException when it cannot be written; what was there before is still there
+     * Replaces the file atomically.
+     *
+     * @throws PoolException if it cannot be written; the previous content is then unchanged
      */
     synchronized void write(byte[] content) {
         if (path == null) {

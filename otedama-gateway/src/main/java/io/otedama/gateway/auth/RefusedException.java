@@ -8,7 +8,7 @@ public final class RefusedException extends PoolException {
 
     private final boolean guess;
 
-    /** The credential may be a guess. */
+    /** Creates an exception for a credential that may be a guess. */
     public RefusedException(String message) {
         this(message, true);
     }
@@ -18,7 +18,10 @@ public final class RefusedException extends PoolException {
         this.guess = guess;
     }
 
-    /** For a credential that this pool issued but that is no longer valid. It does not count as a guess. */
+    /**
+     * Creates an exception for a credential that this pool issued but that is no longer valid. It does not count as a
+     * guess.
+     */
     public static RefusedException outdated(String message) {
         return new RefusedException(message, false);
     }

@@ -25,14 +25,16 @@ public enum Scope {
         this.word = word;
     }
 
-    /** As it is written in tokens, requests and files. */
+    /** Returns the name used in tokens, requests and files. */
     @JsonValue
     public String word() {
         return word;
     }
 
     /**
-     * @throws IllegalArgumentException for a word that is no scope
+     * Parses scope names.
+     *
+     * @throws IllegalArgumentException for an unknown name
      */
     public static Set<Scope> parse(Collection<String> words) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
@@ -46,7 +48,7 @@ public enum Scope {
         return scopes;
     }
 
-    /** In the order of their declaration. */
+    /** Returns the names of the scopes, in declaration order. */
     public static List<String> words(Set<Scope> scopes) {
         return Arrays.stream(values()).filter(scopes::contains).map(Scope::word).toList();
     }

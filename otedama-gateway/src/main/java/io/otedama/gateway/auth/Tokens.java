@@ -35,15 +35,15 @@ import org.jspecify.annotations.Nullable;
  * Issues and verifies this pool's access tokens (JWT). Verification always uses ES256 and the pool's own key, whatever a
  * token's header claims. Thread-safe; issuing and revoking block on disk I/O.
  */
-@SuppressWarnings("JavaUtilDate") // the library's word for a time
+@SuppressWarnings("JavaUtilDate") // The JWT library represents times as Date.
 public final class Tokens {
     /** How far ahead the issuer's clock may be. Expiry has no such tolerance. */
     public static final Duration SKEW = Duration.ofSeconds(60);
 
-    /** No token lives longer. */
+    /** The maximum lifetime of a token. */
     public static final Duration MAX_LIFE = Duration.ofDays(30);
 
-    /** Longer ones are not looked at. */
+    /** The maximum token length; longer ones are rejected without being parsed. */
     public static final int MAX_CHARS = 4_096;
 
     /** The maximum number of valid tokens. */
@@ -53,7 +53,7 @@ public final class Tokens {
     private static final String REVOKED_FILE = "gateway-revoked.json";
     private static final String SCOPE = "scope";
 
-    /** Who made it. Tokens of versions that kept no list of them have none. */
+    /** The claim that names the creating credential. Tokens from versions that kept no token list lack it. */
     private static final String MAKER = "maker";
 
     private final ECKey key;
@@ -86,8 +86,10 @@ public final class Tokens {
     }
 
     /**
-     * @param directory where the key and the list of revoked tokens are; null: in memory
-     * @throws PoolException when what is there cannot be used
+     * Loads or creates the signing key and the revocation list.
+     *
+     * @param directory where they are stored; null to keep them in memory only
+     * @throws PoolException if the existing files are unusable
      */
     static Tokens open(
             CredentialStore store, @Nullable Path directory, PoolClock clock, String issuer, String audience) {
@@ -140,10 +142,12 @@ public final class Tokens {
     }
 
     /**
-     * @param life up to {@link #MAX_LIFE}
-     * @param maker id of the credential that it ends with
-     * @throws IllegalArgumentException when it lives for too long or not at all
-     * @throws PoolException when there are too many, or the disk does not take it; there is no such token then
+     * Issues a token.
+     *
+     * @param life its lifetime, up to {@link #MAX_LIFE}
+     * @param maker the ID of the creating credential, whose deletion also revokes this token
+     * @throws IllegalArgumentException if the lifetime is under a second or too long
+     * @throws PoolException if the token limit is reached or the token cannot be saved; no token is issued then
      */
     public Made make(Set<Scope> scopes, @Nullable String subject, Duration life, String maker) {
         if (life.toSeconds() < 1 || life.compareTo(MAX_LIFE) > 0) {
@@ -189,7 +193,7 @@ public final class Tokens {
         }
     }
 
-    /** Those that have not ended, newest first. */
+    /** Returns the tokens that are neither expired nor revoked, newest first. */
     public List<ApiKey> list() {
         return store.list(true);
     }
@@ -205,14 +209,17 @@ public final class Tokens {
         if (known.filter(entry -> !entry.isToken()).isPresent()) {
             return Set.of();
         }
-        if (known.map(entry -> entry.key().maker()).isEmpty()) { // it may come back from before there was a list
+        // A token that predates the token list would be adopted again on its next use.
+        if (known.map(entry -> entry.key().maker()).isEmpty()) {
             revoked.add(id, clock.epochMillis() + MAX_LIFE.plus(SKEW).toMillis());
         }
         return store.end(id, "");
     }
 
     /**
-     * @throws RefusedException when it is not a token of this pool, or not valid now
+     * Verifies a token.
+     *
+     * @throws RefusedException if this pool did not issue it, or it is not currently valid
      */
     public Caller check(String text) {
         if (text.length() > MAX_CHARS) {
@@ -227,7 +234,8 @@ public final class Tokens {
             }
             return caller(token.getJWTClaimsSet());
         } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
-            throw new RefusedException("the token cannot be read"); // no cause: it may quote the token
+            // The cause is omitted because it may quote the token.
+            throw new RefusedException("the token cannot be read");
         }
     }
 
@@ -282,8 +290,10 @@ public final class Tokens {
     }
 
     /**
-     * @param path null: a new one that ends with the process
-     * @throws PoolException when there is a file and it is not such a key
+     * Loads the signing key, or creates it.
+     *
+     * @param path the key file; null for a new key that is kept in memory only
+     * @throws PoolException if the file exists and does not hold a suitable key
      */
     private static ECKey loadOrMake(@Nullable Path path) {
         PrivateFile file = new PrivateFile(path);
@@ -302,8 +312,11 @@ public final class Tokens {
             return made;
         } catch (ParseException e) {
             throw new PoolException(
-                    "the token key cannot be read: delete gateway-token-key.json to generate a new one"); // no cause:
-            // it quotes
+                    "the token key cannot be read: delete gateway-token-key.json to generate a new one"); // The cause
+                                                                                                          // is omitted
+                                                                                                          // because it
+                                                                                                          // may quote
+                                                                                                          // the key.
         } catch (JOSEException e) {
             throw new PoolException("Failed to generate a token signing key", e);
         }
@@ -321,7 +334,7 @@ public final class Tokens {
 
         private final int maxTokens;
 
-        /** When each would have expired, milliseconds since 1970, by id. */
+        /** The time at which each revoked token would have expired, in epoch milliseconds, by ID. */
         private final Map<String, Long> untilById;
 
         RevokedTokens(@Nullable Path path, PoolClock clock, int maxTokens) {
@@ -342,7 +355,7 @@ public final class Tokens {
             }
         }
 
-        /** Takes over the revocation list that a pool on another host has published. */
+        /** Imports the revocation list that a pool on another host has published. */
         synchronized void learn(Map<String, Long> published) {
             untilById.putAll(published);
         }
@@ -356,8 +369,10 @@ public final class Tokens {
         }
 
         /**
-         * @param untilMillis when no token of that id can be valid any more
-         * @throws PoolException when the list is full, or the disk does not take it
+         * Adds a token ID and saves the list.
+         *
+         * @param untilMillis the time after which no token with that ID can be valid
+         * @throws PoolException if the list is full or cannot be saved
          */
         synchronized void add(String id, long untilMillis) {
             long now = clock.epochMillis();

@@ -38,13 +38,15 @@ public final class AccessRule {
         return HostRule.mayBeRebound(request) ? new AccessRule(open, site, names, true) : this;
     }
 
-    /** An account or worker as the pool knows it, from any spelling that a login takes. */
+    /** Returns the canonical name of an account or worker, given any spelling that a login accepts. */
     public String known(String typed) {
         return names.apply(typed);
     }
 
     /**
-     * @param account whose private data it is, or null
+     * Returns whether the caller has the permission.
+     *
+     * @param account the account whose private data is requested, or null
      */
     public boolean allows(Permission need, Caller caller, @Nullable String account) {
         return switch (need) {
@@ -76,8 +78,10 @@ public final class AccessRule {
     }
 
     /**
-     * @param account whose private data it is, or null
-     * @throws ProblemException when the caller may not
+     * Checks that the caller has the permission.
+     *
+     * @param account the account whose private data is requested, or null
+     * @throws ProblemException if access is denied
      */
     public void require(Permission need, Caller caller, @Nullable String account) {
         if (allows(need, caller, account)) {

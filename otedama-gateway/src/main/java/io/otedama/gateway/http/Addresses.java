@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class Addresses {
     private static final String FORWARDED = "X-Forwarded-For";
 
-    /** With a port some write {@code 192.0.2.1:443} or {@code [2001:db8::1]:443}. */
+    /** Matches one entry. Some proxies add a port, as in {@code 192.0.2.1:443} or {@code [2001:db8::1]:443}. */
     private static final Pattern ENTRY = Pattern.compile("^(?:\\[([^\\]]+)](?::\\d+)?|([0-9.]+):\\d+|([^\\[\\]]+))$");
 
     /** The headers by which reverse proxies name their client. */
@@ -40,7 +40,7 @@ public final class Addresses {
         this.proxies = List.copyOf(proxies);
     }
 
-    /** Whose request it is. */
+    /** Returns the address of the client that sent the request. */
     public InetAddress of(HttpServerRequest request) {
         InetAddress address = of(request.remoteAddress());
         List<String> entries = isProxy(address) ? entries(request) : List.of();
@@ -57,7 +57,10 @@ public final class Addresses {
         return address;
     }
 
-    /** Returns whether a reverse proxy that is not trusted has forwarded this request. Logs the first such proxy nearby. */
+    /**
+     * Returns whether an untrusted reverse proxy has forwarded this request. Logs the first such proxy that is on
+     * loopback or a private network.
+     */
     boolean isFromUnlistedProxy(HttpServerRequest request) {
         if (PROXY_HEADERS.stream().noneMatch(request.headers()::contains)) {
             return false;
@@ -76,7 +79,7 @@ public final class Addresses {
         return true;
     }
 
-    /** Each proxy adds whom it has heard, so the newest is last. */
+    /** Returns the {@code X-Forwarded-For} entries, newest first. Each proxy appends the address of its own peer. */
     private static List<String> entries(HttpServerRequest request) {
         List<String> entries = new ArrayList<>();
         for (String line : request.headers().getAll(FORWARDED)) {
@@ -92,22 +95,23 @@ public final class Addresses {
             return null;
         }
         try {
-            String host = matcher.replaceFirst("$1$2$3"); // one of them has matched
+            String host = matcher.replaceFirst("$1$2$3"); // Exactly one of the groups has matched.
             return InetAddress.getByAddress(AddressRange.parse(host).firstAddress());
         } catch (IllegalArgumentException | UnknownHostException e) {
             return null;
         }
     }
 
-    /** Whether requests from there are others'. */
+    /** Returns whether the address is a trusted reverse proxy. */
     public boolean isProxy(InetAddress address) {
         return proxies.stream().anyMatch(network -> network.contains(address));
     }
 
-    /** The peer's; loopback for one without, such as a Unix socket. */
+    /** Returns the peer's IP address, or loopback if it has none, as with a Unix socket. */
     public static InetAddress of(@Nullable SocketAddress peer) {
         try {
-            return InetAddress.getByName(peer == null ? null : peer.hostAddress()); // numbers, so nobody is asked
+            // The address is numeric, so there is no DNS lookup.
+            return InetAddress.getByName(peer == null ? null : peer.hostAddress());
         } catch (UnknownHostException e) {
             return InetAddress.getLoopbackAddress();
         }

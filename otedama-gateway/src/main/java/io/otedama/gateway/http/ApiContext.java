@@ -52,7 +52,7 @@ public record ApiContext(
         return addresses.isFromUnlistedProxy(request) ? limit.forwardedWaitNs(client) : limit.waitNs(client);
     }
 
-    /** A token bucket for each address that asked lately. */
+    /** Creates a rate limiter with one token bucket per recently seen address. */
     public static RequestLimit perAddress(HttpLimits limits, PoolClock clock) {
         AddressTable<TokenBucket> buckets = new AddressTable<>(
                 HttpLimits.MAX_ADDRESSES,

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 
 /** Checks a request on the event loop, runs its handler on a worker thread, and writes the response back on the event loop. */
 final class ApiDispatcher {
-    /** Parameters of paths that say whom a request is about; the guard's routes look at the name as it was typed, too. */
+    /** The path parameters that name an account or worker. The guard's routes also use the name as it was typed. */
     private static final List<String> NAMES = List.of("account", "name");
 
     private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.US_ASCII);
     private static final Logger LOG = LoggerFactory.getLogger(ApiDispatcher.class);
     private static final String BEARER = "Bearer ";
 
-    /** A login at a reverse proxy, which hands it on. */
+    /** Basic credentials are meant for a reverse proxy, which may forward the header. */
     private static final String BASIC = "Basic ";
 
     private static final int MAX_CREDENTIAL_CHARS = 4_200;
@@ -45,13 +45,13 @@ final class ApiDispatcher {
         this.terms = terms;
     }
 
-    /** Event loop. */
+    /** Checks a request and queues it for a worker thread. Runs on the event loop. */
     void handle(RoutingContext context, ApiRoute route) {
         try {
             HttpServerRequest request = context.request();
             InetAddress address = terms.addresses().of(request);
-            boolean probe =
-                    route.need() == Permission.OPEN; // never told to come back later, nor kept waiting by others
+            boolean probe = route.need()
+                    == Permission.OPEN; // Health probes are never rate-limited or queued behind other requests.
             String credential = credential(request, probe);
             ProblemException tooOften = probe ? null : tooOften(request, address);
             if (tooOften != null
@@ -77,14 +77,14 @@ final class ApiDispatcher {
             }
         } catch (ProblemException e) {
             ReplyWriter.refuse(context, e);
-        } catch (IllegalArgumentException e) { // a query that cannot be decoded
+        } catch (IllegalArgumentException e) { // The query cannot be decoded.
             ProblemException bad = ApiRequest.bad("The request's path or query is malformed");
             ReplyWriter.write(context, ReplyWriter.render(bad, "/"));
         }
     }
 
     /**
-     * The client that sent a request, and whether it has exceeded its rate limit.
+     * A request, its client, and the result of the rate limit check.
      *
      * @param tooOften the error to return because the client exceeded its rate limit, unless it presents a valid
      *     credential
@@ -97,10 +97,10 @@ final class ApiDispatcher {
             AccessRule access) {}
 
     /**
-     * What was sent. Event loop.
+     * Returns the request body. Runs on the event loop.
      *
-     * @return null for what changes nothing
-     * @throws ProblemException when it is said to be something else than JSON
+     * @return null for a read-only route
+     * @throws ProblemException if the content type is not JSON
      */
     private static byte @Nullable [] body(RoutingContext context, ApiRoute route) {
         if (route.isRead()) {
@@ -145,7 +145,7 @@ final class ApiDispatcher {
         throw new ProblemException(ProblemType.UNAUTHORIZED, "Write: Authorization: Bearer …");
     }
 
-    /** Worker thread. */
+    /** Authenticates and authorizes the request, runs its handler and renders the response. Runs on a worker thread. */
     private ReplyWriter.Rendered work(
             Asked asked,
             ApiRoute route,
@@ -179,7 +179,7 @@ final class ApiDispatcher {
     private Caller caller(Asked asked, ApiRoute route) {
         boolean probe = route.need() == Permission.OPEN;
         if (asked.credential == null || (probe && !terms.authenticator().isListed(asked.credential))) {
-            return Caller.ANYBODY; // signatures of strangers would cost those who ask for the pool's health their time
+            return Caller.ANYBODY; // Verifying the signatures of unknown tokens would delay other health probes.
         }
         try {
             return terms.caller(asked.credential, asked.address);
@@ -191,7 +191,10 @@ final class ApiDispatcher {
         }
     }
 
-    /** Who changed what: the whole order, as far as it fits into a line, and what came of it. */
+    /**
+     * Writes the audit log entry for a change: the caller, the request with its body truncated to one line, and the
+     * outcome.
+     */
     private static void log(HttpServerRequest asked, @Nullable JsonNode body, Caller caller, Reply reply) {
         String order = body == null || body.isEmpty() ? "" : " " + body;
         LOG.info(

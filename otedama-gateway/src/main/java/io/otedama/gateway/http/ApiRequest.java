@@ -38,10 +38,10 @@ public record ApiRequest(
         Caller caller,
         AccessRule access,
         CoinList coins) {
-    /** Rows of a page unless said otherwise. */
+    /** The default page size. */
     public static final int DEFAULT_LIMIT = 50;
 
-    /** Longest text that a query or a body may search or explain with. */
+    /** The maximum length of a search term or reason in a query or body. */
     public static final int MAX_TEXT_CHARS = 256;
 
     public ApiRequest {
@@ -54,7 +54,7 @@ public record ApiRequest(
         return caller.has(Scope.READ) || caller.has(Scope.ADMIN_READ);
     }
 
-    /** A parameter that the route's path has. */
+    /** Returns a path parameter, which the route must declare. */
     public String param(String name) {
         return Objects.requireNonNull(path.get(name), () -> "the route has no parameter " + name);
     }
@@ -67,7 +67,7 @@ public record ApiRequest(
         return Optional.ofNullable(value).filter(v -> !v.isEmpty());
     }
 
-    /** One of these words, the first one unless another was asked for. */
+    /** Returns a query parameter that must be one of the given choices. The first choice is the default. */
     public String word(String name, List<String> words) {
         String value = text(name).orElse(words.get(0));
         if (!words.contains(value)) {
@@ -82,7 +82,7 @@ public record ApiRequest(
                         .orElseThrow(() -> bad(name + " is not a whole number")));
     }
 
-    /** Rows of a page. */
+    /** Returns the requested page size. */
     public int limit() {
         long limit = number("limit").orElse((long) DEFAULT_LIMIT);
         if (limit < 1 || limit > PoolQuery.MAX_PAGE) {
@@ -96,18 +96,18 @@ public record ApiRequest(
     }
 
     /**
-     * The coin that the query names by ticker or chain; the pool's own when it names none.
+     * Returns the coin that the query names by ticker or chain, or the pool's main coin if it names none.
      *
-     * @throws ProblemException when the pool does not earn it; names those that it mines along
+     * @throws ProblemException if the pool does not mine that coin; the message lists the merge-mined ones
      */
     public CoinViews coin() {
         return coinAmong(coins.all()).orElseGet(coins::own);
     }
 
     /**
-     * Empty when the query names none.
+     * Returns the candidate that the query names, or empty if it names no coin.
      *
-     * @throws ProblemException when it is not among these
+     * @throws ProblemException if the named coin is not among the candidates
      */
     public Optional<CoinViews> coinAmong(List<CoinViews> among) {
         return text(ApiRoute.COIN)
@@ -126,9 +126,9 @@ public record ApiRequest(
     }
 
     /**
-     * The store of {@link #coin}.
+     * Returns the query store of {@link #coin}.
      *
-     * @throws ProblemException when there is none
+     * @throws ProblemException if there is none
      */
     public PoolQuery store() {
         return coin().query()
@@ -137,10 +137,10 @@ public record ApiRequest(
     }
 
     /**
-     * The page that is asked for of a store's rows.
+     * Returns the requested page of a store's rows.
      *
-     * @param question gives rows newest first, from before a number, up to a limit
-     * @param number that pages go by
+     * @param question fetches rows newest first, given an exclusive upper key and a limit
+     * @param number extracts the key that pages are ordered by
      */
     public <T> Page<T> rows(BiFunction<Long, Integer, List<T>> question, ToLongFunction<T> number) {
         String cursor = cursor();
@@ -149,21 +149,22 @@ public record ApiRequest(
                 : page(() -> Long.parseLong(Cursor.parts(cursor, 1).get(0)));
         int limit = limit();
         List<T> rows = question.apply(before, limit);
-        // a full last page is followed by an empty one: asking for one row more would double the pages that are cached
+        // A full last page is followed by an empty one, because fetching one extra row would double the number of
+        // cached pages.
         return rows.size() < limit
                 ? Page.whole(rows)
                 : new Page<>(rows, Cursor.of(Long.toString(number.applyAsLong(rows.get(rows.size() - 1)))));
     }
 
-    /** The page of a list whose cursor may be of another one, or none at all. */
+    /** Runs a paging operation, and reports an invalid or foreign cursor as a bad request. */
     public static <T> T page(Supplier<T> list) {
-        // a refusal speaks of what is in a cursor, which is nobody's business
+        // The original error describes the cursor's content, which is internal.
         return Calls.parsed(list)
                 .orElseThrow(() ->
                         bad("The cursor does not belong to this list and sort order: leave it out for the first page"));
     }
 
-    /** What an action makes of arguments that may be wrong. */
+    /** Runs an action, and reports its IllegalArgumentException as a bad request. */
     public static <T> T valid(Supplier<T> action) {
         try {
             return action.get();
@@ -172,12 +173,12 @@ public record ApiRequest(
         }
     }
 
-    /** A text of the body. */
+    /** Returns a required string field of the body. */
     public String bodyText(String name, int maxChars) {
         return optionalBodyText(name, maxChars).orElseThrow(() -> bad("the body needs a string '" + name + "'"));
     }
 
-    /** A decimal number of the body, as a text or as a number: people write both. */
+    /** Returns a decimal field of the body as text. Clients send it either as a string or as a number. */
     public String bodyDecimal(String name, int maxChars) {
         JsonNode node = node(name);
         return node != null && node.isNumber() ? node.asText() : bodyText(name, maxChars);
@@ -195,7 +196,7 @@ public record ApiRequest(
                 .map(JsonNode::longValue);
     }
 
-    /** What the body says in {@code seconds}. */
+    /** Returns the body's {@code seconds} field as a duration. */
     public Duration bodySeconds(Duration most) {
         long seconds = bodyNumber("seconds").orElse(0L);
         if (seconds < 1 || seconds > most.toSeconds()) {
@@ -204,14 +205,14 @@ public record ApiRequest(
         return Duration.ofSeconds(seconds);
     }
 
-    /** True or false; false when the body does not say. */
+    /** Returns a boolean field of the body, or false if it is absent. */
     public boolean bodyFlag(String name) {
         return field(name, "true or false", JsonNode::isBoolean)
                 .map(JsonNode::booleanValue)
                 .orElse(false);
     }
 
-    /** A list of texts of the body. */
+    /** Returns a required body field that is a list of strings. */
     public List<String> bodyTexts(String name, int maxTexts) {
         JsonNode node = node(name);
         if (node == null || !node.isArray() || node.size() > maxTexts) {
@@ -243,7 +244,7 @@ public record ApiRequest(
         return amounts;
     }
 
-    /** Empty when the body does not say; a value of another form is refused. */
+    /** Returns a body field, or empty if it is absent. A value of the wrong type is rejected. */
     private Optional<JsonNode> field(String name, String form, Predicate<JsonNode> hasForm) {
         JsonNode node = node(name);
         if (node != null && !hasForm.test(node)) {
@@ -256,7 +257,7 @@ public record ApiRequest(
         return body == null ? null : body.get(name);
     }
 
-    /** An error about what the client sent. */
+    /** Creates a 400 Bad Request error. */
     public static ProblemException bad(String detail) {
         return new ProblemException(ProblemType.BAD_REQUEST, detail);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record ApiRoute(
         String method, String path, Permission need, List<String> keys, List<String> query, Handler handler) {
-    /** Parameter that names the coin which a query is about. */
+    /** The query parameter that selects a coin. */
     public static final String COIN = "coin";
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-zA-Z]+)}");
@@ -36,24 +36,28 @@ public record ApiRoute(
     }
 
     /**
-     * @param view becomes the JSON of the answer
+     * Creates a GET route.
+     *
+     * @param view computes the object that is serialized as the JSON response
      */
     public static ApiRoute get(String path, Permission need, Function<ApiRequest, Object> view) {
         return read(path, need, request -> Reply.ok(view.apply(request)));
     }
 
-    /** A list that comes whole. */
+    /** Creates a GET route for a list that is not paginated. */
     public static ApiRoute list(String path, Permission need, Function<ApiRequest, List<?>> items) {
         return get(path, need, request -> Page.whole(items.apply(request)));
     }
 
-    /** For an answer that is no JSON, or has a status of its own. */
+    /** Creates a GET route whose response is not JSON or has its own status code. */
     public static ApiRoute read(String path, Permission need, Handler handler) {
         return new ApiRoute("GET", path, need, List.of(), List.of(), handler);
     }
 
     /**
-     * @param keys none: an order without further words
+     * Creates a POST route.
+     *
+     * @param keys the allowed body fields; empty if it takes no body
      */
     public static ApiRoute post(String path, List<String> keys, Handler handler) {
         return new ApiRoute("POST", path, Permission.ADMIN_WRITE, keys, List.of(), handler);
@@ -67,18 +71,18 @@ public record ApiRoute(
         return new ApiRoute("DELETE", path, Permission.ADMIN_WRITE, List.of(), List.of(), handler);
     }
 
-    /** The same, whose query may have these parameters as well. */
+    /** Returns a copy that also accepts these query parameters. */
     public ApiRoute taking(String... parameters) {
         List<String> all = Stream.concat(query.stream(), Stream.of(parameters)).toList();
         return new ApiRoute(method, path, need, keys, all, handler);
     }
 
-    /** The same, a list that comes in pages. */
+    /** Returns a copy that accepts the pagination parameters. */
     public ApiRoute inPages() {
         return taking("limit", "cursor");
     }
 
-    /** The same, which minds what coin the query names. */
+    /** Returns a copy that accepts the {@code coin} parameter. */
     public ApiRoute withCoins() {
         return taking(COIN);
     }
@@ -88,32 +92,32 @@ public record ApiRoute(
         return query.contains(COIN);
     }
 
-    /** In the form of another pool's program, and so outside this API. */
+    /** Returns whether this route imitates the API of other pool software, and so is not part of this API. */
     public boolean isForeign() {
         return !path.startsWith("/api/v1/") && !path.equals("/metrics") && need != Permission.OPEN;
     }
 
-    /** Changes nothing. */
+    /** Returns whether the route is read-only. */
     public boolean isRead() {
         return method.equals("GET");
     }
 
-    /** The same with another answer. */
+    /** Returns a copy with another handler. */
     public ApiRoute answeredBy(Handler other) {
         return new ApiRoute(method, path, need, keys, query, other);
     }
 
-    /** A JSON object. */
+    /** Returns whether the route takes a JSON object as its body. */
     public boolean takesBody() {
         return !keys.isEmpty();
     }
 
-    /** The path as a Vert.x route: {@code /api/v1/blocks/:hash}. */
+    /** Returns the path in Vert.x notation, such as {@code /api/v1/blocks/:hash}. */
     public String routerPath() {
         return PARAMETER.matcher(path).replaceAll(":$1");
     }
 
-    /** True when a request's path is this one. */
+    /** Returns whether a request's path matches this route. */
     public boolean matches(String requestPath) {
         return Pattern.matches(PARAMETER.matcher(path).replaceAll("[^/]+"), requestPath);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Mounts the API's routes on a Vert.x router, with CORS handling and problem responses for unknown paths and methods. */
 public final class ApiRouter {
-    /** Paths that belong to the gateway, beside {@code /}. */
+    /** The paths that belong to the gateway, in addition to {@code /}. */
     private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
 
     private final List<ApiRoute> routes;
@@ -30,14 +30,15 @@ public final class ApiRouter {
 
     public void mountOn(Router router) {
         ApiDispatcher dispatcher = new ApiDispatcher(terms);
-        List<String> corsOrigins = terms.origins().allowed(); // whose pages may read; none: CORS is off
+        // The origins that may read from a browser. If there are none, CORS is off.
+        List<String> corsOrigins = terms.origins().allowed();
         if (!corsOrigins.isEmpty()) {
             CorsHandler cors = cors(corsOrigins);
             router.routeWithRegex("/(api|users|pool)/.*").handler(context -> {
                 String origin = context.request().getHeader("Origin");
                 if (origin != null && corsOrigins.contains(origin)) {
                     cors.handle(context);
-                } else { // its own pages send an origin too
+                } else { // The gateway's own pages also send an Origin header.
                     context.next();
                 }
             });
@@ -62,7 +63,7 @@ public final class ApiRouter {
                 .maxAgeSeconds(600);
     }
 
-    /** After everything else that has a path. */
+    /** Mounts the fallback for unknown paths and methods. Call after all other routes have been mounted. */
     public void mountRest(Router router) {
         for (String path : OWN) {
             router.route(path).handler(this::nothingHere).failureHandler(ApiRouter::failed);
@@ -95,7 +96,7 @@ public final class ApiRouter {
         ReplyWriter.refuse(context, problem);
     }
 
-    /** Answers a request that cannot be read, and ends its connection. */
+    /** Responds to a malformed request and closes its connection. */
     public static void failed(RoutingContext context) {
         if (context.statusCode() == ProblemType.BODY_TOO_LARGE.status()) {
             end(
@@ -108,7 +109,7 @@ public final class ApiRouter {
         }
     }
 
-    /** What may still come on this connection is not read. */
+    /** Sends the error and closes the connection, without reading the rest of the request. */
     private static void end(RoutingContext context, ProblemException problem) {
         context.response().putHeader("Connection", "close");
         context.response().endHandler(ended -> context.request().connection().close());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * so idle connections cannot lock out other clients or health probes. Thread-safe.
  */
 public final class ConnectionWatch {
-    /** Between two looks at everybody. */
+    /** The interval between timeout checks. */
     public static final long SWEEP_MILLIS = 500;
 
     private final HttpLimits limits;
@@ -48,7 +48,7 @@ public final class ConnectionWatch {
         this.proxies = new AddressCounter(limits.maxConnections(), limits.maxConnections());
     }
 
-    /** Counts a new connection, or ends it. */
+    /** Admits and counts a new connection, or closes it. */
     public void onConnection(HttpConnection connection) {
         InetAddress address = Addresses.of(connection.remoteAddress());
         if (!proxy.test(address) && !welcome.test(address)) {
@@ -110,7 +110,10 @@ public final class ConnectionWatch {
         }
     }
 
-    /** Its headers are there: time for the rest, and for the next one's. */
+    /**
+     * Restarts the deadline when a request's headers have arrived. It covers the rest of this request and the next
+     * request's headers.
+     */
     public synchronized void onRequest(HttpConnection connection) {
         Watched watched = open.remove(connection);
         if (watched != null) {
@@ -123,7 +126,7 @@ public final class ConnectionWatch {
         open.computeIfPresent(connection, (c, w) -> new Watched(w.address, true, 0));
     }
 
-    /** Ends those that are late. */
+    /** Closes the connections whose deadline has passed. */
     public void sweep() {
         late().forEach(HttpConnection::close);
     }
@@ -136,7 +139,7 @@ public final class ConnectionWatch {
                 .toList();
     }
 
-    /** Connections open now. */
+    /** Returns the number of open connections. */
     public int connections() {
         return counter.total() + proxies.total();
     }

@@ -15,25 +15,27 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("removal")
 final class GivenKeys {
-    /** Programs ask for the first page with the cursor that they have not got yet, and forms send an empty search field. */
+    /** Clients request the first page with an empty cursor, and forms send an empty search field. */
     private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");
 
     private GivenKeys() {}
 
     /**
-     * @param query in the order given
-     * @param body an object, or null
-     * @throws ProblemException which names the key, and the one that was probably meant
+     * Validates the query parameters and body fields.
+     *
+     * @param query the parameters, in request order
+     * @param body a JSON object, or null
+     * @throws ProblemException naming the offending key and the one that was probably meant
      */
     static void requireUnderstood(ApiRoute route, List<Map.Entry<String, String>> query, @Nullable JsonNode body) {
         if (route.need() == Permission.OPEN) {
-            return; // whoever asks whether the pool lives is answered, whatever else is in the address
+            return; // Health probes always get a response, whatever their query contains.
         }
         Set<String> seen = new HashSet<>();
         for (Map.Entry<String, String> given : query) {
             String key = given.getKey();
             if (route.isForeign() && !key.equals(ApiRoute.COIN)) {
-                continue; // apps add a query to keep caches away, which those programs pass over
+                continue; // Apps add cache-busting parameters, which the imitated pool software ignores.
             }
             if (!route.query().contains(key)) {
                 throw unknownInQuery(key, route);
@@ -51,7 +53,7 @@ final class GivenKeys {
                     throw unknownInBody(key, route);
                 }
             });
-            // null is not the same as nothing said: whoever sends it had something in mind
+            // An explicit null is not the same as an omitted field: the client meant something by it.
             for (Map.Entry<String, JsonNode> field : body.properties()) {
                 if (field.getValue().isNull()) {
                     throw ApiRequest.bad("'" + field.getKey() + "' is null: give it a value, or leave it out");
@@ -84,9 +86,9 @@ final class GivenKeys {
     }
 
     /**
-     * The likeliest of the keys that there are, as the end of a sentence.
+     * Returns a "Did you mean" suffix with the closest valid key, or an empty string.
      *
-     * @param key as it was written; a long one is none of them
+     * @param key the key as it was sent; an overlong one gets no suggestion
      */
     private static String meant(String key, List<String> known) {
         return shown(key).equals(key)

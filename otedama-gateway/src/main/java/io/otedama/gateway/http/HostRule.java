@@ -36,8 +36,8 @@ public final class HostRule {
     private final Addresses addresses;
 
     /**
-     * @param listen where the gateway listens
-     * @param origins of pages that may read: their hosts are names of this gateway, behind a proxy for instance
+     * @param listen the gateway's bind address
+     * @param origins the allowed origins; their hosts count as names of this gateway, for example behind a proxy
      */
     public HostRule(InetAddress listen, List<String> origins, Addresses addresses) {
         this.local = listen.isLoopbackAddress();
@@ -47,7 +47,7 @@ public final class HostRule {
         this.addresses = addresses;
     }
 
-    /** Before every other route. */
+    /** Mounts this check. Call before mounting any other route. */
     public void mountOn(Router router) {
         router.route().handler(this::check);
     }
@@ -88,16 +88,19 @@ public final class HostRule {
         return isPrivate && !addresses.isProxy(peer) && (hostPort < 0 ? HTTP_PORT : hostPort) == listenPort;
     }
 
-    /** Returns whether this name is the operator's, or one that no web site can have. */
+    /** Returns whether the host is one of the operator's names, or a name that no web site can have. */
     boolean isKnown(@Nullable String host) {
         if (host == null || host.indexOf('.') < 0) {
-            return true; // nobody can own a name without a dot
+            return true; // A name without a dot cannot be registered.
         }
         String name = host.toLowerCase(Locale.ROOT);
         return isAddress(name) || LOCAL_DOMAINS.stream().anyMatch(name::endsWith) || known.contains(name);
     }
 
-    /** Names in which nothing but digits and dots, or a colon, occurs cannot be registered. */
+    /**
+     * Returns whether the host looks like an IP address: only digits and dots, or containing a colon. Such names cannot
+     * be registered.
+     */
     private static boolean isAddress(String host) {
         return host.indexOf(':') >= 0 || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
     }

@@ -30,10 +30,10 @@ public record HttpLimits(
         int maxLiveClients,
         Duration headerTimeout,
         Duration requestTimeout) {
-    /** Largest body of a request. */
+    /** The maximum size of a request body. */
     public static final int MAX_BODY_BYTES = 64 << 10;
 
-    /** All headers of a request together. */
+    /** The maximum total size of a request's headers. */
     public static final int MAX_HEADER_BYTES = 16 << 10;
 
     /** The maximum length of the request line. */

@@ -29,9 +29,9 @@ public final class Json {
                             .build())
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY) // which of the two was meant?
+            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY) // A duplicate key is ambiguous.
             .setVisibility(
-                    PropertyAccessor.IS_GETTER, Visibility.NONE) // what a view can tell of itself is not part of it
+                    PropertyAccessor.IS_GETTER, Visibility.NONE) // A view's is-methods are helpers, not JSON fields.
             .addMixIn(PoolControl.Ban.class, Moments.class)
             .addMixIn(PoolControl.StandingEvent.class, Moments.class)
             .addMixIn(PoolControl.Alarm.class, Moments.class)
@@ -46,7 +46,7 @@ public final class Json {
     @JsonNaming(MomentNames.class)
     private interface Moments {}
 
-    @SuppressWarnings("serial") // never written
+    @SuppressWarnings("serial") // It is never serialized.
     private static final class MomentNames extends PropertyNamingStrategies.NamingBase {
         @Override
         public String translate(String name) {
@@ -59,7 +59,7 @@ public final class Json {
      * token.
      */
     private interface Named {
-        @SuppressWarnings("UnusedMethod") // Jackson looks at it
+        @SuppressWarnings("UnusedMethod") // Jackson reads its annotation.
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String name();
     }
@@ -75,7 +75,9 @@ public final class Json {
     }
 
     /**
-     * @throws ProblemException when it is no JSON object
+     * Parses a JSON object.
+     *
+     * @throws ProblemException if the bytes are not one
      */
     public static JsonNode object(byte[] bytes) {
         try {
@@ -84,7 +86,8 @@ public final class Json {
                 return node;
             }
         } catch (IOException e) {
-            throw ApiRequest.bad("the body is not valid JSON, or has a duplicate key"); // no cause: it quotes the body
+            // The cause is omitted because it quotes the body.
+            throw ApiRequest.bad("the body is not valid JSON, or has a duplicate key");
         }
         throw ApiRequest.bad("the body must be a JSON object");
     }

@@ -22,9 +22,9 @@ public final class OriginRule {
     }
 
     /**
-     * A request without an origin is of no browser, or a plain read.
+     * Checks the request's origin. A request without one is either not from a browser or a simple read.
      *
-     * @throws ProblemException when another site's page has sent it
+     * @throws ProblemException if another site's page sent it
      */
     public void require(HttpServerRequest request) {
         String origin = request.getHeader("Origin");
@@ -37,7 +37,10 @@ public final class OriginRule {
         }
     }
 
-    /** The same for a request that changes something: without an origin, what the browser says of the site counts. */
+    /**
+     * Checks the origin of a request that changes state. Without an Origin header, the browser's Sec-Fetch-Site header
+     * decides.
+     */
     void requireForChange(HttpServerRequest request) {
         require(request);
         String site = request.getHeader("Sec-Fetch-Site");

@@ -2,22 +2,28 @@ package io.otedama.gateway.http;
 
 /** The permission that a client needs for a route. */
 public enum Permission {
-    /** Nothing, whatever is public. */
+    /** No credential is needed, whatever the public access setting. */
     OPEN,
-    /** Public with POOL and MINERS; else {@code read} or {@code miner}. */
+    /** Public if public access is POOL or MINERS; otherwise requires the {@code read} or {@code miner} scope. */
     POOL,
-    /** Lists accounts or workers. Public with MINERS while the leaderboard is on; else {@code read}. */
+    /**
+     * For lists of accounts or workers. Public if public access is MINERS and the leaderboard is enabled; otherwise
+     * requires the {@code read} scope.
+     */
     MINERS,
-    /** Public with MINERS; else {@code read}, or {@code miner} of the account in the path. */
+    /**
+     * Public if public access is MINERS; otherwise requires the {@code read} scope, or the {@code miner} scope for the
+     * account in the path.
+     */
     ACCOUNT,
-    /** As ACCOUNT, but the handler finds out whose account it is. */
+    /** Like ACCOUNT, but the handler determines which account the resource belongs to. */
     ACCOUNT_OF_WHAT_IS_FOUND,
-    /** {@code admin:read}. */
+    /** Requires the {@code admin:read} scope. */
     ADMIN_READ,
-    /** {@code admin:write}. */
+    /** Requires the {@code admin:write} scope. */
     ADMIN_WRITE;
 
-    /** True for what only the operator sees. */
+    /** Returns whether this is an admin permission. */
     public boolean isAdmin() {
         return this == ADMIN_READ || this == ADMIN_WRITE;
     }

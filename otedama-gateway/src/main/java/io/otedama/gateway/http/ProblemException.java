@@ -7,16 +7,12 @@ public final class ProblemException extends RuntimeException {
     private final ProblemType type;
     private final long retryAfterSeconds;
 
-    /**
-     * @param detail for the client, without secrets
-     */
+    /** @param detail the message for the client, which must not contain secrets */
     public ProblemException(ProblemType type, String detail) {
         this(type, detail, 0);
     }
 
-    /**
-     * @param retryAfterSeconds when it may work; 0: nobody knows
-     */
+    /** @param retryAfterSeconds when a retry may succeed; 0 if unknown */
     public ProblemException(ProblemType type, String detail, long retryAfterSeconds) {
         super(detail, null, false, false);
         this.type = type;

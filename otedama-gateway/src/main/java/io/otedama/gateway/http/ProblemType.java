@@ -35,7 +35,7 @@ public enum ProblemType {
         return title;
     }
 
-    /** Its name for programs. */
+    /** Returns the machine-readable identifier of this type. */
     public String urn() {
         return "urn:otedama:problem:" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

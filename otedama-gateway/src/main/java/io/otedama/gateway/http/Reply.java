@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param about a description of what a change did, for the audit log; may be empty
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // The array is never compared.
 public record Reply(int status, byte[] body, String contentType, String about) {
     private static final String JSON = "application/json";
 
@@ -19,12 +19,12 @@ public record Reply(int status, byte[] body, String contentType, String about) {
         return withStatus(201, json);
     }
 
-    /** Asked for, not done yet. */
+    /** Creates a 202 response, for a request that was accepted but is not complete yet. */
     public static Reply accepted(Object json) {
         return withStatus(202, json);
     }
 
-    /** Done, and nothing to be said. */
+    /** Creates a 204 response without a body. */
     public static Reply nothing() {
         return new Reply(204, new byte[0], JSON, "");
     }

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyWriter {
     private static final int ETAG_BYTES = 12;
 
-    /** Own scripts and styles only, nothing inline, no markup out of text, no frames around it, connections home only. */
+    /**
+     * Allows only same-origin scripts, styles and connections. Forbids inline code, creating markup from strings, and
+     * framing.
+     */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; script-src 'self'; style-src 'self';"
             + " img-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self';"
             + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
@@ -34,7 +37,7 @@ public final class ReplyWriter {
     private record Problem(String type, String title, int status, String detail, String instance) {}
 
     /** A response that is ready to be written. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // The array is never compared.
     record Rendered(
             int status,
             byte[] body,
@@ -58,13 +61,13 @@ public final class ReplyWriter {
         return new Rendered(type.status(), body, "application/problem+json", "no-store", null, e.retryAfterSeconds());
     }
 
-    /** Weak: the same JSON may go out compressed or not. */
+    /** Computes a weak ETag, because the same JSON may be sent with or without compression. */
     static String etag(byte[] body) {
         byte[] hash = Arrays.copyOf(Sha256.digest().digest(body), ETAG_BYTES);
         return "W/\"" + Base64.getUrlEncoder().withoutPadding().encodeToString(hash) + "\"";
     }
 
-    /** Answers with a problem. Event loop. */
+    /** Responds with a problem document. Call on the event loop. */
     public static void refuse(RoutingContext context, ProblemException problem) {
         write(context, render(problem, context.request().path()));
     }

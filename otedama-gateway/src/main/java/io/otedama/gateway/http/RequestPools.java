@@ -49,7 +49,7 @@ public final class RequestPools implements AutoCloseable {
         return Threads.offer(isKnown ? known : guests, task);
     }
 
-    /** Finishes what is under way. */
+    /** Shuts down the pools, waiting for running tasks. */
     @Override
     public void close() {
         List.of(guests, known, metrics, probes).forEach(room -> Threads.end(room, CLOSE_WAIT_MS));

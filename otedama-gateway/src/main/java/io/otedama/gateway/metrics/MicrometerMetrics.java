@@ -31,7 +31,7 @@ public final class MicrometerMetrics implements MetricsSink {
     /** The maximum number of instruments. Names are fixed in code, so exceeding it means that a name contains a variable. */
     public static final int MAX_INSTRUMENTS = 1_024;
 
-    /** Upper bounds of the buckets of every latency: three in each decade from 10 µs on, and 10 s. */
+    /** The upper bounds of every latency histogram's buckets: three per decade from 10 µs, up to 10 s. */
     static final List<Duration> BUCKETS = LongStream.iterate(10_000, decade -> 10 * decade)
             .flatMap(decade -> LongStream.of(decade, decade * 5 / 2, decade * 5))
             .takeWhile(nanos -> nanos <= TimeUnit.SECONDS.toNanos(10))
@@ -70,7 +70,7 @@ public final class MicrometerMetrics implements MetricsSink {
                 .register(registry);
         return amount -> {
             if (amount > 0) {
-                counter.increment((double) amount); // exact up to 2^53
+                counter.increment((double) amount); // The conversion is exact up to 2^53.
             }
         };
     }
@@ -107,7 +107,7 @@ public final class MicrometerMetrics implements MetricsSink {
         }
     }
 
-    /** Returns its name in the registry, with all its tags. */
+    /** Registers a name against the instrument limit, and returns its registry name with all its tags. */
     private MeterName admit(String name) {
         synchronized (names) {
             if (names.size() >= MAX_INSTRUMENTS && !names.contains(name)) {
@@ -166,7 +166,7 @@ public final class MicrometerMetrics implements MetricsSink {
     record MeterName(String name, Tags tags) {
         private static final String PREFIX = "otedama.";
 
-        /** By family: the label that tells its names apart. */
+        /** The label that distinguishes the members of each family, by family name. */
         private static final Map<String, String> LABELS = Map.of(
                 "stratum.shares",
                 "verdict",

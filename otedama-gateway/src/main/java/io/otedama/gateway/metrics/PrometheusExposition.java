@@ -39,10 +39,10 @@ public final class PrometheusExposition implements AutoCloseable {
     /** The content type of {@link #scrape()}. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    /** Components and parts that are shown; only parts of the component with the most of them are ever more. */
+    /** The maximum number of components and parts to export. Only the parts of the largest component can exceed it. */
     static final int MAX_COMPONENTS = 64;
 
-    /** Numeric facts of one component that are shown. */
+    /** The maximum number of numeric facts to export per component. */
     private static final int MAX_FACTS = 16;
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -118,7 +118,8 @@ public final class PrometheusExposition implements AutoCloseable {
     }
 
     /**
-     * Health as numbers: the pool as a whole, each component and part, and each of their facts that is a number. Asked for once a scrape,
+     * Exports health as gauges: the pool as a whole, each component and part, and their numeric facts. Called
+     * once per scrape,
      * by one thread at a time.
      *
      * <pre>
@@ -136,7 +137,9 @@ public final class PrometheusExposition implements AutoCloseable {
         List<MultiGauge.Row<?>> statuses = new ArrayList<>();
         List<MultiGauge.Row<?>> numbers = new ArrayList<>();
         health.components().stream()
-                .sorted(Comparator.comparingInt(component -> component.parts().size())) // the largest hides no other
+                .sorted(Comparator.comparingInt(component -> component
+                        .parts()
+                        .size())) // Smallest first, so that the largest component cannot crowd out the others.
                 .forEach(component -> add(component.component(), component, statuses, numbers));
         status.register(statuses, true);
         facts.register(numbers, true);
@@ -165,7 +168,8 @@ public final class PrometheusExposition implements AutoCloseable {
         statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
         int shown = 0;
         for (var fact : health.facts().entrySet()) {
-            double number = Calls.parsed(() -> Double.valueOf(fact.getValue())).orElse(Double.NaN); // words
+            // Non-numeric facts are skipped.
+            double number = Calls.parsed(() -> Double.valueOf(fact.getValue())).orElse(Double.NaN);
             if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
                 numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
             }

@@ -1,5 +1,5 @@
 /**
- * Exports a pool's metrics through Micrometer. It needs no HTTP server: the server asks for the text.
+ * Exports a pool's metrics through Micrometer. It needs no HTTP server: the server requests the text from it.
  *
  * <pre>
  *   pool --dotted name--> MicrometerMetrics --MeterName: family + one label--> any MeterRegistry
@@ -8,7 +8,8 @@
  *                          scrape() --text--> /metrics
  * </pre>
  *
- * <p>There are no series per worker, address or job, so cardinality stays bounded. Labels are share verdicts, protocols,
+ * <p>There are no series per worker, address or job, so cardinality stays bounded. Labels are share verdicts,
+ * protocols,
  * firmware classes and components.
  */
 @NullMarked

@@ -5,13 +5,14 @@ import java.time.Duration;
 
 /** Sends messages to one {@link NotifyTarget}. Not thread-safe. */
 interface Delivery {
-    /** How long a server may take; the message is sent again later. */
+    /** The timeout for the target's server. After it, the message is retried later. */
     int TIMEOUT_MS = 20_000;
 
     /**
-     * Returns when the target's server has taken the message.
+     * Sends a message, and returns once the target's server has accepted it.
      *
-     * @throws IOException with the reason, fit for the log; a {@link NotTakenException} when the server has answered
+     * @throws IOException with a reason that is safe to log; a {@link NotTakenException} if the server responded with a
+     *     rejection
      */
     void send(Digest digest) throws IOException, InterruptedException;
 
@@ -26,17 +27,15 @@ interface Delivery {
          * Which notifications are affected when the recipient's server rejects a delivery.
          */
         enum Scope {
-            /** The server takes nothing for now. */
+            /** The server currently accepts no messages. */
             EVERYTHING,
-            /** It may take other messages, and this one once somebody has mended something. */
+            /** The server may accept other messages, and this one once the cause has been fixed. */
             THIS_MESSAGE,
-            /** It may take other messages, and never this one. */
+            /** The server may accept other messages, but will never accept this one. */
             THIS_MESSAGE_FOR_GOOD
         }
 
-        /**
-         * @param pause for so long the server wants to hear nothing; 0: it does not say
-         */
+        /** @param pause how long the server asks the client to wait; zero if it does not specify */
         NotTakenException(String reason, Scope scope, Duration pause) {
             super(reason);
             this.scope = scope;

@@ -27,7 +27,7 @@ record Digest(Kind kind, long count, List<Notification> newest) {
         return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - kind.shown()), all.size()));
     }
 
-    /** What has come since another state of the same digest; its count is 0 when nothing has. */
+    /** Returns the notifications added since an earlier state of this digest. The count is 0 if there are none. */
     Digest since(Digest earlier) {
         long more = count - earlier.count;
         return new Digest(kind, more, newest.subList((int) Math.max(0, newest.size() - more), newest.size()));

@@ -52,7 +52,7 @@ public final class FollowerNotifier implements AutoCloseable {
         this.troubles = new HealthNotifications(outbox, System.currentTimeMillis());
     }
 
-    /** Starts, and also delivers what this node had left over from when it was the leader. */
+    /** Starts the notifier, which also delivers any notifications left over from when this node was the leader. */
     public void start() {
         outbox.start();
         var unused = thread.scheduleWithFixedDelay(this::look, 0, Notifier.LOOK_MS, TimeUnit.MILLISECONDS);
@@ -61,7 +61,7 @@ public final class FollowerNotifier implements AutoCloseable {
     private void look() {
         try {
             look(System.currentTimeMillis());
-        } catch (RuntimeException e) { // it would end the rounds
+        } catch (RuntimeException e) { // An uncaught exception would cancel the periodic task.
             REPEATS.warn("news", "Failed to collect notifications: " + e.getMessage());
         }
     }

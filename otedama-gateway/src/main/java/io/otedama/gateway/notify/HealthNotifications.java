@@ -85,7 +85,10 @@ final class HealthNotifications {
                 .toList();
     }
 
-    /** After a start, an issue takes a while to reappear, and only a running pool has all of its components. */
+    /**
+     * Returns whether the absence of an issue means that the component has recovered. After a start, an issue takes a
+     * while to reappear, and only a running pool has all of its components.
+     */
     private boolean canJudge(String name, PoolHealth health, long nowMillis) {
         Duration patience = name.equals(OUTCOMES) ? OUTCOME_PATIENCE : PATIENCE;
         return nowMillis - startMillis >= patience.toMillis()
@@ -94,7 +97,7 @@ final class HealthNotifications {
                                 .anyMatch(one -> one.component().equals(name)));
     }
 
-    /** The detail comes last: some receivers take only the begin of a text. */
+    /** Creates the notification for a new issue. The detail comes last, because some recipients truncate the text. */
     private static Notification begun(Trouble trouble, long nowMillis) {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("component", trouble.component());
@@ -109,7 +112,9 @@ final class HealthNotifications {
                 kind, nowMillis, trouble.cause() + ". " + trouble.remedy() + " (" + trouble.detail() + ")", facts);
     }
 
-    /** The detail of a failed outcome check begins with the check's name. */
+    /**
+     * Returns whether an issue concerns payments. The detail of a failed outcome check starts with the check's name.
+     */
     private static boolean concernsPayments(Trouble trouble) {
         return trouble.component().equals(OUTCOMES)
                 ? trouble.detail().startsWith("payment") || trouble.detail().startsWith("payability")

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * where they go.
  */
 final class HttpDelivery implements Delivery {
-    /** Has the HMAC-SHA256 of the body, by the target's secret. */
+    /** The header that carries the HMAC-SHA256 of the body, keyed with the target's secret. */
     static final String SIGNATURE = "Otedama-Signature";
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpDelivery.class);
@@ -56,13 +56,13 @@ final class HttpDelivery implements Delivery {
     private static final String TELEGRAM = "https://api.telegram.org";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What ntfy and Telegram take at most has 4,096 characters. */
+    /** ntfy and Telegram accept at most 4,096 characters. */
     private static final int MAX_TEXT = 4_000;
 
-    /** With every sign escaped a text is twice as long, and Discord takes 2,000. */
+    /** Escaping can double the length of a text, and Discord accepts at most 2,000 characters. */
     private static final int MAX_DISCORD_TEXT = 950;
 
-    /** Discord shows no preview of what a text links to. */
+    /** The Discord flag that suppresses link previews. */
     private static final int SUPPRESS_EMBEDS = 4;
 
     private static final int MAX_ANSWER = 1_000;
@@ -96,10 +96,10 @@ final class HttpDelivery implements Delivery {
         }
     }
 
-    /** Empty when the message was taken. */
+    /** Posts a digest. Returns the rejection, or empty if the message was accepted. */
     private Optional<HttpRejection> post(Digest digest) throws IOException, InterruptedException {
         AtomicBoolean taken =
-                new AtomicBoolean(); // by the head of the answer: what follows may break off, or never end
+                new AtomicBoolean(); // The status line decides, because the body may be cut off or never end.
         CompletableFuture<HttpResponse<String>> answer = client.sendAsync(request(digest), info -> {
             taken.set(isTaken(info.statusCode()));
             return taken.get() ? nothing() : firstOf(MAX_ANSWER);
@@ -109,7 +109,7 @@ final class HttpDelivery implements Delivery {
             return taken.get() ? Optional.empty() : Optional.of(new HttpRejection(target.form(), response));
         } catch (ExecutionException e) {
             if (!taken.get()) {
-                boolean isMute = e.getCause() instanceof ConnectException; // has no message
+                boolean isMute = e.getCause() instanceof ConnectException; // A ConnectException has no message.
                 String reason = isMute ? "cannot be reached; check its address" : String.valueOf(e.getCause());
                 throw new IOException(reason, e.getCause());
             }
@@ -125,19 +125,19 @@ final class HttpDelivery implements Delivery {
         return status / 100 == 2;
     }
 
-    /** What follows a yes is not waited for: it may never end. */
+    /** Discards the body of a successful response without waiting for it, because it may never end. */
     private static HttpResponse.BodySubscriber<String> nothing() {
         return BodySubscribers.mapping(BodySubscribers.ofInputStream(), rest -> {
             try {
                 rest.close();
             } catch (IOException e) {
-                // the message was taken
+                // The message was accepted anyway.
             }
             return "";
         });
     }
 
-    /** The begin of an answer; the rest is read and dropped. */
+    /** Keeps the first bytes of a response body, and reads and discards the rest. */
     private static HttpResponse.BodySubscriber<String> firstOf(int bytes) {
         ByteArrayOutputStream begin = new ByteArrayOutputStream();
         return BodySubscribers.mapping(
@@ -178,12 +178,12 @@ final class HttpDelivery implements Delivery {
         };
     }
 
-    /** Without {@code wait}, Discord responds before it has saved the message and hides any error. */
+    /** Adds {@code wait=true}. Without it, Discord responds before it has saved the message and hides any error. */
     private static String waiting(String url) {
         return url.matches(".*[?&]wait=.*") ? url : url + (url.contains("?") ? "&" : "?") + "wait=true";
     }
 
-    /** Discord demands this form of the name, and may block others. */
+    /** Starts a request with a User-Agent header. Discord requires its own format and may block others. */
     private HttpRequest.Builder to(String url) {
         String agent = target.form() == NotifyTarget.Form.DISCORD
                 ? "DiscordBot (urn:otedama, " + VERSION + ")"
@@ -191,7 +191,7 @@ final class HttpDelivery implements Delivery {
         return HttpRequest.newBuilder(URI.create(url)).header("User-Agent", agent);
     }
 
-    /** ntfy asks for a token where a topic is protected. */
+    /** Starts a request with the bearer token, if there is one. ntfy requires it for protected topics. */
     private HttpRequest.Builder authorized(String url) {
         HttpRequest.Builder request = to(url);
         return target.secret().isEmpty() ? request : request.header("Authorization", "Bearer " + target.secret());
@@ -206,7 +206,7 @@ final class HttpDelivery implements Delivery {
         return request.POST(BodyPublishers.ofByteArray(body)).build();
     }
 
-    /** For programs. Fields are added and never change. */
+    /** Builds the webhook's JSON payload. Fields may be added, but existing ones never change. */
     private static Map<String, Object> content(Digest digest) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("kind", digest.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
@@ -229,7 +229,7 @@ final class HttpDelivery implements Delivery {
         return HexFormat.of().formatHex(Sha256.hmac(key, body));
     }
 
-    /** Discord reads signs as orders: bold, links, mentions. */
+    /** Escapes punctuation, which Discord would interpret as formatting, links or mentions. */
     private static String plain(String text) {
         return text.replaceAll("([^\\p{L}\\p{N}\\s.,])", "\\\\$1");
     }
@@ -250,14 +250,15 @@ final class HttpDelivery implements Delivery {
         NotTakenException exception(long nowMillis) {
             int status = answer.statusCode();
             String reason = "responded with " + status + " " + RepeatLog.clean(answer.body());
-            if (form == Form.DISCORD && status == 404) { // Discord bars an address that goes on calling a deleted hook
+            // Discord blocks an IP address that keeps calling a deleted webhook.
+            if (form == Form.DISCORD && status == 404) {
                 return new NotTakenException(
                         reason + "; it will not be retried until the pool restarts", Scope.EVERYTHING, UNTIL_RESTART);
             }
             Scope scope = switch (status) {
                 case 408, 429 -> Scope.EVERYTHING;
                 case 401, 403, 404, 405, 407, 410, 500 ->
-                    Scope.THIS_MESSAGE; // a wrong address or secret loses no notifications
+                    Scope.THIS_MESSAGE; // Keep retrying, so that a wrong address or secret loses no notifications.
                 default -> status / 100 == 4 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.EVERYTHING;
             };
             double seconds = Math.max(
@@ -268,13 +269,13 @@ final class HttpDelivery implements Delivery {
                     Duration.ofMillis(Math.min((long) Math.ceil(seconds * 1_000), MAX_PAUSE.toMillis())));
         }
 
-        /** The number that a group of Telegram has since it became a supergroup. */
+        /** Returns the new chat ID of a Telegram group that has been migrated to a supergroup. */
         Optional<String> newChat() {
             JsonNode chat = body().path("parameters").path("migrate_to_chat_id");
             return form == Form.TELEGRAM && chat.isIntegralNumber() ? Optional.of(chat.asText()) : Optional.empty();
         }
 
-        /** A number or a date. */
+        /** Returns the Retry-After delay in seconds. The header holds either a number or a date. */
         private double secondsInHeader(long nowMillis) {
             String text = answer.headers().firstValue("Retry-After").orElse("0").strip();
             try {

@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the journal and produces notifications for the blocks and payments of all coins. Not thread-safe. */
 final class JournalNotifications implements AutoCloseable {
-    /** Records of one look. */
+    /** The maximum number of records to read per poll. */
     private static final int MAX_RECORDS = 65_536;
 
-    /** Blocks and payments that are remembered, since the journal may name the same status twice. */
+    /**
+     * The number of blocks and payments to remember for deduplication, because the journal may record the same status
+     * twice.
+     */
     private static final int REMEMBERED = 1_024;
 
     private final Pool pool;
@@ -44,8 +47,8 @@ final class JournalNotifications implements AutoCloseable {
     private long sequence;
 
     /**
-     * @param sequence the last record that was read before
-     * @param sentPayments what {@link #sentPayments} was then
+     * @param sequence the last record that has already been read
+     * @param sentPayments the value of {@link #sentPayments} as of that record
      */
     JournalNotifications(Pool pool, JournalSource journal, long sequence, Set<String> sentPayments) {
         this.pool = pool;
@@ -54,7 +57,7 @@ final class JournalNotifications implements AutoCloseable {
         this.records = journal.readFrom(this.sequence + 1);
     }
 
-    /** The last record that was read. */
+    /** Returns the sequence number of the last record read. */
     long sequence() {
         return sequence;
     }
@@ -81,7 +84,9 @@ final class JournalNotifications implements AutoCloseable {
     }
 
     /**
-     * @param chain empty: the pool's own
+     * Returns the notification for a record, or null if it needs none.
+     *
+     * @param chain the merge-mined chain; empty for the pool's main coin
      */
     private @Nullable Notification of(RecordView record, String chain) {
         return switch (record.type()) {
@@ -97,7 +102,7 @@ final class JournalNotifications implements AutoCloseable {
         };
     }
 
-    /** Perhaps one that the pool has stopped to mine along since. */
+    /** Resolves a chain name, which may belong to a coin that the pool no longer merge-mines. */
     private Network coin(String chain) {
         Network own = pool.coins().get(0).chain();
         return chain.isEmpty()
@@ -108,7 +113,7 @@ final class JournalNotifications implements AutoCloseable {
                         .orElse(own);
     }
 
-    /** Each coin counts its payments from 1. */
+    /** Returns a payment's key. It includes the coin because each coin numbers its payments from 1. */
     private static String key(long payment, Network coin) {
         return coin.name() + " " + payment;
     }
@@ -180,7 +185,7 @@ final class JournalNotifications implements AutoCloseable {
                 }
             }
             case CONFLICTED, UNDONE -> {
-                // the operator hears of it as a trouble of payments
+                // These are reported as a health issue of the payments component.
             }
         }
         return null;

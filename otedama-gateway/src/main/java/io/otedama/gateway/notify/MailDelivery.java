@@ -24,7 +24,10 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
  * trusted certificate.
  */
 final class MailDelivery implements Delivery {
-    /** A server may scan a mail for so long before it says that it has it (RFC 5321, 4.5.3.2.6); giving up sooner makes doubles. */
+    /**
+     * A server may scan a message for this long before acknowledging it (RFC 5321, 4.5.3.2.6). Giving up sooner would
+     * cause duplicates.
+     */
     private static final int SCAN_MS = (int) Duration.ofMinutes(10).toMillis();
 
     private static final String END_OF_TEXT = ".";
@@ -37,9 +40,7 @@ final class MailDelivery implements Delivery {
         this(target, TIMEOUT_MS);
     }
 
-    /**
-     * @param timeoutMs for each answer until the pool is let in
-     */
+    /** @param timeoutMs the timeout for each server response until the login has completed */
     MailDelivery(NotifyTarget target, int timeoutMs) {
         this.target = target;
         this.server = URI.create(target.server());
@@ -59,7 +60,7 @@ final class MailDelivery implements Delivery {
         properties.setProperty(protocol + "starttls.required", String.valueOf(hasPassword()));
         boolean mayBePlain = !hasPassword() && server.getScheme().equals("smtp");
         properties.setProperty(protocol + "ssl.checkserveridentity", String.valueOf(!mayBePlain));
-        if (mayBePlain) { // any certificate is better than none
+        if (mayBePlain) { // An unverified certificate is still better than plaintext.
             properties.setProperty(protocol + "ssl.trust", "*");
         }
         return Session.getInstance(properties);
@@ -102,11 +103,11 @@ final class MailDelivery implements Delivery {
         try {
             transport.close();
         } catch (MessagingException e) {
-            // the server has the mail or not, however it parts
+            // A failed QUIT does not affect whether the server has accepted the message.
         }
     }
 
-    /** Only the answer to its text is about one mail. */
+    /** Converts a mail error. Only the response to the message content is specific to this one message. */
     private static IOException refusal(MessagingException e) {
         String reason = RepeatLog.clean(String.valueOf(e.getMessage()).strip());
         if (e instanceof SMTPSendFailedException refused
@@ -118,7 +119,10 @@ final class MailDelivery implements Delivery {
         return new IOException(reason, e);
     }
 
-    /** Gives Jakarta Mail an unconnected socket that we keep, so that its timeout can be changed during the session. */
+    /**
+     * Supplies Jakarta Mail with an unconnected socket that this class keeps a reference to, so that its timeout can be
+     * changed during the session.
+     */
     private static final class GivenSocket extends SocketFactory {
         private final Socket socket;
 

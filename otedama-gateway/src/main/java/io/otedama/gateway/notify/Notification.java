@@ -41,7 +41,10 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
             return topic;
         }
 
-        /** How long after a message notifications of this kind wait for more. A second trouble does not wait for as long as a second block. */
+        /**
+         * Returns how long notifications of this kind are batched after a message has been sent. Health issues wait
+         * less than other kinds.
+         */
         Duration gathered(Duration pause) {
             return this == COMPONENT_DOWN ? pause.dividedBy(12) : pause;
         }

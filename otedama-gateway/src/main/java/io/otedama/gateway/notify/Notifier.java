@@ -41,13 +41,13 @@ public final class Notifier implements AutoCloseable {
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
 
-    /** Never blocks on the disk, because it may have to report that the disk hangs. */
+    /** Runs the health checks. It never blocks on the disk, because it may have to report that the disk hangs. */
     private final ScheduledExecutorService watcher = Threads.scheduler("otedama-news-health");
 
     private final Map<ScheduledExecutorService, String> failures = new ConcurrentHashMap<>();
     private @Nullable Outbox outbox;
-    private @Nullable JournalNotifications blocksAndPayments; // the thread's
-    private @Nullable PoolNotifications conduct; // the watcher's
+    private @Nullable JournalNotifications blocksAndPayments; // Confined to the journal thread.
+    private @Nullable PoolNotifications conduct; // Confined to the health thread.
 
     /**
      * @param file where undelivered notifications are kept across restarts
@@ -75,13 +75,13 @@ public final class Notifier implements AutoCloseable {
         box.start();
         repeat(watcher, () -> box.add(said.look(System.currentTimeMillis())));
         repeat(thread, () -> {
-            box.saveChanges(); // also while the journal cannot be read
+            box.saveChanges(); // Save even while the journal cannot be read.
             try {
                 if (pool.state() == PoolState.RUNNING) {
                     readJournal(box);
                 }
             } catch (PoolException e) {
-                if (!pool.health().isJournalDown()) { // else that is the trouble
+                if (!pool.health().isJournalDown()) { // A journal outage is already reported as a health issue.
                     throw e;
                 }
             }
@@ -94,7 +94,7 @@ public final class Notifier implements AutoCloseable {
             try {
                 part.run();
                 failures.remove(on);
-            } catch (RuntimeException | Error e) { // either would end the rounds
+            } catch (RuntimeException | Error e) { // Either would cancel the periodic task.
                 String words = "Failed to collect notifications: " + e.getMessage();
                 failures.put(on, words);
                 repeats.error("news", words, null);
@@ -103,7 +103,10 @@ public final class Notifier implements AutoCloseable {
         var unused = on.scheduleWithFixedDelay(attempt, 0, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** With a part for each target, which has its place in the settings for a name: its address may be a secret. */
+    /**
+     * Returns the notifier's health, with one part per target. Parts are named by their position in the settings,
+     * because a target's address may be secret.
+     */
     private ComponentHealth health(Outbox box) {
         List<ComponentHealth> parts = new ArrayList<>();
         for (TargetQueue queue : box.queues()) {
@@ -134,7 +137,7 @@ public final class Notifier implements AutoCloseable {
         try {
             box.add(records.read(), records.sequence(), records.sentPayments());
         } catch (RuntimeException | Error e) {
-            blocksAndPayments = null; // the next round begins where the outbox is
+            blocksAndPayments = null; // The next poll restarts from the outbox's position.
             records.close();
             throw e;
         }

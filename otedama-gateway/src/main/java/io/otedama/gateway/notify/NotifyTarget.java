@@ -85,7 +85,7 @@ public record NotifyTarget(
         checks.throwIfAny();
     }
 
-    /** With {@code from} as the user of the mail server. */
+    /** Creates a target that uses {@code from} as the SMTP user name. */
     public NotifyTarget(
             Form form,
             String to,

@@ -35,7 +35,7 @@ final class Outbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Records that the start after a kill reads again at most. */
+    /** The maximum number of records that must be reread after a crash. */
     private static final long MAX_UNSAVED = 1_000_000;
 
     private final Path file;
@@ -62,14 +62,15 @@ final class Outbox implements AutoCloseable {
     }
 
     /**
-     * @param sequence the journal's last record: of what was before, nobody hears when there is no file yet
+     * @param sequence the journal's last record; if there is no outbox file yet, earlier records produce no
+     *     notifications
      */
     Outbox(Path file, Collection<NotifyTarget> targets, long sequence) {
         this.file = file;
         this.targets = targets.stream().distinct().toList();
         Content saved = read(file);
         Content content = saved == null ? new Content(sequence, Map.of(), Set.of(), List.of()) : saved;
-        this.sequence = Math.min(sequence, content.sequence()); // an older journal may have been restored
+        this.sequence = Math.min(sequence, content.sequence()); // An older journal may have been restored.
         this.sentPayments = content.sentPayments();
         this.toldTroubles = content.toldTroubles();
         for (NotifyTarget target : targets) {
@@ -77,7 +78,7 @@ final class Outbox implements AutoCloseable {
             content.waiting().getOrDefault(key(target), List.of()).forEach(d -> digests.put(d.kind(), d));
         }
         if (saved == null) {
-            save(); // the start after a kill goes on from here
+            save(); // Save now, so that a restart after a crash resumes from this position.
         }
     }
 
@@ -90,7 +91,10 @@ final class Outbox implements AutoCloseable {
         }
     }
 
-    /** Addresses of web hooks are secrets. The same one may be there for several topics. */
+    /**
+     * Returns a target's key in the file. It is hashed because webhook URLs are secrets, and includes the topics
+     * because one address may be configured several times.
+     */
     private static String key(NotifyTarget target) {
         String silence =
                 target.workerSilence().isZero() ? "" : target.workerSilence().toString();
@@ -98,25 +102,25 @@ final class Outbox implements AutoCloseable {
         return target.form() + "-" + Integer.toHexString(all.hashCode());
     }
 
-    /** Gives each target a queue that brings it its notifications. */
+    /** Starts a delivery queue for each target. */
     void start() {
         targets.forEach(target -> queues.add(new TargetQueue(target, this, PoolClock.system())));
         queues.forEach(TargetQueue::start);
     }
 
-    /** In the order of the targets; none before the start. */
+    /** Returns the queues in the order of the targets; empty before the start. */
     List<TargetQueue> queues() {
         return queues;
     }
 
-    /** What is under way is sent again by the next start. */
+    /** Stops delivery and saves the outbox. Messages in flight are sent again after the next start. */
     @Override
     public void close() {
         queues.forEach(TargetQueue::close);
         save();
     }
 
-    /** The last record of the journal that was read. */
+    /** Returns the sequence number of the last journal record read. */
     synchronized long sequence() {
         return sequence;
     }
@@ -131,12 +135,12 @@ final class Outbox implements AutoCloseable {
         return toldTroubles;
     }
 
-    /** Saved with the notifications that tell of the change. */
+    /** Sets the reported issues. They are saved together with the notifications about the change. */
     synchronized void toldTroubles(List<Told> now) {
         toldTroubles = List.copyOf(now);
     }
 
-    /** Takes notifications of the journal and how far it was read for them, both or none. */
+    /** Atomically adds notifications from the journal and advances the journal position. */
     void add(List<Notification> news, long readUpTo, Set<String> sent) {
         synchronized (this) {
             sequence = readUpTo;
@@ -147,7 +151,7 @@ final class Outbox implements AutoCloseable {
         saveChanges();
     }
 
-    /** Takes notifications that the journal does not have. */
+    /** Adds notifications that do not come from the journal. */
     synchronized void add(List<Notification> news) {
         for (NotifyTarget target : targets) {
             Map<Kind, Digest> digests = of(target);
@@ -165,7 +169,7 @@ final class Outbox implements AutoCloseable {
                         || Objects.equals(news.facts().get(PoolNotifications.SECONDS), silence));
     }
 
-    /** The notifications that have waited longest of those kinds. */
+    /** Returns the oldest waiting digest among the given kinds. */
     synchronized Optional<Digest> next(NotifyTarget target, Predicate<Kind> kinds) {
         return of(target).values().stream()
                 .filter(digest -> kinds.test(digest.kind()))
@@ -194,7 +198,7 @@ final class Outbox implements AutoCloseable {
         return changed;
     }
 
-    /** A disk that takes nothing now may cost notifications at the next start, and none before. */
+    /** Saves the outbox. A failed write can lose notifications at the next restart, but not while the pool runs. */
     void save() {
         synchronized (writing) {
             try {
@@ -209,7 +213,7 @@ final class Outbox implements AutoCloseable {
         }
     }
 
-    /** Why the last state is not on disk; null when it is. */
+    /** Returns why the last save failed, or null if it succeeded. */
     @Nullable
     String failure() {
         return failure;

@@ -17,16 +17,16 @@ import java.util.TreeSet;
  * arrive on the pool's thread; everything else must be called from one thread.
  */
 final class PoolNotifications implements PoolListener, AutoCloseable {
-    /** The fact that says how long a worker has been silent. */
+    /** The name of the fact that holds how long a worker has been offline. */
     static final String SECONDS = "seconds";
 
-    /** Between two looks at all workers, of which there may be a million. */
+    /** The interval between scans of all workers, of which there may be a million. */
     private static final long WORKERS_MS = 30_000;
 
     private final Pool pool;
     private final Outbox outbox;
 
-    /** After which workers are notifications, in each length that somebody asked for. */
+    /** The distinct offline thresholds that the targets have configured. */
     private final TreeSet<Duration> silences = new TreeSet<>();
 
     private final HealthNotifications troubles;
@@ -67,7 +67,7 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
         List<Notification> news = new ArrayList<>();
 
         PoolHealth health = pool.health();
-        if (health.live() || health.started()) { // a start that has failed has closed every part
+        if (health.live() || health.started()) { // A failed start has closed every component.
             news.addAll(troubles.look(health, nowMillis));
         }
         if (!health.started()) {
@@ -80,8 +80,8 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
     }
 
     /**
-     * Reports a worker whose silence has crossed a threshold since the last check. After a restart it gets the full time to
-     * reconnect.
+     * Reports a worker whose time without a share has crossed a threshold since the last check. After a restart, it
+     * gets the full time to reconnect.
      */
     private void look(WorkerSnapshot worker, long nowMillis, List<Notification> news) {
         long last = worker.lastShareMillis();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * kind (for example, found blocks) wait, and the others are still sent.
  */
 final class TargetQueue implements AutoCloseable {
-    /** For so long after a message all notifications of its kind are gathered for the next one. */
+    /** After a message has been sent, further notifications of its kind are batched for this long. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
     /** A message is dropped after this many permanent rejections. */
@@ -143,7 +143,7 @@ final class TargetQueue implements AutoCloseable {
             its.ended();
             its.waitAtLeast(digest.kind().gathered(PAUSE).toNanos());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // closed: the next start sends it
+            Thread.currentThread().interrupt(); // The queue is closing; the message is sent after the next start.
         } catch (NotTakenException e) {
             all.waitAtLeast(e.pause().toNanos());
             if (e.scope() == Scope.THIS_MESSAGE_FOR_GOOD && ++its.refusals >= MAX_REFUSALS) {
@@ -163,7 +163,7 @@ final class TargetQueue implements AutoCloseable {
         REPEATS.warn(target.name(), words);
     }
 
-    /** The log has what the receiver does not get. */
+    /** Drops a message that the recipient keeps rejecting, and logs its content instead. */
     private void putAside(Digest digest, NotTakenException why) {
         String words = "Notification '" + digest.title() + "' was dropped because " + target.name()
                 + " keeps rejecting it: " + why.getMessage();

@@ -38,13 +38,13 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     private static final long PERIOD_MS = 1_000;
     private static final long CLOSE_MS = 2_000;
 
-    /** A gateway that starts later shows them as its first ones. */
+    /** The number of recent events in a report. A gateway that starts later shows them as its first events. */
     private static final int MAX_EVENTS = 256;
 
-    /** Lists of this size are written each second, longer ones more seldom. */
+    /** Lists up to this size are written every second, and larger ones proportionally less often. */
     private static final int BYTES_A_SECOND = 32_768;
 
-    /** However long the lists are. */
+    /** The maximum interval between writes of the lists, however large they are. */
     private static final int MAX_SECONDS = 10;
 
     private final PoolSource pool;
@@ -53,18 +53,17 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     private final RepeatLog log = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-report");
 
-    private final Deque<PoolEvent> newest = new ArrayDeque<>(); // guarded by itself, as the number
+    // The deque is the lock for itself and for the event count.
+    private final Deque<PoolEvent> newest = new ArrayDeque<>();
     private long events;
     private volatile boolean blockNews = true;
 
-    // the thread's own
+    // Confined to the reporter thread.
     private int secondsToLists;
 
     private @Nullable PoolSnapshot last;
 
-    /**
-     * @param about as {@link io.otedama.gateway.Gateway#about}
-     */
+    /** @param about supplies the result of {@link io.otedama.gateway.Gateway#about} */
     public PoolReporter(PoolSource pool, ReportStore store, Supplier<PoolSource.About> about) {
         this.pool = pool;
         this.store = store;
@@ -79,7 +78,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     @Override
     public void onEvent(PoolEvent event) {
         if (!EventView.isForEverybody(event)) {
-            return; // nor for everybody who reads the store
+            return; // A non-public event must not be visible to readers of the store either.
         }
         synchronized (newest) {
             events++;
@@ -108,7 +107,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
 
     private void report() {
         if (blockNews) {
-            blockNews = false; // before the look at the pool, which then sees the block
+            blockNews = false; // Clear the flag before taking the snapshot, so that the snapshot includes the block.
             secondsToLists = 0;
         }
         PoolSnapshot snapshot = snapshot();
@@ -125,7 +124,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     /** Returns a new snapshot, or the previous one if the ledger does not respond; null before the pool has started. */
     private @Nullable PoolSnapshot snapshot() {
         if (pool.health().isJournalDown()) {
-            return last; // the books wait for the disk, and gateways have to hear of that
+            return last; // The ledger is blocked on the disk, and gateways still need a report that says so.
         }
         try {
             last = pool.snapshot();
@@ -182,7 +181,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 pool.sources());
     }
 
-    /** Leaves a last report, of a pool that ends. */
+    /** Writes a final report for the stopping pool, and stops the thread. */
     @Override
     public void close() {
         pool.removeListener(this);

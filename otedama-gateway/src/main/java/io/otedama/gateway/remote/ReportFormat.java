@@ -62,7 +62,9 @@ final class ReportFormat {
     }
 
     /**
-     * @throws IOException when it is none, or one that this version cannot read
+     * Parses a report.
+     *
+     * @throws IOException if the bytes are not a report that this version can read
      */
     static <T> T read(byte[] report, Class<T> type) throws IOException {
         try (GZIPInputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(report))) {
@@ -70,7 +72,7 @@ final class ReportFormat {
         }
     }
 
-    @SuppressWarnings("serial") // never written
+    @SuppressWarnings("serial") // It is never serialized.
     private static final class Reader<T> extends FromStringDeserializer<T> {
         private final transient Function<String, T> reader;
 

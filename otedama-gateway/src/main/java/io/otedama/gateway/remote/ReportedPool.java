@@ -43,7 +43,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final long CLOSE_MS = 10_000;
 
-    /** A pool that has said nothing for so long is not there. */
+    /** A pool that has not reported for this long is considered down. */
     private static final long SILENT_MS = 10_000;
 
     private static final String REPORT = "report";
@@ -60,13 +60,13 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private volatile PoolReport.Lists lists = PoolReport.Lists.NONE;
     private volatile boolean closed;
 
-    // the thread's own
+    // Confined to the polling thread.
     private long nowNumber;
     private long listsNumber;
 
     /**
-     * @param store of the pool's own coin, for reading; its owner closes it after this
-     * @param reports where the pool leaves what only it knows
+     * @param store the store of the pool's main coin, used for reading; its owner closes it after closing this object
+     * @param reports the store to which the pool publishes its live state
      */
     public ReportedPool(QueryStore store, ReportStore reports) {
         this.store = store;
@@ -84,7 +84,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
                 reports.awaitReport(LOOK);
                 continue;
             } catch (InterruptedException e) {
-                return; // closed
+                return; // close() interrupted the thread.
             } catch (PoolException e) {
                 log.warn("store", "Cannot read the pool's reports from the store: " + e.getMessage());
             } catch (IOException | RuntimeException e) {
@@ -99,7 +99,10 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
         }
     }
 
-    /** Lists first: who hears of a block and asks for it is shown it. */
+    /**
+     * Reads any new reports. The lists come first, so that a listener that is notified of a block can already look it
+     * up.
+     */
     private void look() throws IOException {
         Optional<ReportStore.Report> newerLists = reports.newest(PoolReporter.LISTS, listsNumber);
         if (newerLists.isPresent()) {
@@ -113,7 +116,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
             PoolReport report = ReportFormat.read(newer.get().content(), PoolReport.class);
             now = report;
             newsSince(before, report).stream()
-                    .filter(Objects::nonNull) // of a kind that only a newer version knows
+                    .filter(Objects::nonNull) // Null is an event type that only a newer version knows.
                     .forEach(event -> listeners.forEach(listener -> listener.onEvent(event)));
         }
     }
@@ -130,7 +133,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
         return health().state();
     }
 
-    /** Of the pool, and how old that is. */
+    /** Returns the pool's last reported health, together with the age of that report. */
     @Override
     public PoolHealth health() {
         PoolReport report = now;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * hashrate over a period that Otedama does not track, the value for the next shorter period is reported.
  */
 final class CkpoolStatus {
-    /** Of a share of difficulty 1 in SHA-256, as ckpool counts. */
+    /** The expected hashes per SHA-256 share of difficulty 1, as ckpool counts them. */
     private static final double HASHES = 0x1p32;
 
     private final PoolViews views;
@@ -133,7 +133,7 @@ final class CkpoolStatus {
                 perSecond(HashrateSnapshot::oneHour));
     }
 
-    /** Shares, from each worker's hash rate and its last difficulty. */
+    /** Estimates the shares per second from each worker's hashrate and last difficulty. */
     private double perSecond(ToDoubleFunction<HashrateSnapshot> window) {
         return workers.stream()
                 .filter(worker -> difficulty(worker) > 0)

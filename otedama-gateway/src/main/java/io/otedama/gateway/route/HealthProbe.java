@@ -54,7 +54,7 @@ public final class HealthProbe {
             return status != Status.DOWN;
         }
 
-        /** For those without a credential: which parts are down, and not the words about it. */
+        /** Returns the report for anonymous clients: which components are down, without the free-text details. */
         Report forStrangers() {
             List<ComponentHealth> told =
                     components.stream().map(HealthProbe::forStrangers).toList();
@@ -73,25 +73,25 @@ public final class HealthProbe {
                     notices);
         }
 
-        /** For those who may not look into the pool. */
+        /** Returns the report for clients that may not read anything about the pool. */
         Report withoutDetail() {
             return new Report(status, List.of(), List.of(), hasWork, List.of(), List.of());
         }
     }
 
-    /** DOWN when only a new process helps. */
+    /** Returns the liveness report, which is DOWN only if the process needs a restart. */
     public Report live() {
         PoolHealth health = newest.get();
         return report(health.live(), Status.UP, health);
     }
 
-    /** DOWN until the pool has begun. */
+    /** Returns the startup report, which is DOWN until the pool has started. */
     public Report startup() {
         PoolHealth health = newest.get();
         return report(health.started(), Status.UP, health);
     }
 
-    /** DOWN while miners should go elsewhere. */
+    /** Returns the readiness report, which is DOWN while miners should connect elsewhere. */
     public Report ready() {
         PoolHealth health = newest.get();
         return report(health.ready(), health.status(), health);

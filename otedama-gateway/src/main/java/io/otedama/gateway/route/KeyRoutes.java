@@ -92,7 +92,10 @@ public final class KeyRoutes {
         return subject;
     }
 
-    /** One that is known, or that a login would open: a credential for anything else opens nothing. */
+    /**
+     * Checks that the subject is an existing account, or one that a login would create. A credential for anything else
+     * would be useless.
+     */
     private static void requireAccount(String subject, CoinList coins) {
         String owner = coins.own()
                 .picture()
@@ -121,7 +124,7 @@ public final class KeyRoutes {
         return Reply.nothing().about(withIt(id, ended));
     }
 
-    /** For the log: what a credential made ends with it. */
+    /** Describes, for the audit log, the credentials that were deleted along with their creator. */
     private static String withIt(String id, Set<String> ended) {
         List<String> others =
                 ended.stream().filter(other -> !other.equals(id)).sorted().toList();

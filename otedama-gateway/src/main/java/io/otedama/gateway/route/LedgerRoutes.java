@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The accounting routes: miners' statements, and the operator's finances and manual ledger entries. */
 public final class LedgerRoutes {
-    /** The period of a statement that names no start. */
+    /** The period of a statement if the request gives no start. */
     private static final long DEFAULT_PERIOD_MILLIS = Duration.ofDays(31).toMillis();
 
     private final PoolSource pool;
@@ -95,7 +95,7 @@ public final class LedgerRoutes {
 
     private Reply statement(ApiRequest request) {
         boolean isCsv = request.word("format", List.of("json", "csv")).equals("csv");
-        // the end of the current hour, so that repeated requests share one cached result
+        // Default to the end of the current hour, so that repeated requests share one cached result.
         long to = time(request, "to").orElseGet(() -> StoredWork.hourOf(clock.epochMillis()) + StoredWork.HOUR_MILLIS);
         long from = time(request, "from").orElseGet(() -> Math.max(0, to - DEFAULT_PERIOD_MILLIS));
         if (to < from) {
@@ -103,7 +103,7 @@ public final class LedgerRoutes {
         }
         PoolQuery store = request.store();
         String account = request.param("account");
-        // the pool's own accounts have statements too, but only for the operator
+        // The pool's own accounts have statements too, but only the operator may read them.
         if (request.coin().miner(account).isEmpty() && !request.caller().has(Scope.ADMIN_READ)) {
             throw MinerRoutes.unknown();
         }

@@ -36,7 +36,7 @@ public final class MetaRoutes {
         this.access = access;
     }
 
-    /** The OpenAPI document. */
+    /** Returns the OpenAPI document. */
     public static String description() {
         return StaticPages.text("/io/otedama/gateway/openapi.json");
     }

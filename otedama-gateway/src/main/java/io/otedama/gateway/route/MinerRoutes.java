@@ -47,7 +47,7 @@ public final class MinerRoutes {
             Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
 
-    /** The most addresses that are listed for one merged coin. */
+    /** The maximum number of addresses listed for one merge-mined coin. */
     private static final int MAX_ADDRESSES = 100;
 
     private final PoolViews views;
@@ -118,12 +118,16 @@ public final class MinerRoutes {
         List<WorkerSnapshot> workers =
                 request.coin().picture().miner(request.param("account")).workers();
         if (workers.isEmpty()) {
-            miner(request); // it may be in the store, without workers today
+            miner(request); // Throws unless the account exists; it may be in the store without any current workers.
         }
         return workerPage(request, workers);
     }
 
-    /** @param some of them; null: all, whose sorted lists are shared */
+    /**
+     * Returns one page of workers.
+     *
+     * @param some the workers to list; null for all, whose sorted lists are shared between requests
+     */
     private Page<WorkerView> workerPage(ApiRequest request, @Nullable List<WorkerSnapshot> some) {
         WorkerOrder order = WorkerOrder.of(request.word("sort", SORTS)).orElse(WorkerOrder.NAME);
         boolean descending = request.word("order", DIRECTIONS).equals("desc");
@@ -173,7 +177,7 @@ public final class MinerRoutes {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
         CoinViews coin = request.coin();
-        // a pool that has changed its scheme has credits of both kinds
+        // A pool that has changed its payout scheme has credits of both kinds.
         return request.rows(
                 (before, limit) -> Stream.concat(
                                 store.credits(account, before, limit).stream()
@@ -230,7 +234,7 @@ public final class MinerRoutes {
         if (account != null) {
             return history.ofAccount(request.store(), account, from, to);
         }
-        request.coin(); // each is mined with all of the pool's work, but there has to be such a coin
+        request.coin(); // Only validates the coin: every coin is mined with the pool's whole hashrate.
         return history.ofPool(from, to);
     }
 
@@ -265,7 +269,7 @@ public final class MinerRoutes {
                 .toList();
     }
 
-    /** One for each address. */
+    /** Returns one view for each address that the workers have given for the coin. */
     private Stream<MinerCoinView> balances(ApiRequest request, CoinViews its, List<WorkerSnapshot> workers) {
         OfflineCoin coin = its.name();
         Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
@@ -294,7 +298,10 @@ public final class MinerRoutes {
         });
     }
 
-    /** Anybody can name anybody's address, so naming one opens nothing. */
+    /**
+     * Returns the address's balance if the caller may see it. Anyone can mine to any address, so doing that grants no
+     * access.
+     */
     private MinerView.@Nullable Balance balance(ApiRequest request, CoinViews coin, String address) {
         return request.access().allows(Permission.ACCOUNT, request.caller(), address)
                 ? coin.query()

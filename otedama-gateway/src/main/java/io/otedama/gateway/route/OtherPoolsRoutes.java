@@ -95,7 +95,9 @@ public final class OtherPoolsRoutes {
                 workers);
     }
 
-    /** ckpool's {@code shares} is the sum of the difficulties of accepted shares, not their number. */
+    /**
+     * Returns ckpool's {@code shares} value, which is the sum of the difficulties of accepted shares, not their count.
+     */
     private long difficultySum(List<WorkerSnapshot> workers) {
         double hashes = workers.stream()
                 .mapToDouble(worker -> worker.activity().creditedHashes())
@@ -104,7 +106,10 @@ public final class OtherPoolsRoutes {
         return Math.round(hashes * multiplier / HASHES_AT_DIFFICULTY_ONE);
     }
 
-    /** A worker that the session store has forgotten counts with its last share. */
+    /**
+     * Returns the earliest login time. For a worker that the session store no longer knows, its last share is used
+     * instead.
+     */
     private static long firstLoginSeconds(List<WorkerSnapshot> workers) {
         return workers.stream()
                 .flatMapToLong(worker -> LongStream.of(worker.activity().firstLoginMillis(), worker.lastShareMillis()))
@@ -124,7 +129,7 @@ public final class OtherPoolsRoutes {
                 (long) worker.bestShares().ever());
     }
 
-    /** {@code 4.87T}: three digits and a unit of a thousand. */
+    /** Formats a hashrate with three significant digits and an SI prefix, such as {@code 4.87T}. */
     static String rate(double hashesPerSecond) {
         double value = hashesPerSecond;
         int unit = -1;
@@ -160,7 +165,9 @@ public final class OtherPoolsRoutes {
             double hashRate,
             @Nullable String lastSeen) {}
 
-    /** Like public-pool, responds to an unknown address with an empty account. */
+    /**
+     * Returns an account in public-pool's format. Like public-pool, it returns an empty account for an unknown address.
+     */
     private Client publicPool(String account) {
         MinerTotals miner = views.coin().picture().miner(account);
         List<ClientWorker> connected = miner.workers().stream()

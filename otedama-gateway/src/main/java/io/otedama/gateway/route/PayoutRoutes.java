@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
  * not know.
  */
 public final class PayoutRoutes {
-    /** How long a request waits for the round it asked for; it goes on without it. */
+    /** How long a request waits for its command to finish. After that, the command continues in the background. */
     private static final long WAIT_MS = 5_000;
 
     private static final int MAX_REASON_CHARS = 200;
@@ -48,7 +48,9 @@ public final class PayoutRoutes {
     }
 
     /**
-     * @param keys of its body
+     * Creates the route for a command.
+     *
+     * @param keys the allowed body fields
      */
     private ApiRoute order(String name, Order order, String... keys) {
         return ApiRoute.post(PATH + "/" + name, List.of(keys), request -> round(request, order))
@@ -59,14 +61,16 @@ public final class PayoutRoutes {
         return request.bodyNumber("payment").orElseThrow(() -> ApiRequest.bad("the body needs a number 'payment'"));
     }
 
-    /** Empty: all that hold payments. */
+    /**
+     * Returns the transaction that the body names. An empty list means all transactions that are holding up payments.
+     */
     private static List<Hash256> transactions(ApiRequest request) {
         return request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS)
                 .map(text -> ApiRequest.valid(() -> List.of(Hash256.ofDisplay(text))))
                 .orElse(List.of());
     }
 
-    /** Those of the pool's own coin, unless the query names another one. */
+    /** Returns the payout service of the coin that the query names, or of the pool's main coin. */
     private PayoutRun payments(ApiRequest request) {
         return request.coin()
                 .payouts()

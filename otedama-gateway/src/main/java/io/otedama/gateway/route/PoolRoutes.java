@@ -83,7 +83,7 @@ public final class PoolRoutes {
                 .toList();
     }
 
-    /** The pool names its node first. */
+    /** Returns the node's health, which the pool lists as its first component. */
     private List<ComponentHealth> nodes(ApiRequest request) {
         return components(request).stream().limit(1).toList();
     }
@@ -127,7 +127,7 @@ public final class PoolRoutes {
     }
 
     private LuckView luck(ApiRequest request) {
-        request.store(); // without one there are no rounds
+        request.store(); // Throws if there is no query store, which rounds require.
         List<StoredRound> newest = request.coin().rounds();
         return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED)));
     }
@@ -146,7 +146,7 @@ public final class PoolRoutes {
             long paying,
             long paid,
             @Nullable String lastError) {
-        /** The newest block that was found. */
+        /** The most recently found block. */
         public record Last(int height, String hash, String status, long at) {}
 
         public static MergedView of(MergedCoinStatus coin) {

@@ -102,7 +102,7 @@ public final class PublicPoolRoutes {
         }
         String chain =
                 pool.network().contains("regtest") ? "regtest" : pool.network().contains("testnet") ? "test" : "main";
-        // A daemon states difficulty without the share multiplier that miners of scrypt use.
+        // A daemon reports difficulty without the share multiplier that scrypt miners use.
         double asDaemon = Double.parseDouble(difficulty) / PoolViews.multiplier(pool.algorithm());
         return new NetworkReport(
                 tip(pool),

@@ -8,7 +8,11 @@ import io.otedama.spi.AccountIssue;
  * @param amount what is at stake, in base units
  */
 public record AccountNotice(AccountIssue.Kind kind, String text, long amount) {
-    /** @param amount the issue's amount as coins with the ticker */
+    /**
+     * Builds the notice for an account issue.
+     *
+     * @param amount the issue's amount, formatted as coins with the ticker
+     */
     static AccountNotice of(AccountIssue issue, String amount) {
         String workers = String.join(", ", issue.workers());
         String text = switch (issue.kind()) {

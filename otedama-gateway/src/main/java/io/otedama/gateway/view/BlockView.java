@@ -22,7 +22,7 @@ public record BlockView(
         long statusAt,
         @Nullable Integer confirmations,
         @Nullable Double effortPercent) {
-    /** The same without its finder. */
+    /** Returns a copy with the finder hidden. */
     public BlockView withoutNames() {
         return new BlockView(hash, height, status, value, "", foundAt, statusAt, confirmations, effortPercent);
     }

@@ -39,12 +39,15 @@ public final class Cached<T> {
         this.patience = patience;
     }
 
-    /** What is known, or is being asked for, is out of date. */
+    /** Invalidates the cached value, and the result of any refresh that is in progress. */
     void expire() {
         changes.incrementAndGet();
     }
 
-    /** May take as long as the source, and throws what that throws. */
+    /**
+     * Returns the cached value, refreshing it if it is stale. May block as long as the source does, and propagates its
+     * exceptions.
+     */
     public T get() {
         Taken<T> known = newest;
         if (known == null) {
@@ -65,7 +68,10 @@ public final class Cached<T> {
         }
     }
 
-    /** Waits for a running refresh. After one timeout, callers stop waiting until a refresh can start again. */
+    /**
+     * Tries to acquire the refresh lock, waiting for a running refresh. After one timeout, callers stop waiting until
+     * the lock has been acquired again.
+     */
     private boolean isMyTurn() {
         try {
             boolean mine = asking.tryLock(silent ? 0 : patience.toNanos(), TimeUnit.NANOSECONDS);

@@ -14,7 +14,7 @@ public enum ChartRange {
     /** As far back as history is kept. */
     ALL(Duration.ofDays(StoredWork.KEPT_DAYS), Duration.ofDays(1));
 
-    /** The values of the query parameter. */
+    /** The values that the query parameter accepts. */
     public static final List<String> WORDS = Arrays.stream(values())
             .map(range -> range.name().toLowerCase(Locale.ROOT))
             .toList();

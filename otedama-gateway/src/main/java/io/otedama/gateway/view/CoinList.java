@@ -48,7 +48,7 @@ public final class CoinList {
                 .findFirst()
                 .map(coin -> OfflineCoin.of(coin.chain()))
                 .orElseGet(() -> {
-                    // a pool on another machine, whose chain may not be defined here
+                    // The pool runs on another host, so its chain may not be defined here.
                     String chain = pictures.current().snapshot().network();
                     String ticker = pool.outlooks().stream()
                             .findFirst()
@@ -111,7 +111,10 @@ public final class CoinList {
         }
     }
 
-    /** An address of another coin, when a worker has named it. */
+    /**
+     * Returns the canonical form of a merge-mined coin's address if a worker mines to it, and otherwise the name
+     * unchanged.
+     */
     private String knownElsewhere(String typed) {
         for (CoinViews coin : merged()) {
             String address = Network.named(coin.name().chain())

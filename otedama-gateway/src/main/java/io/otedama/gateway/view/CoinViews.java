@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the API views of one coin: its blocks, rounds and accounts. Thread-safe; may block on the query store. */
 public final class CoinViews {
-    /** Age at which rounds are read again. */
+    /** How long the rounds are cached. */
     private static final long ROUNDS_AGE_NS = 5_000_000_000L;
 
     /** Longer than the store takes to respond or fail, so callers always wait for fresh rounds. */
     private static final Duration ROUNDS_PATIENCE = Duration.ofMinutes(1);
 
-    /** A forecast costs the pipeline a pass over all accounts. */
+    /** How long a forecast is cached. Each one costs the pipeline a pass over all accounts. */
     private static final long FORECAST_AGE_NS = 5_000_000_000L;
 
     private final PoolSource pool;
@@ -71,17 +71,20 @@ public final class CoinViews {
                 .anyMatch(part -> part.component().equals("store") && part.status() != ComponentHealth.Status.UP);
     }
 
-    /** Its chain and ticker. */
+    /** Returns the coin's chain and ticker. */
     public OfflineCoin name() {
         return source.name().get();
     }
 
-    /** Workers with their accounts of this coin, and its blocks. */
+    /** Returns the cached snapshot for this coin: its blocks, and the workers with their accounts in this coin. */
     public PoolPicture picture() {
         return source.picture().get();
     }
 
-    /** Of the whole pool, and of this moment: a picture stands still while the disk hangs. */
+    /**
+     * Returns the live health of the whole pool. The cached snapshot is not used, because it stops updating while the
+     * disk hangs.
+     */
     PoolHealth health() {
         return pool.health();
     }
@@ -98,16 +101,16 @@ public final class CoinViews {
         return source.corrections().get();
     }
 
-    /** Newest first, the one that goes on included; none without a store. */
+    /** Returns the rounds newest first, including the current one; empty without a query store. */
     public List<StoredRound> rounds() {
         return rounds.get().newest();
     }
 
     /**
-     * Newest first.
+     * Returns a page of blocks, newest first.
      *
-     * @param cursor of the page before, or null
-     * @throws IllegalArgumentException when the cursor is not one of this list
+     * @param cursor the cursor from the previous page, or null for the first page
+     * @throws IllegalArgumentException if the cursor does not belong to this list
      */
     public Page<BlockView> blocks(@Nullable String cursor, int limit) {
         PoolPicture picture = picture();
@@ -141,7 +144,8 @@ public final class CoinViews {
         boolean inChain = status == Status.IN_CHAIN || status == Status.MATURE;
         Long foundAt = memory.foundAt(block.hash());
         if (foundAt == null && round != null) {
-            foundAt = Math.min(round.endMillis(), block.foundMillis()); // the round of a late block ends later
+            // The round of a late block ends after the block was found, so use the earlier time.
+            foundAt = Math.min(round.endMillis(), block.foundMillis());
         }
         if (foundAt == null && (status == Status.FOUND || block.foundMillis() != block.statusMillis())) {
             foundAt = block.foundMillis();
@@ -167,7 +171,10 @@ public final class CoinViews {
         }
     }
 
-    /** Empty when neither pool nor store knows the account, or it is one of the pool's own. */
+    /**
+     * Returns the details of an account; empty if neither the pool nor the store knows it, or if it is one of the
+     * pool's internal accounts.
+     */
     public Optional<MinerDetailView> miner(String account) {
         PoolQuery store = query().orElse(null);
         Optional<StoredAccount> balance =
@@ -189,7 +196,7 @@ public final class CoinViews {
                 .toList();
     }
 
-    /** What these workers may expect of this coin. */
+    /** Returns the expected earnings of an account's workers in this coin. */
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
         BlockForecast next = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
         return Prospects.of(outlook().orElse(null), next, miner, balance, clock.epochMillis());
@@ -204,7 +211,7 @@ public final class CoinViews {
         }
     }
 
-    /** Returns how many decimal places of a coin one base unit is. Every amount that the gateway displays is scaled by this. */
+    /** Returns the coin's number of decimal places. Every amount that the gateway displays is scaled by this. */
     public int decimals() {
         return CoinUnit.of(Network.named(name().chain())).decimals();
     }
@@ -258,11 +265,11 @@ public final class CoinViews {
     public record AddressView(
             @Nullable String account, @Nullable String problem) {}
 
-    /** What a login makes of a name for this coin. */
+    /** Checks a user name as a login for this coin would. */
     public AddressView address(String typed) {
         Optional<Network> chain =
                 outlook().filter(CoinOutlook::hasAddresses).flatMap(coin -> Network.named(name().chain()));
-        if (chain.isEmpty()) { // accounts may have any name
+        if (chain.isEmpty()) { // Accounts need not be addresses, so any name is valid.
             return new AddressView(typed.strip(), null);
         }
         Admission login = new AddressAuthenticator(chain.get()).admit(typed, "");
@@ -278,10 +285,10 @@ public final class CoinViews {
      * @param byBlock the rounds by the block that ended them
      */
     private record RoundBook(List<StoredRound> newest, Map<Hash256, StoredRound> byBlock) {
-        /** Rounds that are known; older blocks are shown without effort. */
+        /** The maximum number of rounds to load; older blocks are shown without effort. */
         static final int MAX_ROUNDS = 2_000;
 
-        /** Of a pool without a store. */
+        /** The empty result for a pool without a query store. */
         static final RoundBook NONE = new RoundBook(List.of(), Map.of());
 
         static RoundBook read(PoolQuery query) {

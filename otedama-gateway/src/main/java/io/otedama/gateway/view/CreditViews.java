@@ -121,7 +121,10 @@ public final class CreditViews {
         };
     }
 
-    /** Share credits are payable at once, so they have the status of a mature block. */
+    /**
+     * Builds the view of one hour of share credits. They are payable at once, so they have the status of a mature
+     * block.
+     */
     public static OfAccount ofShares(CoinViews coin, StatementLine hour) {
         String explanation = "Your shares in this hour earned " + coin.format(hour.amount())
                 + ", whether or not the pool found a block.";

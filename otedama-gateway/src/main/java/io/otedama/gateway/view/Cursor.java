@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Encodes and decodes the opaque pagination cursors of the API. */
 public final class Cursor {
-    /** Longest text that is looked at. */
+    /** The maximum length of a cursor. */
     public static final int MAX_CHARS = 2_048;
 
     private static final String SEPARATOR = "\n";
@@ -22,8 +22,10 @@ public final class Cursor {
     }
 
     /**
-     * @param count of parts that it was made of
-     * @throws IllegalArgumentException when it is not such a cursor
+     * Decodes a cursor into its parts.
+     *
+     * @param count the expected number of parts
+     * @throws IllegalArgumentException if the cursor is malformed or has another number of parts
      */
     public static List<String> parts(String text, int count) {
         require(text.length() <= MAX_CHARS, "the cursor is too long");
@@ -34,10 +36,10 @@ public final class Cursor {
     }
 
     /**
-     * Key and name of the last row that was shown of a sorted list.
+     * Returns the sort key and name of the last row on the previous page of a sorted list.
      *
-     * @param order the parts before them
-     * @throws IllegalArgumentException when the cursor is not one of this order
+     * @param order the leading parts of the cursor, which identify the sort order
+     * @throws IllegalArgumentException if the cursor belongs to another sort order
      */
     static List<String> keyAndName(String text, String... order) {
         List<String> parts = parts(text, order.length + 2);

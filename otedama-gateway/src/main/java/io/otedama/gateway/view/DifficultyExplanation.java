@@ -11,7 +11,9 @@ final class DifficultyExplanation {
     private DifficultyExplanation() {}
 
     /**
-     * @param multiplier M of the algorithm
+     * Returns the explanation as text for the miner.
+     *
+     * @param multiplier the share multiplier of the proof-of-work algorithm
      */
     static String explain(WorkerSnapshot worker, long multiplier) {
         Difficulty fixed = worker.fixedDifficulty();
@@ -52,7 +54,7 @@ final class DifficultyExplanation {
                 : String.format(Locale.ROOT, seconds >= 10 ? "%.0f seconds" : "%.1f seconds", seconds);
     }
 
-    /** The number of percent with two digits, or null when there is none. */
+    /** Returns the percentage rounded to two decimal places, or null if {@code whole} is not positive. */
     static @Nullable Double percent(double part, double whole) {
         return whole <= 0 ? null : Math.round(part / whole * 10_000) / 100.0;
     }

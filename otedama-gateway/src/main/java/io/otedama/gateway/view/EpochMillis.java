@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts and checks the API's timestamps, which are milliseconds since 1970. */
 public final class EpochMillis {
-    /** A start below this can only mean "from the beginning"; a larger one may be a year. */
+    /** A start time below this can only mean "from the beginning"; a larger number may be a year given by mistake. */
     private static final long BEGINNING_BELOW = 1_000;
 
     /** 2000-01-01. Years, compact dates and Unix seconds are all smaller. */
@@ -15,16 +15,16 @@ public final class EpochMillis {
 
     private EpochMillis() {}
 
-    /** The engine says 0 for never, JSON says null. */
+    /** Converts the engine's 0 for "never" to the null that JSON uses. */
     static @Nullable Long orNull(long epochMillis) {
         return epochMillis <= 0 ? null : epochMillis;
     }
 
     /**
-     * Returns the start or end of a period, provided that it can be meant as milliseconds. In another unit it would
+     * Returns the start or end of a period if it is plausible as epoch milliseconds. A value in another unit would
      * select the wrong period, usually an empty one.
      *
-     * @param isEnd an end may lie arbitrarily far in the future
+     * @param isEnd whether it is the end, which may lie arbitrarily far in the future
      * @throws IllegalArgumentException if the number is implausible
      */
     public static long requirePlausible(long number, boolean isEnd) {

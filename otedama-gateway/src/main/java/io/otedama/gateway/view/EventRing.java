@@ -14,10 +14,13 @@ import java.util.function.LongFunction;
  * increase across restarts. Thread-safe; the listener is called in ID order on the publishing thread and must be quick.
  */
 public final class EventRing implements PoolListener {
-    /** Events kept; the oldest job leaves, or the oldest event when there is no job. */
+    /**
+     * The maximum number of events kept. When the ring is full, the oldest job event is evicted, or the oldest event if
+     * there is no job event.
+     */
     public static final int CAPACITY = 1_024;
 
-    /** Numbers for each millisecond between two starts. */
+    /** The number of IDs available per millisecond between two starts. */
     private static final long IDS_PER_MILLI = 1_000;
 
     /** Held while the listener runs. It is separate from the ring's lock, because the listener may read the ring. */
@@ -28,15 +31,13 @@ public final class EventRing implements PoolListener {
     private volatile Consumer<EventView> listener = event -> {};
     private long lastId;
 
-    /**
-     * @param startMillis milliseconds since 1970
-     */
+    /** @param startMillis the start time in epoch milliseconds */
     public EventRing(long startMillis) {
         this.firstId = startMillis * IDS_PER_MILLI;
         this.lastId = firstId - 1;
     }
 
-    /** Told of every later event; one. */
+    /** Sets the single listener, which receives every later event. */
     public void attach(Consumer<EventView> told) {
         listener = told;
     }
@@ -56,7 +57,7 @@ public final class EventRing implements PoolListener {
         }
     }
 
-    /** An alarm is an event too. */
+    /** Publishes an alarm as an event. */
     public void onAlarm(PoolControl.Alarm alarm) {
         publish(id -> EventView.of(id, alarm));
     }
@@ -69,7 +70,8 @@ public final class EventRing implements PoolListener {
 
     private synchronized EventView add(LongFunction<EventView> maker) {
         EventView event = maker.apply(lastId + 1);
-        if (events.size() == CAPACITY) { // jobs fill the ring within hours, and a block may be days old
+        // Evict job events first: they fill the ring within hours, whereas the last block may be days old.
+        if (events.size() == CAPACITY) {
             events.remove(events.stream().filter(EventView::isJob).findFirst().orElse(events.getFirst()));
         }
         events.addLast(event);
@@ -77,14 +79,14 @@ public final class EventRing implements PoolListener {
         return event;
     }
 
-    /** Number of the newest event. */
+    /** Returns the ID of the newest event. */
     public synchronized long lastId() {
         return lastId;
     }
 
     /**
-     * Everything newer than {@code after} that is still known, oldest first. A number that this run has not given yet is of another
-     * run whose clock was ahead: all events of this one are newer.
+     * Returns the retained events newer than {@code after}, oldest first. An ID that this run has not assigned yet
+     * comes from an earlier run whose clock was ahead, so all events of this run count as newer.
      */
     public synchronized Tail after(long after) {
         long seen = after > lastId ? firstId - 1 : Math.max(after, firstId - 1);

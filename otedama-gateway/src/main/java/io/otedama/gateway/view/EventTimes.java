@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class EventTimes implements PoolListener {
-    /** Newest blocks whose time is remembered. */
+    /** The number of most recent blocks whose time is remembered. */
     public static final int MAX_BLOCKS = 1_024;
 
     private final Map<Hash256, Long> foundAt = Collections.synchronizedMap(RecentMap.byAge(MAX_BLOCKS));
@@ -32,7 +32,7 @@ public final class EventTimes implements PoolListener {
         }
     }
 
-    /** Of the newest job; null before the first. */
+    /** Returns when the newest job was issued; null before the first job. */
     @Nullable
     Long jobAt() {
         return EpochMillis.orNull(jobAt);

@@ -39,7 +39,7 @@ public record EventView(
                 || event instanceof PoolEvent.PaymentEvent);
     }
 
-    /** True when the list of blocks of some coin is not what it was. */
+    /** Returns whether the event changes the block list of any coin. */
     public static boolean changesBlocks(PoolEvent event) {
         return event instanceof PoolEvent.BlockFound
                 || event instanceof PoolEvent.BlockStatusChanged
@@ -101,25 +101,25 @@ public record EventView(
     }
 
     /**
-     * The chain that it is about.
+     * Returns the chain that the event concerns.
      *
-     * @param own that of the pool, which its events do not name
+     * @param own the pool's own chain, which is returned for events that name none
      */
     public String chain(String own) {
         return type.equals(MERGED_BLOCK) ? String.valueOf(details.get("chain")) : own;
     }
 
-    /** True for what the operator alone is told: it accuses somebody. */
+    /** Returns whether only the operator may see the event. That applies to alarms, because they accuse a miner. */
     public boolean isForTheOperator() {
         return type.equals(ALARM);
     }
 
-    /** True for a new job: an event that occurs every half minute and that few clients want. */
+    /** Returns whether this is a job event, which occurs every half minute and which few clients want. */
     public boolean isJob() {
         return type.equals(JOB);
     }
 
-    /** The same without the name of a worker. */
+    /** Returns a copy without the worker name. */
     public EventView withoutNames() {
         if (!details.containsKey(WORKER)) {
             return this;
@@ -129,7 +129,7 @@ public record EventView(
         return new EventView(id, at, type, fewer);
     }
 
-    /** True for what the WebSocket's topic of blocks carries. */
+    /** Returns whether the event belongs to the WebSocket's block topic. */
     public boolean isAboutABlock() {
         return type.startsWith("block-");
     }

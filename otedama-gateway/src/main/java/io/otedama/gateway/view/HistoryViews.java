@@ -22,21 +22,24 @@ import org.jspecify.annotations.Nullable;
  * block on the store.
  */
 public final class HistoryViews {
-    /** Longest series of the whole pool: its buckets are those of every account. */
+    /** The longest period of a pool-wide series, which has to sum the buckets of every account. */
     public static final long MAX_POOL_MILLIS = 2 * 86_400_000L;
 
-    /** Longest series of one account. */
+    /** The longest period of one account's series. */
     public static final long MAX_MILLIS = (PoolQuery.MAX_BUCKETS - 1) * StoredWork.BUCKET_MILLIS;
 
-    /** What is asked for when nobody says. */
+    /** The period used when the request specifies none. */
     public static final long DEFAULT_MILLIS = 86_400_000L;
 
-    /** Pool-wide series that are kept for their minute. */
+    /** The maximum number of cached pool-wide series. Each is valid for one minute. */
     public static final int MAX_KEPT = 16;
 
     private static final long KEPT_NS = 60_000_000_000L;
 
-    /** A bucket that has just begun counts as this old: a single share would look like a farm. */
+    /**
+     * The minimum elapsed time assumed for a bucket that has just started. Without it, a single share would show as a
+     * huge hashrate.
+     */
     static final long MIN_BUCKET_MILLIS = 60_000;
 
     private final PoolSource pool;
@@ -53,7 +56,10 @@ public final class HistoryViews {
         this.clock = clock;
     }
 
-    /** A picture costs a pass over all workers: it is taken once a minute, and by no pool with a store, which has better ones. */
+    /**
+     * Samples the pool's hashrate at most once a minute, because a snapshot costs a pass over all workers. Does nothing
+     * if the pool has a query store, whose history is better.
+     */
     public void sample(PictureCache pictures) {
         long time = now();
         if (pool.query().isEmpty() && samples.isDue(time)) {
@@ -66,15 +72,15 @@ public final class HistoryViews {
         return clock.epochMillis();
     }
 
-    /** One account's, from the store. */
+    /** Returns one account's series from the query store. */
     public SeriesView ofAccount(PoolQuery query, String account, long fromMillis, long toMillis) {
         return series(account, query.work(account, fromMillis, toMillis));
     }
 
     /**
-     * The whole pool's; what viewers of one bucket ask for is looked up once a minute.
+     * Returns the pool-wide series. Requests for the same range of buckets share one query per minute.
      *
-     * @throws BusyException when another one is being looked up
+     * @throws BusyException if another pool-wide query is running
      */
     public SeriesView ofPool(long fromMillis, long toMillis) {
         PoolQuery query = pool.query().orElse(null);
@@ -94,7 +100,8 @@ public final class HistoryViews {
         }
         try {
             Kept found = new Kept(series(null, query.work(from, to)), clock.nanoTime());
-            kept.remove(List.of(from, to)); // else it would keep its age in the map
+            // Remove the entry first, or it would keep its old position in the eviction order.
+            kept.remove(List.of(from, to));
             kept.put(List.of(from, to), found);
             return found.series;
         } finally {
@@ -120,7 +127,10 @@ public final class HistoryViews {
                         .toList());
     }
 
-    /** For people; work itself stays exact. The newest bucket is not over. */
+    /**
+     * Returns a bucket's hashrate for display; the work itself stays exact. For the newest bucket, only the time
+     * elapsed so far counts.
+     */
     private double hashrate(StoredWork bucket) {
         long passed = Math.max(clock.epochMillis() - bucket.bucketMillis(), MIN_BUCKET_MILLIS);
         BigInteger perSecond = bucket.work().toBigInteger().multiply(BigInteger.valueOf(1_000));
@@ -133,13 +143,13 @@ public final class HistoryViews {
     static final class HashrateSamples {
         public static final long INTERVAL_MILLIS = 60_000;
 
-        /** A day. */
+        /** One day of samples. */
         public static final int MAX_SAMPLES = 1_440;
 
         private final Deque<SeriesView.Point> samples = new ArrayDeque<>(MAX_SAMPLES);
         private long sharesBefore = -1;
 
-        /** True when {@link #sample} would take one now. */
+        /** Returns whether {@link #sample} would take a sample at this time. */
         public synchronized boolean isDue(long epochMillis) {
             SeriesView.Point last = samples.peekLast();
             return last == null || last.at() != minuteOf(epochMillis);
@@ -150,14 +160,15 @@ public final class HistoryViews {
         }
 
         /**
-         * Takes a sample, unless one was taken in this minute already.
+         * Takes a sample, unless one was already taken in this minute.
          *
          * @param hashrate hashes per second
-         * @param shares credited since the pool began
+         * @param shares the total number of shares that the pool has credited
          */
         public synchronized void sample(long epochMillis, double hashrate, long shares) {
             long bucket = minuteOf(epochMillis);
-            while (!samples.isEmpty() && samples.getLast().at() > bucket) { // the clock was set back
+            // The clock was set back, so drop the samples that now lie in the future.
+            while (!samples.isEmpty() && samples.getLast().at() > bucket) {
                 samples.removeLast();
             }
             if (!isDue(epochMillis)) {
@@ -170,7 +181,7 @@ public final class HistoryViews {
             sharesBefore = shares;
         }
 
-        /** Oldest first. */
+        /** Returns the samples in the period, oldest first. */
         public synchronized List<SeriesView.Point> between(long fromMillis, long toMillis) {
             return samples.stream()
                     .filter(point -> point.at() >= fromMillis && point.at() < toMillis)

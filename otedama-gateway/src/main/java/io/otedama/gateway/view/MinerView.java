@@ -21,7 +21,9 @@ public record MinerView(
         @Nullable Balance balance) {
     /** An account's balances in base units. */
     public record Balance(long immature, long payable, long paying, long paid) {
-        /** Of an account that the store may not know yet. */
+        /**
+         * Returns the account's balances; all zero if {@code account} is null because the store does not know it yet.
+         */
         public static Balance of(@Nullable StoredAccount account) {
             return account == null
                     ? new Balance(0, 0, 0, 0)

@@ -15,15 +15,15 @@ public record Page<T>(List<T> items, @Nullable String next) {
         items = List.copyOf(items);
     }
 
-    /** All there are. */
+    /** Returns a single page that holds all items. */
     public static <T> Page<T> whole(List<T> items) {
         return new Page<>(items, null);
     }
 
     /**
-     * The first rows, with a cursor when more follow.
+     * Returns the first rows as a page, with a cursor if more follow.
      *
-     * @param cursorAfter of the last row that is shown
+     * @param cursorAfter builds the cursor from the last row of the page
      */
     public static <T> Page<T> first(Stream<T> rows, int limit, Function<T, String> cursorAfter) {
         List<T> found = rows.limit(limit + 1L).toList();

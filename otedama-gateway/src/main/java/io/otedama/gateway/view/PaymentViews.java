@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The API views of payments and of the payout run. Amounts are base units, and times are epoch milliseconds. */
 public final class PaymentViews {
-    /** Most payees that a plan lists; all of them are counted. */
+    /** The maximum number of payees that a plan lists; its totals include all of them. */
     public static final int MAX_LISTED = 1_000;
 
     private PaymentViews() {}

@@ -11,7 +11,7 @@ import java.time.Duration;
  * While the pool does not respond, callers get the previous one. Thread-safe.
  */
 public final class PictureCache implements PoolListener {
-    /** Age at which a picture is made anew. */
+    /** How long a snapshot is cached. */
     public static final long MAX_AGE_NS = 1_000_000_000L;
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -22,14 +22,15 @@ public final class PictureCache implements PoolListener {
         this(pool, clock, PATIENCE);
     }
 
-    /**
-     * @param patience how long a pool may take before it counts as one that does not answer
-     */
+    /** @param patience how long callers wait for a running refresh before they use the previous snapshot */
     public PictureCache(PoolSource pool, PoolClock clock, Duration patience) {
         this.newest = new Cached<>(() -> take(pool, clock), clock, MAX_AGE_NS, patience);
     }
 
-    /** Who hears of a block and asks for it is not shown a picture without it. */
+    /**
+     * Invalidates the cache on block events, so that a client that is notified of a block and then requests it finds
+     * it.
+     */
     @Override
     public void onEvent(PoolEvent event) {
         if (EventView.changesBlocks(event)) {
@@ -38,9 +39,9 @@ public final class PictureCache implements PoolListener {
     }
 
     /**
-     * May take as long as a snapshot.
+     * Returns the cached snapshot, which may block as long as taking a new one.
      *
-     * @throws NotStartedException when the pool has not started, or does no longer run
+     * @throws NotStartedException if the pool has not started or is no longer running
      */
     public PoolPicture current() {
         return newest.get();

@@ -60,10 +60,10 @@ public final class PoolPicture {
     }
 
     /**
-     * The same for a merge-mined coin: the workers that name an address there, each with that as its account. Its
-     * blocks are the coin's, everything else is the pool's.
+     * Returns the view of a merge-mined coin: the workers that have an address on that chain, each with that address as
+     * its account. The blocks are the coin's; everything else is the pool's.
      *
-     * @param merged asked once for each picture
+     * @param merged called at most once per coin and snapshot
      */
     PoolPicture ofCoin(String ticker, Supplier<List<MergedCoinStatus>> merged) {
         return coins.computeIfAbsent(ticker, t -> {
@@ -81,7 +81,7 @@ public final class PoolPicture {
         });
     }
 
-    /** Of the block that is worked on; 0 while there is no work. */
+    /** Returns the height of the block being mined; 0 while there is no work. */
     int height() {
         return height;
     }
@@ -103,7 +103,7 @@ public final class PoolPicture {
         return snapshot;
     }
 
-    /** All workers in ascending order. */
+    /** Returns all workers, sorted in ascending order. */
     public synchronized List<WorkerSnapshot> workers(WorkerOrder order) {
         return sorted.computeIfAbsent(
                 order, first -> workers.stream().sorted(order.at(takenMillis)).toList());
@@ -120,7 +120,7 @@ public final class PoolPicture {
         return workers.stream().collect(Collectors.toMap(key, worker -> worker, (earlier, later) -> later));
     }
 
-    /** The account that a worker's work is credited to; empty when the number is not known. */
+    /** Returns the account that a worker's work is credited to; empty if the worker ID is unknown. */
     public String accountOf(int workerId) {
         return worker(workerId).map(WorkerSnapshot::account).orElse("");
     }
@@ -134,7 +134,7 @@ public final class PoolPicture {
         return Optional.ofNullable(byId.get(workerId));
     }
 
-    /** Accounts with a worker, by name; the workers of each in the order of their names. */
+    /** Returns the accounts that have a worker, keyed by account name. The workers of each are sorted by name. */
     public synchronized Map<String, MinerTotals> miners() {
         if (miners == null) {
             Map<String, List<WorkerSnapshot>> groups =
@@ -146,28 +146,28 @@ public final class PoolPicture {
         return miners;
     }
 
-    /** Without workers when the account has none. */
+    /** Returns an account's totals, with an empty worker list if it has no workers. */
     public MinerTotals miner(String account) {
         return miners().getOrDefault(account, MinerTotals.of(account, List.of()));
     }
 
-    /** All workers as those of one account without a name, with the pool's hash rate. */
+    /** Returns all workers as one unnamed account with the pool's hashrate. */
     public MinerTotals all() {
         return new MinerTotals("", workers, snapshot.hashrate());
     }
 
-    /** In the order they were found. */
+    /** Returns the blocks in the order in which they were found. */
     public List<BlockBook.Entry> blocks() {
         return blocks;
     }
 
-    /** Empty when it is not one of these. */
+    /** Returns the block with this hash; empty if it is not in {@link #blocks}. */
     public Optional<BlockBook.Entry> block(@Nullable Hash256 hash) {
         int place = hash == null ? -1 : placeOf(hash);
         return place < 0 ? Optional.empty() : Optional.of(blocks.get(place));
     }
 
-    /** Place of a block in {@link #blocks}, or -1. */
+    /** Returns the index of a block in {@link #blocks}, or -1. */
     public synchronized int placeOf(Hash256 block) {
         if (blockPlaces == null) {
             blockPlaces = new HashMap<>();
@@ -178,7 +178,7 @@ public final class PoolPicture {
         return blockPlaces.getOrDefault(block, -1);
     }
 
-    /** The rate that tables sort by and show. */
+    /** Returns the hashrate that tables display and sort by. */
     static double shown(HashrateSnapshot rate) {
         return rate.fiveMinutes();
     }

@@ -116,7 +116,7 @@ public interface PoolSource {
         return engine().map(pool -> pool.accountIssues(ticker)).orElse(Map.of());
     }
 
-    /** The coins of a pool in this JVM, its own first; empty before it has started. */
+    /** Returns the coins of a pool in this JVM, its own first; empty before it has started. */
     default List<PoolCoin> coins() {
         return engine().map(Pool::coins).orElse(List.of());
     }

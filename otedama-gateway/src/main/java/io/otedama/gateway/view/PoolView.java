@@ -62,7 +62,7 @@ public record PoolView(
      * @param percent above 100 is lucky; null without rounds
      */
     public record Luck(int blocks, @Nullable Double percent) {
-        /** No round has ended, or the rounds cannot be read. */
+        /** Used when no round has ended, or the rounds cannot be read. */
         public static final Luck NONE = new Luck(0, null);
     }
 

@@ -117,7 +117,9 @@ public final class PoolViews {
                 .count();
     }
 
-    /** The pool is shown without its luck while the store cannot be read. */
+    /**
+     * Returns the pool's luck, or none while the store cannot be read, so that the rest of the view is still served.
+     */
     private PoolView.Luck luck() {
         try {
             return LuckView.longest(coin.rounds());
@@ -133,12 +135,12 @@ public final class PoolViews {
                 .toPlainString();
     }
 
-    /** Shares of difficulty 1 for each 2^32 hashes, about. */
+    /** Returns the algorithm's share multiplier: roughly the number of difficulty-1 shares per 2^32 hashes. */
     public static long multiplier(String algorithm) {
         try {
             return ProofOfWorks.byName(algorithm).shareMultiplier();
         } catch (ConfigurationException e) {
-            return 1; // an algorithm that the host made and named to nobody
+            return 1; // The embedding application uses a custom algorithm that is not registered by name.
         }
     }
 

@@ -64,10 +64,10 @@ public record Prospects(
 
     /** How miners are paid. */
     public enum Payer {
-        /** Directly in the coinbase; what does not fit is owed. */
+        /** Directly in the coinbase; credits that do not fit into it become an unpaid balance. */
         COINBASE,
         WALLET,
-        /** Manually: the pool has no wallet, and no coinbase is sure to pay the balance. */
+        /** Manually: the pool has no wallet, and no coinbase is guaranteed to pay the balance. */
         OPERATOR,
         NOBODY
     }
@@ -85,13 +85,15 @@ public record Prospects(
             @Nullable Long threshold,
             @Nullable Long missing,
             boolean needsApproval) {
-        /** Describes the next payout to all miners, who are owed {@code payable} together. */
+        /** Describes the next payout of the whole pool, whose miners are owed {@code payable} in total. */
         public static Payout ofPool(CoinOutlook coin, long payable) {
             return of(coin, payer(coin, payable), "", null);
         }
 
         /**
-         * @param account empty: anybody without a threshold of its own
+         * Describes the next payout to one account.
+         *
+         * @param account empty for any account that uses the default threshold
          */
         static Payout of(CoinOutlook coin, String account, MinerView.@Nullable Balance balance) {
             return of(coin, payer(coin, balance == null ? 0 : balance.payable()), account, balance);

@@ -33,7 +33,7 @@ public final class RangeCharts {
     private final PoolClock clock;
     private final Map<ChartRange, Cached<SeriesView>> ofPool = new EnumMap<>(ChartRange.class);
 
-    /** Only {@link #sample} touches it. */
+    /** When the history was last saved. Accessed only by {@link #sample}. */
     private long savedMillis;
 
     public RangeCharts(PoolSource pool, PictureCache pictures, SampledHistory sampled, PoolClock clock) {
@@ -83,7 +83,8 @@ public final class RangeCharts {
                     .toList();
             return sampled.series(account, workers, range, now);
         }
-        // No account is older than the pool, whose cached chart saves a young pool most of the queries.
+        // No account is older than the pool, so start at the first point of the pool's cached chart. For a young pool
+        // this avoids most queries.
         long from = range != ChartRange.ALL
                 ? range.start(now)
                 : ofPool(range).items().stream()
@@ -101,7 +102,7 @@ public final class RangeCharts {
             @Nullable String account, BiFunction<Long, Long, List<StoredWork>> query, ChartRange asked, long from) {
         long now = clock.epochMillis();
         List<StoredWork> work = new ArrayList<>();
-        // Whole days at a time, so that no query splits one of the store's hourly buckets.
+        // Query whole days at a time, so that no query splits one of the store's hourly buckets.
         long step = TimeUnit.DAYS.toMillis(30);
         for (long begin = from; begin <= now; begin += step) {
             work.addAll(

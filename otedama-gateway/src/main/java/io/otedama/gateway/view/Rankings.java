@@ -21,13 +21,16 @@ import org.jspecify.annotations.Nullable;
 public record Rankings(List<Leader> leaders, List<Device> devices) {
     private static final int MAX_LEADERS = 10;
 
-    /** Miners choose their user agents, so the rarest types are combined into one row. */
+    /**
+     * The maximum number of device rows. Miners choose their own user agents, so the rarest types are combined into one
+     * row.
+     */
     private static final int MAX_DEVICES = 25;
 
     private static final String OTHER = "Other";
     private static final String UNKNOWN = "Unknown";
 
-    /** What follows the product name: {@code /2.4.1}, {@code (linux)}, {@code v1.2} or {@code 4.11.1}. */
+    /** Matches what follows the product name: {@code /2.4.1}, {@code (linux)}, {@code v1.2} or {@code 4.11.1}. */
     private static final Pattern VERSION = Pattern.compile("(?i)\\s*[/(|].*|[ _-]v?[0-9]+\\.[0-9].*|[ _-]v[0-9].*");
 
     /**

@@ -19,7 +19,7 @@ public record RoundView(
         String work,
         String networkWork,
         @Nullable Double effortPercent) {
-    /** Without a height when it goes on, or its block is not in the picture. */
+    /** Builds the view. The height is null for the current round, and if the round's block is not in the snapshot. */
     public static RoundView of(StoredRound round, PoolPicture picture) {
         return new RoundView(
                 round.block() == null ? null : round.block().toString(),
@@ -32,7 +32,7 @@ public record RoundView(
                 effort(round));
     }
 
-    /** Percent with two digits; null when no block's difficulty is known. */
+    /** Returns the round's effort in percent, with two decimal places; null if the network difficulty is unknown. */
     static @Nullable Double effort(StoredRound round) {
         long ppm = round.luckPpm();
         return round.networkWork().toBigInteger().signum() == 0 ? null : Math.round(ppm / 100.0) / 100.0;
@@ -43,11 +43,13 @@ public record RoundView(
         /** The numbers of rounds over which luck is computed. */
         public static final List<Integer> ROUNDS = List.of(1, 8, 32, 128);
 
-        /** Most rounds that it looks at, and the one that goes on. */
+        /** The number of rounds to load: the most that luck is computed over, plus the current round. */
         public static final int NEEDED = 129;
 
         /**
-         * @param rounds newest first; the one that goes on does not count
+         * Computes the luck for each of {@link #ROUNDS} that has enough completed rounds.
+         *
+         * @param rounds newest first; the current round is ignored
          */
         public static LuckView of(List<StoredRound> rounds) {
             List<StoredRound> ended = ended(rounds);

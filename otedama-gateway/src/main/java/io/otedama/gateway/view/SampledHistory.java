@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * {@link ChartRange}, about 2 kB per worker. It serves charts only: losing its file loses nothing else. Thread-safe.
  */
 public final class SampledHistory {
-    /** The file in the data directory. */
+    /** The name of the history file in the data directory. */
     public static final String FILE = "worker-history.bin";
 
     /** The name under which the whole pool is sampled; no worker has it. */
@@ -35,7 +35,7 @@ public final class SampledHistory {
     private static final int FORMAT = 1;
     private static final int MAX_WORKERS = 20_000;
 
-    /** Keeps the history within about 3% of a small heap. */
+    /** The heap size required per tracked worker, which keeps the history within about 3% of a small heap. */
     private static final long HEAP_BYTES_PER_WORKER = 80_000;
 
     private static final long INTERVAL_MILLIS = ChartRange.DAY.bucketMillis();
@@ -50,7 +50,7 @@ public final class SampledHistory {
     private final long capacity = Math.min(MAX_WORKERS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_WORKER);
     private final Map<String, Rings> byName = new HashMap<>();
 
-    /** The newest sample, counted in intervals since the epoch. */
+    /** The time of the newest sample, counted in intervals since the epoch. */
     private long newest;
 
     /**

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * rows come and go. A row whose key changes between pages may appear twice or be missed.
  */
 public final class SortedPages {
-    /** What accounts are sorted by, as written in a query: the fastest first, or by name. */
+    /** The sort orders of the account list, as written in a query: highest hashrate first, or by name. */
     public static final List<String> MINER_SORTS = List.of("hashrate", "account");
 
     private static final Comparator<MinerView.Row> BY_ACCOUNT = Comparator.comparing(MinerView.Row::account);
@@ -24,9 +24,11 @@ public final class SortedPages {
     private SortedPages() {}
 
     /**
-     * @param search part of a name or an account, any case; empty: all
-     * @param cursor of the page before, or null
-     * @throws IllegalArgumentException when the cursor is not one of this order
+     * Returns a page of workers.
+     *
+     * @param search a case-insensitive substring of the worker or account name; empty to match all
+     * @param cursor the cursor from the previous page, or null for the first page
+     * @throws IllegalArgumentException if the cursor belongs to another sort order
      */
     public static Page<WorkerView> ofWorkers(
             List<WorkerSnapshot> ascending,
@@ -56,8 +58,10 @@ public final class SortedPages {
     }
 
     /**
-     * @param search part of a name, any case; empty: all
-     * @throws IllegalArgumentException when the cursor is not one of this order
+     * Returns a page of accounts.
+     *
+     * @param search a case-insensitive substring of the account name; empty to match all
+     * @throws IllegalArgumentException if the cursor belongs to another sort order
      */
     public static Page<MinerView.Row> ofMiners(
             PoolPicture picture, String sort, String search, @Nullable String cursor, int limit) {

@@ -41,7 +41,7 @@ public record SourceView(
      * @param sources the names of all upstreams that pay to this account. Each of them reports the same figures
      */
     public record Earnings(long unsettled, @Nullable Double yieldPercent, List<String> sources) {
-        /** A report from an older pool has no {@code sources}. */
+        /** Defaults {@code sources} to an empty list, because a report from an older pool has none. */
         public Earnings {
             sources = List.copyOf(Objects.requireNonNullElse(sources, List.of()));
         }
@@ -95,7 +95,7 @@ public record SourceView(
                 .toList();
     }
 
-    /** Creates the view of a source that has its earnings account to itself. */
+    /** Creates the view of a source that does not share its earnings account with another source. */
     public static SourceView of(SourceStatus source, Optional<EarningsReport.Account> account) {
         return withEarnings(source, account.map(own -> Earnings.of(own, List.of(source.name()))));
     }

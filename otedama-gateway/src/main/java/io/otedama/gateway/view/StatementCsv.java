@@ -25,7 +25,7 @@ public final class StatementCsv {
 
     private StatementCsv() {}
 
-    /** The first and the last row carry the opening and the closing balance. */
+    /** Returns the statement as CSV. The first and last data rows hold the opening and closing balances. */
     public static String of(StatementView statement) {
         StringWriter out = new StringWriter();
         try (CsvWriter csv = CsvWriter.builder().build(out)) {
@@ -66,7 +66,7 @@ public final class StatementCsv {
                 "");
     }
 
-    /** An apostrophe makes a spreadsheet treat the cell as text. */
+    /** Escapes a cell where necessary with an apostrophe, which makes a spreadsheet treat it as text. */
     static String text(String cell) {
         String defused = FORMULA_AFTER_DELIMITER.matcher(cell).replaceAll("$1'$2");
         return NOT_PLAIN.matcher(cell).matches() ? "'" + defused : defused;

@@ -34,7 +34,10 @@ public record StatementView(
         long closing,
         List<Item> items) {
 
-    /** Within one journal record, so that an offset never shows a balance below zero. */
+    /**
+     * Orders lines by time, with credits first within one journal record, so that an offsetting debit never shows a
+     * negative balance.
+     */
     private static final Comparator<StatementLine> CREDITS_FIRST = Comparator.comparing(
             StatementLine::event,
             Comparator.comparingLong(EntryEvent::epochMillis)

@@ -38,7 +38,7 @@ final class StoreBackoff<T> implements Supplier<T> {
         } catch (StoreException e) {
             long endNs = clock.nanoTime();
             failure = e;
-            retryAtNs = endNs + (endNs - startNs); // the slower the failure, the longer the pause
+            retryAtNs = endNs + (endNs - startNs); // Back off for as long as the failed query took.
             throw e;
         }
     }

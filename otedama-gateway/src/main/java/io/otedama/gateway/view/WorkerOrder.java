@@ -23,7 +23,7 @@ public enum WorkerOrder {
         this.word = word;
     }
 
-    /** As it is written in a query. */
+    /** Returns the name of this order as it is written in a query. */
     public String word() {
         return word;
     }
@@ -32,7 +32,10 @@ public enum WorkerOrder {
         return Arrays.stream(values()).filter(order -> order.word.equals(word)).findFirst();
     }
 
-    /** Rises with what it sorts by; the bits of a double that is not negative do. */
+    /**
+     * Returns the worker's sort key. A double is represented by its bits, which sort in the same order if it is not
+     * negative.
+     */
     long key(WorkerSnapshot worker, long nowMillis) {
         return switch (this) {
             case NAME -> 0;
@@ -46,7 +49,7 @@ public enum WorkerOrder {
         };
     }
 
-    /** A worker without one is below all others. */
+    /** Returns the sort key for difficulty. A worker without a difficulty sorts below all others. */
     private static long difficulty(WorkerSnapshot worker) {
         Difficulty difficulty = worker.difficulty();
         return difficulty == null
@@ -54,12 +57,12 @@ public enum WorkerOrder {
                 : Double.doubleToLongBits(difficulty.toBigDecimal().doubleValue());
     }
 
-    /** Returns the ascending order at this time, on which a worker's status depends. */
+    /** Returns the ascending comparator for the given time, which matters because a worker's status depends on it. */
     public Comparator<WorkerSnapshot> at(long nowMillis) {
         return (a, b) -> compare(a, key(b, nowMillis), b.name(), nowMillis);
     }
 
-    /** With the worker that has this key and name, or had them. */
+    /** Compares a worker with the position given by a sort key and a name, such as those from a cursor. */
     int compare(WorkerSnapshot worker, long key, String name, long nowMillis) {
         int byKey = Long.compare(key(worker, nowMillis), key);
         return byKey != 0 ? byKey : worker.name().compareTo(name);

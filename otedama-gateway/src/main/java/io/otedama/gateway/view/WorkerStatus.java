@@ -27,7 +27,10 @@ public enum WorkerStatus {
 
     private static final Duration RETIRED_AFTER = Duration.ofDays(7);
 
-    /** A healthy worker can have a few stale shares in a row around a new block. */
+    /**
+     * The number of consecutive rejections that marks a worker as rejected. A healthy worker can have a few stale
+     * shares in a row around a new block.
+     */
     private static final int REJECTED_IN_A_ROW = 5;
 
     public static WorkerStatus of(WorkerSnapshot worker, long nowMillis) {
@@ -56,8 +59,8 @@ public enum WorkerStatus {
                 : worker.activity().firstLoginMillis();
     }
 
-    /** Returns its place in the display order. */
-    @SuppressWarnings("EnumOrdinal") // only a cursor carries it, and that is short-lived
+    /** Returns the position in the display order. */
+    @SuppressWarnings("EnumOrdinal") // The ordinal is stored only in short-lived cursors.
     int rank() {
         return ordinal();
     }
@@ -66,7 +69,7 @@ public enum WorkerStatus {
         return this == REJECTED || this == OFFLINE || this == IDLE;
     }
 
-    /** Returns the likely cause and what the miner can do, or null if the status says it all. */
+    /** Returns the likely cause and what the miner can do, or null if the status needs no explanation. */
     @Nullable
     String reason(WorkerActivity activity) {
         return switch (this) {

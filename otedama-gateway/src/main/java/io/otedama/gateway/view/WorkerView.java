@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One worker as the API returns it. Difficulties are decimal strings, and times are epoch milliseconds.
  *
- * @param reason why the worker is not earning and what to do about it; null if {@code status} says it all
+ * @param reason why the worker is not earning and what to do about it; null if {@code status} needs no explanation
  * @param device its user agent; null if it sent none, has not logged in since the pool started, or is not published
  */
 public record WorkerView(

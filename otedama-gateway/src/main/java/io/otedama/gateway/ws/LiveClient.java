@@ -15,17 +15,17 @@ import java.util.function.Predicate;
 
 /** One WebSocket client: its subscriptions and the messages queued for it. Thread-safe. */
 final class LiveClient {
-    /** Topics of one client. */
+    /** The maximum number of subscriptions per client. */
     static final int MAX_TOPICS = 16;
 
-    /** Events that wait; one more makes the oldest leave. */
+    /** The maximum number of queued events; beyond it the oldest is dropped. */
     static final int MAX_EVENTS = 64;
 
     private final LiveSocket socket;
     private final long sinceNs;
     private final Predicate<Caller> mayHearNames;
 
-    /** With the state that was offered last of each; empty: none yet. */
+    /** The subscribed topics, each with the state last offered for it; empty if none has been offered yet. */
     private final Map<String, String> topics = new LinkedHashMap<>();
 
     private final Map<String, String> states = new LinkedHashMap<>();
@@ -37,8 +37,9 @@ final class LiveClient {
     private boolean full;
 
     /**
-     * @param sinceNs when it came
-     * @param mayHearNames whether events may contain worker names; asked for each, because the answer can change
+     * @param sinceNs when the client connected
+     * @param mayHearNames whether events may contain worker names; evaluated for each event, because the result can
+     *     change
      */
     LiveClient(LiveSocket socket, long sinceNs, Predicate<Caller> mayHearNames) {
         this.mayHearNames = mayHearNames;
@@ -76,7 +77,7 @@ final class LiveClient {
         return Set.copyOf(topics.keySet());
     }
 
-    /** False when it has too many. */
+    /** Subscribes to a topic. Returns false if the client already has the maximum number of subscriptions. */
     synchronized boolean subscribe(String topic) {
         if (!topics.containsKey(topic) && topics.size() >= MAX_TOPICS) {
             return false;
@@ -85,15 +86,15 @@ final class LiveClient {
         return true;
     }
 
-    /** Events from now on. */
+    /** Starts delivery with the next event, without replaying earlier ones. */
     synchronized void follow(EventRing ring) {
         lastEventId = Math.max(lastEventId, ring.lastId());
     }
 
-    /** Events it missed, then those from now on. */
+    /** Replays the events that the client missed after the given ID, then continues with new ones. */
     synchronized void resume(EventRing ring, long after) {
         EventRing.Tail tail = ring.after(after);
-        lastEventId = 0; // what is in the tail is new to it, whatever number it named
+        lastEventId = 0; // Every event in the tail is new to the client, regardless of the ID that it sent.
         tail.events().forEach(this::onEvent);
         lastEventId = tail.lastId();
         say(LiveMessage.resumed(after, tail.lost()));
@@ -108,7 +109,10 @@ final class LiveClient {
         }
     }
 
-    /** Sends the newest state of a topic, or keeps it until the client reads; an older one that waits is lost. Nothing is sent twice, nor an empty state. */
+    /**
+     * Sends the newest state of a topic, or queues it until the client reads, replacing any older queued state.
+     * Unchanged and empty states are not sent.
+     */
     synchronized void offerState(String topic, String text) {
         if (text.isEmpty() || !topics.containsKey(topic) || text.equals(topics.put(topic, text))) {
             return;
@@ -120,7 +124,7 @@ final class LiveClient {
         }
     }
 
-    /** Sends a block's event, in order; when too many wait, the oldest is lost. */
+    /** Sends or queues a block event, in order. If the queue is full, the oldest event is dropped. */
     synchronized void onEvent(EventView event) {
         if (!topics.containsKey(LiveTopic.BLOCKS) || event.id() <= lastEventId) {
             return;
@@ -145,7 +149,10 @@ final class LiveClient {
         return states.isEmpty() && events.isEmpty() && lost.isEmpty() && !socket.isFull();
     }
 
-    /** There is room again: what was lost, then what waits. */
+    /**
+     * Flushes what fits now that the socket is writable: first the counts of dropped messages, then the queued events
+     * and states.
+     */
     synchronized void onRoom() {
         for (Iterator<Map.Entry<String, Long>> i = lost.entrySet().iterator(); i.hasNext() && !socket.isFull(); ) {
             Map.Entry<String, Long> entry = i.next();
@@ -170,14 +177,17 @@ final class LiveClient {
         }
     }
 
-    /** Alive: a sign of life, unless it does not read. */
+    /** Sends a heartbeat, unless the client is not keeping up. */
     synchronized void heartbeat(long epochMillis) {
         if (isFree()) {
             socket.send(LiveMessage.heartbeat(epochMillis));
         }
     }
 
-    /** How long it has not read, nanoseconds; 0 when it does. */
+    /**
+     * Returns how long the client has not been reading, in nanoseconds. If it is reading, flushes the queues and
+     * returns 0.
+     */
     synchronized long stuckNs(long nowNs) {
         if (!socket.isFull()) {
             full = false;

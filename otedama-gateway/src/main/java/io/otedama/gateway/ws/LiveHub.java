@@ -35,13 +35,13 @@ import org.slf4j.LoggerFactory;
  * one thread at a time and may block on the query store.
  */
 public final class LiveHub {
-    /** Between two signs of life. */
+    /** The interval between heartbeats. */
     public static final long HEARTBEAT_MILLIS = 15_000;
 
-    /** A client that reads nothing for this long is ended. */
+    /** A client that reads nothing for this long is disconnected. */
     public static final long STUCK_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How long a client may take to show its token, where one is needed. */
+    /** How long a client may take to send its token, if one is required. */
     public static final long TOKEN_NS = TimeUnit.SECONDS.toNanos(10);
 
     static final int POLICY = 1008;
@@ -78,12 +78,12 @@ public final class LiveHub {
         events.attach(this::onEvent);
     }
 
-    /** A place for one more; false when there is none. */
+    /** Reserves a slot for one more client. Returns false if the client limit has been reached. */
     boolean takePlace() {
         return places.tryAcquire();
     }
 
-    /** A place was taken and no client came of it. */
+    /** Releases a slot that was reserved for a client that never connected. */
     void givePlaceBack() {
         places.release();
     }
@@ -101,7 +101,7 @@ public final class LiveHub {
         }
     }
 
-    /** Clients connected now. */
+    /** Returns the number of connected clients. */
     public int clients() {
         return clients.size();
     }
@@ -143,7 +143,9 @@ public final class LiveHub {
     }
 
     /**
-     * @param states as far as they were looked up for others, by topic
+     * Offers a client the current state of each topic.
+     *
+     * @param states the states already built for other clients, by topic; missing ones are added
      */
     private void tell(LiveClient client, Collection<String> topics, Map<String, String> states) {
         topics.forEach(topic -> client.offerState(topic, states.computeIfAbsent(topic, this::state)));
@@ -160,9 +162,9 @@ public final class LiveHub {
                         .orElse("");
             }
             return topic.equals(LiveTopic.POOL) ? LiveMessage.update(events.lastId(), topic, "pool", views.pool()) : "";
-        } catch (PoolException e) { // not started, or the store is away: the next tick may know more
+        } catch (PoolException e) { // The pool has not started or the store is unavailable; the next tick tries again.
             return "";
-        } catch (RuntimeException e) { // no client's fault
+        } catch (RuntimeException e) { // This is not the fault of any client, so nobody is disconnected.
             log.error("topic", "Failed to build a live update", e);
             return "";
         }
@@ -186,7 +188,7 @@ public final class LiveHub {
         });
     }
 
-    /** Ends everybody. */
+    /** Disconnects all clients. */
     public void close() {
         each(client -> client.close(GOING_AWAY, "the gateway is shutting down"));
     }

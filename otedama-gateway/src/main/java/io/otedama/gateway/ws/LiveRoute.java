@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Upgrades requests to WebSockets and registers them with the {@link LiveHub}. Runs on event loops. */
 public final class LiveRoute {
-    /** Where it is. */
+    /** The path of the WebSocket endpoint. */
     public static final String PATH = "/api/v1/live";
 
-    /** Messages a client may send at once, and each second. */
+    /** The rate limit for a client's messages: the burst size, followed by the sustained rate. */
     private static final int MESSAGE_BURST = 20;
 
     private static final int MESSAGES_PER_SECOND = 4;
@@ -98,7 +98,7 @@ public final class LiveRoute {
             socket.setWriteQueueMaxSize(WRITE_QUEUE_BYTES);
             socket.closeHandler(closed -> leave(client, connection));
             listen(socket, client, address);
-        } catch (IllegalStateException e) { // it said goodbye before anybody listened
+        } catch (IllegalStateException e) { // The client closed the socket before the handlers were installed.
             leave(client, connection);
             wire.cut();
         }
@@ -114,7 +114,7 @@ public final class LiveRoute {
     private void listen(ServerWebSocket socket, LiveClient client, InetAddress address) {
         TokenBucket bucket = new TokenBucket(MESSAGE_BURST, MESSAGES_PER_SECOND, clock.nanoTime());
         AtomicBoolean busy = new AtomicBoolean();
-        socket.exceptionHandler(e -> {}); // the close handler says the same
+        socket.exceptionHandler(e -> {}); // The close handler does the cleanup.
         socket.drainHandler(room -> client.onRoom());
         socket.binaryMessageHandler(bytes -> client.close(LiveHub.POLICY, "text only"));
         socket.textMessageHandler(text -> {

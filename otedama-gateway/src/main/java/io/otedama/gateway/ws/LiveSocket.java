@@ -2,13 +2,15 @@ package io.otedama.gateway.ws;
 
 /** The sending side of a client's WebSocket. Thread-safe; never blocks or throws. */
 interface LiveSocket {
-    /** True when what was sent has not left yet, or never will because the connection has ended. */
+    /** Returns whether the write queue is full or the connection is closed. */
     boolean isFull();
 
     void send(String text);
 
     /**
-     * @param code of RFC 6455
+     * Closes the WebSocket.
+     *
+     * @param code an RFC 6455 status code
      */
     void close(int code, String reason);
 }

@@ -17,7 +17,7 @@ final class LiveTopic {
                 && (topic.equals(POOL) || topic.equals(BLOCKS) || (account != null && !account.isEmpty()));
     }
 
-    /** The account of a miner's topic, else null. */
+    /** Returns the account of a miner topic, or null for any other topic. */
     static @Nullable String accountOf(String topic) {
         return topic.startsWith(MINER) ? topic.substring(MINER.length()) : null;
     }

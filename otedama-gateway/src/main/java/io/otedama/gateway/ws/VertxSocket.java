@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Thread-safe.
  */
 final class VertxSocket implements LiveSocket {
-    /** How long a connection may take to end once it was closed, in seconds. */
+    /** How long the close handshake may take before the connection is reset. */
     private static final long GOODBYE_SECONDS = 5;
 
     private final ServerWebSocket socket;
@@ -35,9 +35,10 @@ final class VertxSocket implements LiveSocket {
     }
 
     /**
-     * Vert.x Web hides what is below its sockets, so it is found by the connection.
+     * Wraps a WebSocket and installs the frame and size guards. Vert.x Web hides a socket's Netty channel, so it is
+     * obtained from the connection.
      *
-     * @throws IllegalStateException when that connection is not Vert.x's own, or is gone
+     * @throws IllegalStateException if the connection is not a Vert.x connection, or is already closed
      */
     static VertxSocket guarded(ServerWebSocket socket, HttpConnection connection, PoolClock clock) {
         if (!(connection instanceof ConnectionBase base)) {
@@ -60,7 +61,7 @@ final class VertxSocket implements LiveSocket {
         try {
             return closing.get() || socket.isClosed() || socket.writeQueueFull();
         } catch (IllegalStateException e) {
-            return true; // it was closed in between
+            return true; // The socket was closed concurrently.
         }
     }
 
@@ -81,7 +82,7 @@ final class VertxSocket implements LiveSocket {
         }
     }
 
-    /** Ends it at once. */
+    /** Resets the connection immediately, without a close handshake. */
     void cut() {
         closing.set(true);
         reset(channel);
@@ -94,7 +95,8 @@ final class VertxSocket implements LiveSocket {
     static void reset(Channel channel) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
         ChannelHandlerContext first = channel.pipeline().firstContext();
-        if (first != null) { // from the first on it goes outwards: past Vert.x and TLS, which would say goodbye
+        // Closing from the first handler bypasses the Vert.x and TLS handlers, which would attempt a close handshake.
+        if (first != null) {
             var unused = first.close();
         }
     }
@@ -105,10 +107,10 @@ final class VertxSocket implements LiveSocket {
      * are pending. Runs on the event loop.
      */
     static final class FrameGuard extends ChannelInboundHandlerAdapter {
-        /** Frames a client may send at once, of whatever kind. */
+        /** The burst size for a client's frames, of any type. */
         static final int FRAME_BURST = 64;
 
-        /** Frames a client may send each second. */
+        /** The sustained frame rate allowed per client. */
         static final int FRAMES_PER_SECOND = 16;
 
         private final PoolClock clock;
