@@ -56,7 +56,7 @@ public final class MoneroFamily implements CoinFamily {
     private static final Map<String, Network> BY_TYPE =
             Map.of("mainnet", MAINNET, "testnet", TESTNET, "stagenet", STAGENET, "fakechain", REGTEST);
 
-    /** For {@link java.util.ServiceLoader}. All instances are alike. */
+    /** Called by {@link java.util.ServiceLoader}. All instances are equivalent. */
     public MoneroFamily() {}
 
     private static Network network(String name, String id, long subsidy) {
@@ -75,13 +75,16 @@ public final class MoneroFamily implements CoinFamily {
         return 12;
     }
 
-    /** 2^48 / 0xffff, the expected number of hashes at Bitcoin's difficulty 1; Monero's difficulty counts hashes. */
+    /**
+     * Returns 2^48 / 0xffff, the expected number of hashes at Bitcoin's difficulty 1; Monero's difficulty counts
+     * hashes.
+     */
     @Override
     public long shareMultiplier() {
         return 4_295_032_833L;
     }
 
-    /** The main network had a reorganisation of 18 blocks in September 2025. */
+    /** Returns 20, because the main network had an 18-block reorganisation in September 2025. */
     @Override
     public int paymentConfirmations() {
         return 20;
@@ -114,7 +117,10 @@ public final class MoneroFamily implements CoinFamily {
         return XmrigDialog::new;
     }
 
-    /** One share per miner every 30 seconds keeps verification cheap; the start suits a CPU of about 2 kH/s. */
+    /**
+     * Targets one share per miner every 30 seconds, which keeps verification cheap. The initial difficulty suits a CPU
+     * of about 2 kH/s.
+     */
     @Override
     public VardiffConfig vardiff() {
         return new VardiffConfig(Duration.ofSeconds(30), Difficulty.of(65_536));
@@ -133,7 +139,9 @@ public final class MoneroFamily implements CoinFamily {
         return new MoneroNode(daemons, poolAddress, BY_TYPE, () -> new RandomX(library, mode));
     }
 
-    /** Creates an adapter for {@code monero-wallet-rpc}, which asks the daemons where its transactions are. */
+    /**
+     * Creates an adapter for {@code monero-wallet-rpc}, which queries the daemons for the status of its transactions.
+     */
     public Wallet wallet(URI wallet, List<URI> daemons, Network network) {
         String type = BY_TYPE.entrySet().stream()
                 .filter(entry -> entry.getValue().id().equals(network.id()))

@@ -32,7 +32,11 @@ final class BlockBase58 {
         return text.toString();
     }
 
-    /** @throws IllegalArgumentException with a reason that can follow the text in a sentence */
+    /**
+     * Decodes base58 text.
+     *
+     * @throws IllegalArgumentException if it is invalid; the message completes a sentence that starts with the text
+     */
     static byte[] decode(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (int from = 0; from < text.length(); from += BLOCK_CHARS) {

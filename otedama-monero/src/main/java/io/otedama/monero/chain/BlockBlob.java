@@ -93,12 +93,15 @@ public final class BlockBlob {
         return asId(parent);
     }
 
-    /** Monero prints hashes in their byte order and {@link Hash256} in reverse, so this prints as explorers do. */
+    /**
+     * Converts a hash to an ID that prints as in block explorers. Monero prints hashes in byte order, and
+     * {@link Hash256} in reverse.
+     */
     private static Hash256 asId(byte[] hash) {
         return Hash256.ofInternal(Hex.reversed(hash));
     }
 
-    /** Returns the offset of the extra field, which is the prefix's last. */
+    /** Skips the prefix and returns the offset of its last field, {@code extra}. */
     private static int skipMinerTransactionPrefix(ByteBuffer in) {
         require(VarInt.read(in) == 2, "the miner transaction does not have version 2");
         VarInt.read(in); // unlock height
@@ -127,7 +130,8 @@ public final class BlockBlob {
      */
     private static List<byte[]> firstLeafBranch(ByteBuffer ids, int count) {
         List<byte[]> level = new ArrayList<>();
-        level.add(new byte[Keccak.BYTES]); // stands for the miner transaction; hashes that include it are not used
+        // A placeholder for the miner transaction; hashes that include it are not used.
+        level.add(new byte[Keccak.BYTES]);
         for (int i = 0; i < count; i++) {
             byte[] id = new byte[Keccak.BYTES];
             ids.get(id);

@@ -83,7 +83,7 @@ public enum MoneroAddresses implements AddressFormat {
         return isOfThisNetwork(payee) ? Optional.of(BlockBase58.encode(withChecksum(payee))) : Optional.empty();
     }
 
-    /** No other kind of user name is nearly as long as an address. */
+    /** Judges by length alone, since no other kind of user name is nearly as long as an address. */
     @Override
     public boolean resembles(String text) {
         return text.length() > PLAIN_CHARS - 10;
@@ -94,7 +94,10 @@ public enum MoneroAddresses implements AddressFormat {
         return MAX_PAYEES;
     }
 
-    /** A transaction carries one payment id, which the wallet accepts only with a single payee. */
+    /**
+     * Returns true for an integrated address: a transaction carries one payment ID, which the wallet accepts only with
+     * a single payee.
+     */
     @Override
     public boolean paysAlone(byte[] payee) {
         return payee.length == INTEGRATED_BYTES;

@@ -84,7 +84,7 @@ public final class TransactionBlob {
         return images;
     }
 
-    /** Returns their number. */
+    /** Skips the outputs and returns their number. */
     private static long skipOutputs(ByteBuffer in) {
         long outputs = VarInt.read(in);
         for (long i = 0; i < outputs; i++) {
@@ -109,7 +109,7 @@ public final class TransactionBlob {
         }
     }
 
-    /** Monero prints hashes in the order of their bytes. */
+    /** Converts hash bytes so that they print in byte order, as Monero prints them. */
     private static Hash256 hash(byte[] bytes) {
         return Hash256.ofDisplay(HexFormat.of().formatHex(bytes));
     }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class DaemonPoller {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonPoller.class);
 
-    /** How soon new transactions and their fees get into the work. */
+    /** The template refresh interval, which determines how soon new transactions and their fees reach the miners. */
     private static final long TEMPLATE_AGE_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** A daemon whose poll has been outstanding for this long is not used. */
@@ -59,7 +59,8 @@ final class DaemonPoller {
         } catch (NodeException e) {
             work = null;
             report(e);
-        } catch (RuntimeException | OutOfMemoryError e) { // concerns this daemon only, and the next poll may succeed
+        } catch (RuntimeException
+                | OutOfMemoryError e) { // This affects only this daemon, and the next poll may succeed.
             work = null;
             report(new NodeException(daemon.name() + " could not be polled: " + e, e));
         }

@@ -56,7 +56,10 @@ final class MoneroDaemon implements BlockSubmitter, AutoCloseable {
         return BlockLookup.find(rpc, block, height);
     }
 
-    /** The daemon also responds with OK to a repeated block and to a losing sibling, so this looks the block up. */
+    /**
+     * Submits the block and then looks it up, because the daemon also responds with OK to a duplicate and to a losing
+     * sibling.
+     */
     @Override
     public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
         try {

@@ -52,7 +52,7 @@ public final class MoneroNode implements CoinNode {
 
     /**
      * @param networksByType the networks by the {@code nettype} that their daemons report
-     * @param randomX called at the start; the node closes the result
+     * @param randomX called once at startup; the node closes the result
      */
     public MoneroNode(
             List<URI> daemons, String poolAddress, Map<String, Network> networksByType, Supplier<RandomX> randomX) {
@@ -81,7 +81,7 @@ public final class MoneroNode implements CoinNode {
         return network;
     }
 
-    /** The first daemon that responds decides; the pollers exclude daemons of other networks. */
+    /** Returns the network type of the first daemon that responds. The pollers exclude daemons on other networks. */
     private String networkType() {
         String known = networkType;
         if (known == null) {
@@ -178,7 +178,7 @@ public final class MoneroNode implements CoinNode {
         };
     }
 
-    /** Only a synchronized daemon may judge a block: to one that lags, a good block is unknown. */
+    /** Looks a block up on synchronized daemons only, because a lagging one would report a valid block as unknown. */
     private BlockPosition askSynchronized(Function<MoneroDaemon, BlockPosition> lookup) {
         if (pollers.isEmpty()) {
             return fromFirst(daemons, daemon -> {

@@ -31,7 +31,7 @@ final class TemplateSelector {
         this.listener = listener;
     }
 
-    /** Called after each poll of any daemon. */
+    /** Publishes the best template if it has changed. Called after each poll of any daemon. */
     synchronized void select() {
         forked = pollers.stream().anyMatch(poller -> poller.unsupportedFork() != null);
         DaemonPoller best = null;
@@ -56,7 +56,7 @@ final class TemplateSelector {
         DaemonTemplate template = work.template();
         Work before = published;
         if (before != null && from != source && hasMoreChainWork(before, work)) {
-            return; // this daemon lags behind the one that failed, whose work is still the best
+            return; // This daemon lags behind the one that failed, whose template is still the best.
         }
         boolean reorg = before != null
                 && template.height() <= before.template().height()

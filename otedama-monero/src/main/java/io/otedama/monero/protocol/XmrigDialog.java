@@ -135,11 +135,14 @@ public final class XmrigDialog implements LineDialog {
         link.submit(jobNumber, HEX.parseHex(nonce + result), verdict -> onVerdict(id, verdict));
     }
 
-    /** xmrig reconnects on the text "Invalid job id", so no verdict may use it. */
+    /**
+     * Sends the result of a share. xmrig reconnects on the text "Invalid job id", so no rejection message may use it.
+     */
     private void onVerdict(JsonNode id, ShareVerdict verdict) {
         if (verdict.isAccepted()) {
             respond(id, status("OK"));
-        } else if (verdict == ShareVerdict.OVERLOADED) { // the verifier's queue is full, whatever this miner's rate
+        } else if (verdict
+                == ShareVerdict.OVERLOADED) { // The verifier's queue is full, regardless of this miner's share rate.
             reject(id, "pool is overloaded, share was not verified");
         } else {
             reject(id, verdict.message());
@@ -161,7 +164,10 @@ public final class XmrigDialog implements LineDialog {
         respond(login, result);
     }
 
-    /** The target is sent as its upper eight bytes; the four-byte form rounds badly at high difficulties. */
+    /**
+     * Builds a job message. The target is sent as its upper eight bytes, because the four-byte form rounds badly at
+     * high difficulties.
+     */
     private static ObjectNode job(Assignment work) {
         MoneroPuzzle puzzle = (MoneroPuzzle) work.puzzle();
         byte[] target = new byte[Hash256.BYTES];

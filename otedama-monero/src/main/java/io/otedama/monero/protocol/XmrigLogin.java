@@ -26,7 +26,11 @@ record XmrigLogin(String user, String password) {
             Pattern.compile(ADDRESS + "[._+](?:\\p{XDigit}{16}(?:$|[./+@:])|\\p{XDigit}{64}(?!\\p{Alnum}))");
     private static final Pattern PLUS_AFTER_ADDRESS = Pattern.compile(ADDRESS + "\\+");
 
-    /** @throws IllegalArgumentException with a message for the miner if the pool cannot honour this login */
+    /**
+     * Converts a miner's login.
+     *
+     * @throws IllegalArgumentException with a message for the miner if the pool cannot honour this login
+     */
     static XmrigLogin of(String login, String password, String rigId) {
         int secretAt = login.indexOf(PASSWORD_IN_NAME);
         String user = (secretAt < 0 ? login : login.substring(0, secretAt)).strip();

@@ -40,7 +40,10 @@ final class LibRandomX {
         }
     }
 
-    /** JNA unpacks a native library of its own first, whose failure would look like a missing RandomX. */
+    /**
+     * Initialises JNA separately. It first unpacks a native library of its own, and a failure there would look like a
+     * missing RandomX library.
+     */
     private static void initialiseJna() {
         try {
             var unused = Native.POINTER_SIZE;

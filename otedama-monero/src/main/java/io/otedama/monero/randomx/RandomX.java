@@ -39,7 +39,7 @@ public final class RandomX implements AutoCloseable {
     private volatile String announced = "";
     private volatile boolean closed;
 
-    /** Background thread only, until that has ended. */
+    /** The seed that holds the dataset. Confined to the background thread until that has stopped. */
     private volatile @Nullable RandomXSeed withDataset;
 
     /** How shares are verified. */
@@ -106,7 +106,10 @@ public final class RandomX implements AutoCloseable {
         }
     }
 
-    /** Builds outside the lock, so that preparing the next seed never delays a template for the current one. */
+    /**
+     * Returns the prepared seed, building it if necessary. The build runs outside the lock, so that preparing the next
+     * seed never delays a template for the current one.
+     */
     private RandomXSeed prepared(String seedHex) {
         RandomXSeed known = find(seedHex);
         return known != null ? known : keep(new RandomXSeed(seedHex));
@@ -136,7 +139,7 @@ public final class RandomX implements AutoCloseable {
         return built;
     }
 
-    /** Frees the old dataset first, so that there is never more than one. */
+    /** Builds the dataset for a seed. Frees the old dataset first, so that there is never more than one. */
     private void moveDatasetTo(RandomXSeed seed) {
         dropDataset();
         withDataset = seed;

@@ -41,7 +41,7 @@ public final class RandomXSeed {
         return dataset != null;
     }
 
-    /** Called on the one thread that also drops datasets. */
+    /** Builds the dataset. Call only on the thread that also drops datasets. */
     void buildDataset(BooleanSupplier cancelled) {
         dataset = cache.toDataset(cancelled);
     }

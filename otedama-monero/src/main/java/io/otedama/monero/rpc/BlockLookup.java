@@ -46,7 +46,7 @@ public final class BlockLookup {
         if (!info.path("synchronized").asBoolean() || tip < height) {
             return position;
         }
-        BlockPosition again = find(daemon, block); // it may have arrived between the two calls
+        BlockPosition again = find(daemon, block); // It may have arrived between the two calls.
         return again.equals(BlockPosition.UNKNOWN) ? BlockPosition.STALE : again;
     }
 

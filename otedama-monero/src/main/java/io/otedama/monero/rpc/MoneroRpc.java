@@ -45,7 +45,9 @@ public final class MoneroRpc implements AutoCloseable {
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
     private static final ObjectMapper ANY_RESPONSE = mapper(64L << 20, Long.MAX_VALUE);
 
-    /** Far above a block template, which lists only the hashes of its transactions. */
+    /**
+     * For small responses. The limits are far above the size of a block template, which lists only transaction hashes.
+     */
     private static final ObjectMapper SMALL_RESPONSE = mapper(8L << 20, 10_000);
 
     private final ObjectMapper json;
@@ -104,7 +106,10 @@ public final class MoneroRpc implements AutoCloseable {
         return new ObjectMapper(JsonFactory.builder()
                 .disable(StreamReadFeature.AUTO_CLOSE_SOURCE) // closing would read an oversized response to its end
                 .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // Monero's writer does not escape all of them
-                .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER) // and writes \v for one
+                .enable(
+                        JsonReadFeature
+                                .ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER) // It also writes \v, which is not a JSON
+                                                                         // escape.
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxDocumentLength(Math.min(maxBytes, ResponseBudget.MAX_BYTES))
                         .maxTokenCount(Math.min(maxTokens, ResponseBudget.MAX_JSON_TOKENS))
@@ -167,7 +172,7 @@ public final class MoneroRpc implements AutoCloseable {
                 try {
                     return read(method, response);
                 } catch (IOException | RuntimeException e) {
-                    request.cancel(); // or the rest of the response would be read, which may never end
+                    request.cancel(); // Otherwise the rest of the response would be read, which may never end.
                     throw e;
                 }
             });
@@ -198,7 +203,7 @@ public final class MoneroRpc implements AutoCloseable {
                     "Check that this is an unrestricted Monero RPC port",
                     null);
         }
-        // A wallet's notes are in any encoding; unlike the parser, a reader replaces what is not UTF-8
+        // A wallet's notes can be in any encoding; unlike the parser, a Reader replaces invalid UTF-8.
         return json.readTree(new InputStreamReader(response.getEntity().getContent(), StandardCharsets.UTF_8));
     }
 

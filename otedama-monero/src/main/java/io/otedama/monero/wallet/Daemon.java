@@ -41,7 +41,7 @@ final class Daemon {
      *
      * @param blob without its signatures if the daemon has pruned them
      * @param height of its block; -1 in the mempool
-     * @param receivedMillis when it entered the mempool; 0 if it is mined or the daemon does not say
+     * @param receivedMillis when it entered the mempool; 0 if it is mined or the daemon does not report it
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Transaction(Hash256 txid, byte[] blob, int height, long receivedMillis) {
@@ -63,7 +63,7 @@ final class Daemon {
         return rpc.name();
     }
 
-    /** The height of its chain when it was selected. */
+    /** Returns the height of the daemon's chain when it was selected. */
     int tip() {
         return tip;
     }
@@ -144,7 +144,7 @@ final class Daemon {
         return BlockLookup.find(rpc, block, height);
     }
 
-    /** The fee per byte of each wallet priority, lowest first. */
+    /** Returns the fee per byte of each wallet priority, lowest first. */
     List<Long> feeLevels() {
         List<Long> levels = new ArrayList<>();
         rpc.call("get_fee_estimate", Map.of()).required("fees").forEach(fee -> levels.add(fee.asLong()));

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses the daemon that is asked about payments. It stays with one until that fails. Confined to one thread at a time. */
+/** Chooses the daemon to query about payments. It stays with one until that fails. Confined to one thread at a time. */
 final class Daemons implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -31,7 +31,11 @@ final class Daemons implements AutoCloseable {
         this.networkType = networkType;
     }
 
-    /** @throws WalletException if no daemon is reachable, synchronized and on the right network */
+    /**
+     * Returns a usable daemon.
+     *
+     * @throws WalletException if no daemon is reachable, synchronized and on the right network
+     */
     Daemon select() {
         List<String> failures = new ArrayList<>();
         for (int tried = 0; tried < all.size(); tried++) {

@@ -53,7 +53,10 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     /** No block reward this deep is still locked; they unlock after 60 blocks. */
     private static final int UNLOCKED_REWARD_DEPTH = 100;
 
-    /** A transaction's metadata names the wallet's outputs by position, which a rescan changes. */
+    /**
+     * How long a signed transaction's metadata may be relayed. It refers to the wallet's outputs by index, which a
+     * rescan changes.
+     */
     private static final Duration METADATA_LIFE = Duration.ofMinutes(1);
 
     // From wallet_rpc_server_error_codes.h
@@ -75,7 +78,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     /**
      * Creates the adapter without connecting.
      *
-     * @param daemons the pool's daemons, which are asked where a transaction is
+     * @param daemons the pool's daemons, which are queried for transaction status
      * @param networkType the {@code nettype} that they must report
      */
     public MoneroWallet(URI wallet, List<URI> daemons, String networkType, AddressFormat addresses, PoolClock clock) {
@@ -126,7 +129,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         }
     }
 
-    /** Only the primary address counts, because no other can receive block rewards. */
+    /** Returns whether this is the wallet's primary address; no other can receive block rewards. */
     @Override
     public boolean ownsAddress(String address) {
         return ask(() -> wallet.call("get_address", Map.of("account_index", 0, "address_index", List.of(0)))
@@ -210,7 +213,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     /**
-     * Locks the inputs and stores the payees in the wallet's file, so that the wallet knows them whenever it is killed.
+     * Locks the inputs and stores the payees in the wallet's file, so that they survive if the wallet is killed.
      *
      * @param lockedBefore inputs that stay locked if this fails
      */
@@ -273,7 +276,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      * Makes the first broadcast through the wallet, so that its own history and payment proofs cover the transaction.
      * Repeats go to the daemon, because relaying a mined transaction corrupts the wallet's balance.
      *
-     * @return false if the wallet was not asked or failed; only the daemon gives a reason
+     * @return false if the wallet was not used or failed; only the daemon gives a reason
      */
     private boolean relayThroughWallet(Hash256 txid) {
         Signed signed = justSigned;
@@ -365,7 +368,10 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         return find(txid).isEmpty() && owns(inputs);
     }
 
-    /** A manual transfer that has dropped out of the mempool: neither the wallet nor the pool sends it again. */
+    /**
+     * Returns whether this is a manual transfer that has dropped out of the mempool. Neither the wallet nor the pool
+     * rebroadcasts it.
+     */
     @Override
     public boolean isAbandoned(Hash256 txid) {
         return ask(() -> SignedPayment.read(wallet, txid).isEmpty()
@@ -454,7 +460,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     private static String remedy(MoneroRpcException e) {
-        if (e.reason().contains("Known ring does not include the spent output")) { // it has no code of its own
+        if (e.reason().contains("Known ring does not include the spent output")) { // This error has no code of its own.
             return ". A reorganisation has moved an input. Upgrade monero-wallet-rpc to 0.18.4.3 or later, or restart it"
                     + " with an empty ring database: --shared-ringdb-dir NEW_DIRECTORY";
         }

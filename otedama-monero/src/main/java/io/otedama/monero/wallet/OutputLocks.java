@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Locks outputs by freezing them in the wallet. A freeze outlasts the pool, so each is marked with a wallet attribute:
- * that tells the leftovers of a crash, which are thawed, from the operator's own freezes, which are never touched.
+ * Locks outputs by freezing them in the wallet. A freeze outlasts the pool process, so each is marked with a wallet
+ * attribute. That distinguishes locks left by a crash, which are thawed, from the operator's own freezes, which are
+ * never touched.
  */
 final class OutputLocks {
     /** How long another process may keep an unspent output locked. The payment service waits as long for it. */
@@ -33,7 +34,7 @@ final class OutputLocks {
         this.clock = clock;
     }
 
-    /** If this fails, whatever it has frozen counts as a leftover. */
+    /** Freezes the outputs. If this fails, those already frozen are later thawed as leftovers. */
     void lock(Collection<Hash256> keyImages) {
         Set<Hash256> wanted = Set.copyOf(keyImages);
         List<Output> unspent = wallet.unspent();
@@ -47,7 +48,7 @@ final class OutputLocks {
         held.addAll(wanted);
     }
 
-    /** If this fails, whatever is still frozen counts as a leftover. */
+    /** Thaws the outputs. If this fails, those still frozen are later thawed as leftovers. */
     void unlock(Collection<Hash256> keyImages) {
         Set<Hash256> wanted = Set.copyOf(keyImages);
         held.removeAll(wanted);

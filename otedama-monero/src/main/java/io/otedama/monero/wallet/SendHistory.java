@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Lists everything that has spent the wallet's outputs. It completes the wallet's own history with the transactions in
- * the mempool that the wallet overlooks, and with the payees that it has forgotten.
+ * Lists every transaction that has spent the wallet's outputs. It supplements the wallet's own history with the mempool
+ * transactions that the wallet misses, and with the payees that it has lost.
  */
 final class SendHistory {
     /** A known transaction with this many confirmations ends the search. */
@@ -43,7 +43,7 @@ final class SendHistory {
 
     /** Returns the sends, oldest first, at least back to the newest settled one that the caller knows. */
     List<WalletSend> since(Daemon daemon, Predicate<Hash256> isKnown) {
-        // In this order, a transaction that is mined meanwhile appears twice instead of not at all
+        // In this order, a transaction that is mined in the meantime appears twice instead of not at all.
         List<Transaction> overlooked = overlooked(daemon);
         List<JsonNode> pending = entries("pending", Map.of("pending", true));
         Map<Hash256, WalletSend> sends = new LinkedHashMap<>();
@@ -134,7 +134,7 @@ final class SendHistory {
         return new WalletSend(txid, millis, payees, WalletSend.WAITS, payees.isEmpty());
     }
 
-    /** Returns whom one of the wallet's entries paid; empty if neither the wallet nor the pool has a usable record of it. */
+    /** Returns the payees of a wallet entry; empty if neither the wallet nor the pool has a usable record of them. */
     List<PaymentOutput> payees(JsonNode entry) {
         List<Destination> destinations = new ArrayList<>();
         for (JsonNode destination : entry.path("destinations")) {
@@ -152,8 +152,8 @@ final class SendHistory {
     }
 
     /**
-     * The wallet keeps a destination as it was typed, which may be a payment URI or an OpenAlias name. That could stand for any
-     * miner, so one such destination makes all payees unknown.
+     * Decodes the destinations. The wallet keeps each as it was typed, which may be a payment URI or an OpenAlias name.
+     * That could stand for any miner, so one such destination makes all payees unknown.
      */
     private List<PaymentOutput> decode(List<Destination> destinations) {
         try {
@@ -171,7 +171,7 @@ final class SendHistory {
         return Hash256.ofDisplay(entry.required("txid").asText());
     }
 
-    /** 0 for a transaction that is not mined. */
+    /** Returns the entry's block height, or 0 if it is not mined. */
     private static int height(JsonNode entry) {
         return entry.path("height").asInt();
     }

@@ -23,7 +23,7 @@ record SignedPayment(long epochMillis, long fee, List<String> keyImages, List<De
         destinations = List.copyOf(destinations);
     }
 
-    /** A damaged record counts as none, like that of a transaction that somebody else has signed. */
+    /** Reads the record of a transaction. Returns empty if the pool did not sign it or the record is damaged. */
     static Optional<SignedPayment> read(WalletRpc wallet, Hash256 txid) {
         Optional<String> text = wallet.attribute(attribute(txid));
         try {

@@ -92,7 +92,10 @@ final class TransactionSigner {
         return signed;
     }
 
-    /** The wallet signs every transaction of a split transfer before it reports the size, which could outlast the timeout. */
+    /**
+     * Rejects a payment that needs too many inputs in advance. The wallet signs every transaction of a split transfer
+     * before it reports the size, which could outlast the timeout.
+     */
     private void requireFewInputs(long amount) {
         List<Long> usable = wallet.unspent().stream()
                 .filter(output -> output.unlocked() && !output.frozen())
@@ -144,9 +147,9 @@ final class TransactionSigner {
     }
 
     /**
-     * The fee is known only after signing, and changes a little with the inputs and decoys of each attempt. The first
-     * attempt deducts too much, so that it succeeds even if the wallet holds no more than it owes. The result never
-     * deducts more than its fee.
+     * Signs the plan with the fee deducted from the payees. The fee is known only after signing, and changes a little
+     * with the inputs and decoys of each attempt. The first attempt deducts too much, so that it succeeds even if the
+     * wallet holds no more than it owes. The result never deducts more than its fee.
      */
     private Signed deductFee(TransactionPlan plan, int priority) {
         long deduction = Math.min(plan.maxFee(), plan.total() / 2);
@@ -164,7 +167,10 @@ final class TransactionSigner {
         throw new WalletException(Reason.REFUSED, "the fee changed with every attempt to sign; it will be retried");
     }
 
-    /** The wallet offers only priorities. A fixed rate selects the highest that costs no more, or else the lowest. */
+    /**
+     * Maps a fee rate to a priority, which is all that the wallet accepts. A fixed rate selects the highest priority
+     * that costs no more, or else the lowest.
+     */
     private int priority(FeeRate rate) {
         if (rate.isEstimated()) {
             return switch (rate.targetBlocks()) {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Determines where a transaction is, from the daemon's chain and mempool rather than from the wallet's memory. */
+/** Determines the state of a transaction from the daemon's chain and mempool rather than from the wallet's records. */
 final class TransactionStates {
-    /** A transaction that this many blocks have omitted, about twenty minutes' worth, is reported. */
+    /** A transaction left out of this many blocks, about twenty minutes' worth, is reported as stuck. */
     private static final int STUCK_BLOCKS = 10;
 
-    /** More than the versions of all open payments. */
+    /** The maximum number of tracked mempool transactions; more than all versions of all open payments. */
     private static final int MAX_WAITING = 1_024;
 
     private final WalletRpc wallet;
@@ -48,7 +48,10 @@ final class TransactionStates {
         return state;
     }
 
-    /** The daemon returns the transactions of orphaned blocks to its mempool and keeps them for days, even invalid ones. */
+    /**
+     * Explains why a transaction is stuck in the mempool, if it is. The daemon returns the transactions of orphaned
+     * blocks to its mempool and keeps them for days, even invalid ones.
+     */
     Optional<String> whyStuck(Hash256 txid) {
         return Optional.ofNullable(waits.get(txid))
                 .filter(wait -> wait.blocks() >= STUCK_BLOCKS)
@@ -70,7 +73,7 @@ final class TransactionStates {
                     ? TransactionState.lost(blocksSinceLoss(daemon, txid))
                     : TransactionState.UNKNOWN;
         }
-        return daemon.transaction(txid) // it may have arrived between the two calls
+        return daemon.transaction(txid) // It may have arrived between the two calls.
                 .map(arrived -> located(daemon, arrived))
                 .orElseGet(
                         () -> TransactionState.conflicted(rival(daemon, spent).orElse(null)));
@@ -84,7 +87,10 @@ final class TransactionStates {
         return TransactionState.confirmed(confirmations, daemon.blockAt(transaction.height()), transaction.height());
     }
 
-    /** The daemon does not say what spent a key image, but a mined rival is in the wallet's history. */
+    /**
+     * Finds the conflicting transaction. The daemon does not report what spent a key image, but a mined conflict is in
+     * the wallet's history.
+     */
     private Optional<Hash256> rival(Daemon daemon, Map<Hash256, Spent> spent) {
         List<Hash256> candidates;
         if (spent.containsValue(Spent.IN_CHAIN)) {
@@ -98,7 +104,10 @@ final class TransactionStates {
                 .findFirst();
     }
 
-    /** Whether this wallet signed the transaction and, although it is up to date, no longer has one of the inputs. */
+    /**
+     * Returns whether this wallet signed the transaction and, although it is up to date, no longer has one of the
+     * inputs.
+     */
     private boolean hasLostAnInput(Daemon daemon, Hash256 txid, List<Hash256> keyImages) {
         if (SignedPayment.read(wallet, txid).isEmpty()) {
             return false;
@@ -108,8 +117,9 @@ final class TransactionStates {
     }
 
     /**
-     * Counts from the block at which the loss was first seen, since nothing records when it happened. That block is
-     * kept in the wallet, so that a command on the stopped pool continues the count.
+     * Returns the blocks since an input was lost, counted from the block at which that was first seen, since nothing
+     * records when it happened. That block is stored in the wallet, so that a command run on the stopped pool continues
+     * the count.
      */
     private int blocksSinceLoss(Daemon daemon, Hash256 txid) {
         String key = "lost." + txid;

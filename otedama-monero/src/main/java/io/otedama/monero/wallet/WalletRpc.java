@@ -50,7 +50,9 @@ final class WalletRpc implements AutoCloseable {
     void refresh() {
         try {
             call("refresh", Map.of());
-        } catch (MoneroRpcException e) { // the first call after a restart of its daemon uses the dead connection
+        } catch (
+                MoneroRpcException
+                        e) { // The first call after the wallet's daemon restarts fails on the dead connection.
             call("refresh", Map.of());
         }
     }
@@ -70,7 +72,7 @@ final class WalletRpc implements AutoCloseable {
         for (JsonNode output :
                 call("incoming_transfers", Map.of("transfer_type", "available")).path("transfers")) {
             String image = output.path("key_image").asText();
-            if (!image.isEmpty()) { // a view-only wallet has none
+            if (!image.isEmpty()) { // A view-only wallet has no key images.
                 outputs.add(new Output(
                         Hash256.ofDisplay(image),
                         output.required("amount").asLong(),
@@ -96,7 +98,10 @@ final class WalletRpc implements AutoCloseable {
         return call("is_multisig", Map.of()).path("multisig").asBoolean();
     }
 
-    /** Asks it to sign nothing, which every wallet rejects. Unlike {@code query_key}, this cannot disclose the spend key. */
+    /**
+     * Detects a view-only wallet by the error for an empty signing request, which every wallet rejects. Unlike
+     * {@code query_key}, this cannot disclose the spend key.
+     */
     boolean isViewOnly() {
         try {
             call("sign_transfer", Map.of("unsigned_txset", ""));
@@ -112,7 +117,7 @@ final class WalletRpc implements AutoCloseable {
             call("frozen", Map.of("key_image", keyImage.toString()));
             return true;
         } catch (MoneroRpcException e) {
-            if (e.reason().contains("Key image not found")) { // it has no code of its own
+            if (e.reason().contains("Key image not found")) { // This error has no code of its own.
                 return false;
             }
             throw e;
@@ -137,7 +142,7 @@ final class WalletRpc implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Reads one of the texts that the pool keeps in the wallet's file. */
+    /** Reads one of the attributes that the pool stores in the wallet's file. */
     Optional<String> attribute(String key) {
         try {
             return Optional.of(call("get_attribute", Map.of("key", "otedama." + key))

@@ -1,9 +1,10 @@
 /**
  * Pays miners through {@code monero-wallet-rpc}. {@link io.otedama.monero.wallet.MoneroWallet} is the entry point.
  *
- * <p>The wallet signs, but it is a poor witness: it forgets whatever it has not stored when it is killed, drops the
- * payees of a transaction in a reorganisation, and overlooks transactions in the mempool that it did not relay itself.
- * So the daemon decides where a transaction is, and the pool stores each payment's payees in the wallet before the
+ * <p>The wallet signs, but its records are unreliable: it loses whatever it has not stored when it is killed, drops
+ * the payees of a transaction in a reorganisation, and overlooks transactions in the mempool that it did not relay
+ * itself. So the daemon determines a transaction's state, and the pool stores each payment's payees in the wallet
+ * before the
  * transaction can be broadcast.
  *
  * <pre>
