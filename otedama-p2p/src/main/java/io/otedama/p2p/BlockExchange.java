@@ -52,19 +52,26 @@ import org.slf4j.LoggerFactory;
  * were not relayed are downloaded by {@code BlockFetch}.
  */
 final class BlockExchange {
-    /** Block hashes that are remembered. */
+    /** The maximum number of block hashes remembered for deduplication. */
     static final int MAX_SEEN = 1_024;
 
-    /** Compact blocks that wait for transactions. */
+    /** The maximum number of compact blocks waiting for missing transactions. */
     static final int MAX_REBUILDS = 8;
 
-    /** Whole blocks that a member may ask for: a burst, and each second. */
+    /**
+     * The burst size of the per-peer rate limit on block requests; {@link #BLOCKS_PER_SECOND} is the sustained rate.
+     */
     static final int BURST_BLOCKS = 256;
 
-    /** Half a megabyte of transactions takes four seconds over a line of a megabit; the whole block would come behind them. */
+    /**
+     * How long to wait for missing transactions before requesting the full block. Half a megabyte of them takes four
+     * seconds on a 1 Mbit/s link, and the full block would queue behind them.
+     */
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Blocks that are kept for questions, and what they may take; the newest stays in any case. */
+    /**
+     * The limits, by count and by size, of the cache of blocks that peers can request. The newest block is always kept.
+     */
     private static final int MAX_SHELF_BLOCKS = 64;
 
     private static final long MAX_SHELF_BYTES = 64L * 1024 * 1024;
@@ -72,7 +79,7 @@ final class BlockExchange {
     private static final int MAX_UNDELIVERED = 16;
     private static final int MAX_TEMPLATES = 4;
 
-    /** A message of headers, in blocks: our node is asked for each. */
+    /** The rate limit cost of a headers request, in blocks. Each header takes one request to our daemon. */
     private static final int HEADERS_COST = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
@@ -82,18 +89,20 @@ final class BlockExchange {
     private final BlockFetch fetch;
     private final boolean relays;
 
-    /** The pool's latest, for their transactions, which share their bytes with the jobs. */
+    /**
+     * The pool's latest templates, used to reconstruct compact blocks. Their transactions share memory with the jobs.
+     */
     private final Deque<BlockTemplate> templates = new ArrayDeque<>();
 
-    /** The latest blocks, to answer questions about them. */
+    /** The latest blocks, cached to serve peers' requests. */
     private final Map<Hash256, FoundBlock> shelf = RecentMap.byAge(MAX_SHELF_BLOCKS);
 
-    /** Blocks of this pool that no member has taken yet: whoever links hears of them. */
+    /** This pool's blocks that no peer has accepted yet. They are sent to every peer that connects. */
     private final Map<Hash256, CompactBlock> undelivered = RecentMap.byAge(MAX_UNDELIVERED);
 
     private final Set<Link> links = new LinkedHashSet<>();
 
-    /** Of each member, whatever links it has had. */
+    /** The request rate limit of each peer, which survives reconnections. */
     private final Map<PeerKey, TokenBucket> budgets = new HashMap<>();
 
     private final Map<Hash256, CompactBlockRebuild> rebuilds = new HashMap<>();
@@ -105,17 +114,18 @@ final class BlockExchange {
     /** Forwards blocks beyond the directly connected peer pools. */
     interface Spreading {
         /**
-         * @param from who has brought it; null: it is our own, and all members have been sent it
+         * Gossips a block.
+         *
+         * @param from the peer that sent it; null if it is this pool's own block, which has already been sent to all
+         *     connected peers
          */
         void spread(CompactBlock block, @Nullable PeerKey from);
 
-        /** Members need not announce that block to this pool any more. */
+        /** Marks a block as seen without forwarding it, so that it is not requested when peers announce it again. */
         default void passOver(CompactBlock block) {}
     }
 
-    /**
-     * @param relays false: members hear which block this pool builds on, and that it has none for them; it takes none
-     */
+    /** @param relays if false, this pool announces its tip to peers but neither serves nor accepts blocks */
     BlockExchange(FetchContext with, boolean relays) {
         this.with = with;
         this.proof = with.proof();
@@ -123,7 +133,7 @@ final class BlockExchange {
         this.fetch = new BlockFetch(with);
     }
 
-    /** Members' blocks are handed to this, which passes them on. */
+    /** Sets the forwarder that passes peers' blocks on to other pools. */
     void spreadBy(Spreading way) {
         others = way;
     }
@@ -137,7 +147,7 @@ final class BlockExchange {
         undelivered.values().forEach(link::send);
     }
 
-    /** What a member says about blocks; all else is passed over. */
+    /** Handles a peer's block-related messages and ignores all others. */
     void onMessage(Link from, LinkMessage message) {
         if (message instanceof Tip m && relays) {
             fetch.onTip(from, m);
@@ -176,11 +186,11 @@ final class BlockExchange {
                 .filter(rebuild -> rebuild.from().equals(link))
                 .forEach(rebuild -> lost.add(rebuild.hash()));
         lost.forEach(rebuilds::remove);
-        lost.forEach(seen::remove); // they may be offered again
+        lost.forEach(seen::remove); // Allows these blocks to be offered again.
     }
 
     void onTemplate(BlockTemplate template) {
-        if (!template.transactions().isEmpty()) { // else it would take the place of one that has some
+        if (!template.transactions().isEmpty()) { // An empty template would evict one that has transactions.
             BlockTemplate before = templates.peekFirst();
             templates.addFirst(before == null ? template : template.sharingTransactionsOf(before));
             if (templates.size() > MAX_TEMPLATES) {
@@ -191,9 +201,9 @@ final class BlockExchange {
     }
 
     /**
-     * Our nodes give work.
+     * Handles new work from our daemons, and announces the tip if it has changed.
      *
-     * @param target of the next block
+     * @param target the target of the next block
      */
     void onWork(Target target, Tip now) {
         proof.onTarget(target);
@@ -204,7 +214,7 @@ final class BlockExchange {
         }
     }
 
-    /** The pool has found a block. */
+    /** Relays a block that this pool has found. */
     void onFound(FoundBlock block) {
         if (!relays) {
             return;
@@ -219,7 +229,7 @@ final class BlockExchange {
 
     void onCompact(Link from, CompactBlock compact) {
         if (!relays) {
-            others.passOver(compact); // else it would be fetched each time that a member speaks of it
+            others.passOver(compact); // Otherwise the block would be fetched each time a peer announces it.
             return;
         }
         BlockHeader header = BlockHeader.parse(compact.header(), 0);
@@ -228,14 +238,15 @@ final class BlockExchange {
             return;
         }
         if (!proof.isProven(compact.header())) {
-            if (proof.decides()) { // else it is asked for when the member's daemon has taken it
+            // If the header is not conclusive, the block is requested once the peer's daemon has accepted it.
+            if (proof.decides()) {
                 from.close("it sent a block without valid proof of work");
             }
             return;
         }
         with.shown().add(hash, header);
         if (!proof.counts(ProofCheck.work(header))) {
-            return; // of a branch that has become easy: it is asked for once there is more work on that than on ours
+            return; // A block on a low-difficulty branch is requested only once that branch has more work than ours.
         }
         seen.add(hash);
         CompactBlockRebuild rebuild =
@@ -252,8 +263,9 @@ final class BlockExchange {
     }
 
     /**
-     * The transactions of a compact block, in its order; null where one is not known. The newest template mostly has them all, so the others are
-     * looked at for the rest only: a block waits for this.
+     * Looks up a compact block's transactions in the recent templates and returns them in block order, with null for
+     * unknown ones. This delays the block, so older templates are searched only for what the newest one lacks, which is
+     * usually nothing.
      */
     private @Nullable TemplateTransaction[] known(Hash256 block, byte[] shortIds) {
         TemplateTransaction[] found = new TemplateTransaction[shortIds.length / ShortIds.BYTES];
@@ -314,7 +326,7 @@ final class BlockExchange {
         } else if (answer instanceof Answer.ParentMissing) {
             fetch.ask(from, block.hash());
         } else if (answer instanceof Answer.Silence silence) {
-            seen.remove(block.hash()); // another member may bring it when the nodes are back
+            seen.remove(block.hash()); // Allows another peer to resend the block once the daemons are reachable again.
             LOG.warn("Block {} from peer pool {} could not be submitted: {}", block.hash(), pool, silence.reason());
         }
     }
@@ -322,7 +334,8 @@ final class BlockExchange {
     void onAskForTransactions(Link from, AskForTransactions question) {
         FoundBlock block = shelf.get(question.block());
         if (block == null || !mayAsk(from, 1)) {
-            from.send(new Transactions(question.block(), List.of())); // then it asks for the whole block
+            // An empty response makes the peer request the full block.
+            from.send(new Transactions(question.block(), List.of()));
             return;
         }
         List<TemplateTransaction> all = block.transactions();
@@ -347,7 +360,7 @@ final class BlockExchange {
         } else if (block != null) {
             from.send(WholeBlock.of(question.hash(), block.toBytes()));
         } else {
-            // packed on the thread that has read it
+            // The block is compressed on the thread that read it.
             with.nodes().fetch(question.hash(), raw -> from.sendPacked(WholeBlock.of(question.hash(), raw)));
         }
     }
@@ -372,10 +385,11 @@ final class BlockExchange {
     }
 
     /**
-     * Collects headers of our nodes' chain, one after the other: blocks do not wait for them.
+     * Collects headers from our daemons and sends them to a peer. They are fetched one at a time so that they do not
+     * delay blocks.
      *
-     * @param last of those that the member asks for
-     * @param next to be added to what there is
+     * @param last the newest of the requested headers
+     * @param next the next header to fetch and append
      */
     private void sendHeaders(Link to, Hash256 last, Hash256 next, ByteArrayOutputStream headers) {
         with.header(next, header -> {
@@ -390,7 +404,10 @@ final class BlockExchange {
         });
     }
 
-    /** Now and then: asks for what does not come by itself. */
+    /**
+     * Called periodically: requests the full block for reconstructions that have timed out, and advances block
+     * downloads.
+     */
     void tick() {
         long nowNs = with.nowNs();
         List<CompactBlockRebuild> overdue = rebuilds.values().stream()
@@ -403,7 +420,7 @@ final class BlockExchange {
         fetch.tick();
     }
 
-    /** After it has gone out: to add up the sizes takes a moment. */
+    /** Caches a block for peers' requests. Call after relaying it, because summing the cached sizes takes time. */
     private void shelve(FoundBlock block) {
         shelf.put(block.hash(), block);
         RecentMap.trimBytes(shelf.values(), FoundBlock::sizeBytes, MAX_SHELF_BYTES);
@@ -414,21 +431,21 @@ final class BlockExchange {
      *
      * @param transactions in block order, null where still missing; filled in as they arrive
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record CompactBlockRebuild(
             Link from,
             CompactBlock compact,
             Hash256 hash,
             @Nullable TemplateTransaction[] transactions,
             long askedAtNs) {
-        /** Places of transactions that this pool does not know. */
+        /** Returns the indexes of the transactions that are still missing. */
         int[] missing() {
             return IntStream.range(0, transactions.length)
                     .filter(i -> transactions[i] == null)
                     .toArray();
         }
 
-        /** Takes what was asked for, in that order. */
+        /** Fills in the requested transactions, which must be in the order of the request. */
         void fill(List<Transactions.Raw> answer) {
             int[] places = missing();
             for (int i = 0; i < Math.min(places.length, answer.size()); i++) {
@@ -437,7 +454,9 @@ final class BlockExchange {
             }
         }
 
-        /** The block, or null when something is missing or is not what the header commits to. */
+        /**
+         * Returns the reconstructed block, or null if transactions are missing or do not match the header's commitment.
+         */
         @Nullable
         FoundBlock block() {
             if (missing().length > 0) {

@@ -19,19 +19,25 @@ import org.slf4j.LoggerFactory;
  * contains each peer's tip, and otherwise starts a {@link Catchup}, at most one per peer. Not thread-safe.
  */
 final class BlockFetch {
-    /** Our nodes have a network of their own: this long it may bring a block that a member has. */
+    /** How long our daemons get to receive a peer's new block from their own network before we fetch it. */
     static final long HEAD_START_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** After a fetch that did not help, the next pause is twice as long, up to this; until either pool has another tip. */
+    /**
+     * The maximum retry delay. The delay doubles after each unsuccessful fetch and is reset when either pool's tip
+     * changes.
+     */
     static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
 
-    /** A node can lose blocks that it had, and comes back so. */
+    /** How often a peer's tip is checked again, because a daemon can lose blocks, for example across a restart. */
     static final long LOOK_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A node that lacks far too much for this downloads it from its own network. */
+    /** The retry delay when a daemon is too far behind for a catch-up and must sync from its own network instead. */
     private static final long TOO_FAR_NS = TimeUnit.HOURS.toNanos(1);
 
-    /** Members that are asked for the same block at one time: one of them may be slow. */
+    /**
+     * The maximum number of peers from which the same block is fetched at once. More than one, because a peer may be
+     * slow.
+     */
     private static final int MAX_SOURCES = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
@@ -39,7 +45,7 @@ final class BlockFetch {
     private final FetchContext with;
     private final Map<Link, Branch> branches = new LinkedHashMap<>();
 
-    /** A member's tip that our chain had a moment ago: mostly all members have the same. */
+    /** The peer tip most recently found in our chain. Cached because all peers usually have the same tip. */
     private Hash256 common = Hash256.ZERO;
 
     private long commonNs;
@@ -52,7 +58,7 @@ final class BlockFetch {
     private static final class Branch {
         private @Nullable Tip tip;
 
-        /** Our chain had its tip when it was last looked for. */
+        /** Whether our chain contained the peer's tip at the last check. */
         private boolean shared = true;
 
         private long dueNs;
@@ -75,7 +81,9 @@ final class BlockFetch {
         branches.remove(link);
     }
 
-    /** What our nodes refused or left aside before may be welcome now. */
+    /**
+     * Resets the retry delays, because our daemons may now accept blocks that they rejected or did not connect before.
+     */
     void onOwnTip() {
         long nowNs = with.nowNs();
         branches.values().stream().filter(branch -> !branch.shared).forEach(branch -> {
@@ -88,7 +96,7 @@ final class BlockFetch {
         Branch branch = branches.get(from);
         if (branch != null && !theirs.equals(branch.tip)) {
             long startNs = with.nowNs() + HEAD_START_NS;
-            // a member whose blocks come quickly would else always have its head start
+            // Keeps an earlier deadline, or a peer that finds blocks quickly would restart the head start forever.
             branch.dueNs = branch.shared ? startNs : Math.min(branch.dueNs, startNs);
             branch.tip = theirs;
             branch.shared = false;
@@ -96,7 +104,7 @@ final class BlockFetch {
         }
     }
 
-    /** Asks for a block that a member has just found, unless another one of this member's is under way. */
+    /** Requests a block that a peer has just found, unless a download from that peer is already running. */
     void ask(Link from, Hash256 hash) {
         Branch branch = branches.get(from);
         if (branch != null && branch.catchup == null) {
@@ -124,7 +132,7 @@ final class BlockFetch {
         }
     }
 
-    /** What is being fetched from this member; it gets the member's answers. */
+    /** Returns the running catch-up from this peer, which handles the peer's responses. */
     Optional<Catchup> catchupWith(Link member) {
         return Optional.ofNullable(branches.get(member)).map(branch -> branch.catchup);
     }

@@ -34,16 +34,16 @@ import java.util.function.Consumer;
  * <p>Not thread-safe.
  */
 final class Catchup {
-    /** Blocks that are asked for at one time, once our nodes have taken one. */
+    /** The number of blocks requested at a time, once our daemons have accepted the first. */
     static final int BATCH = 4;
 
-    /** A member that has headers gives them at once. */
+    /** The timeout for the first headers. A peer that has them responds immediately. */
     static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Twenty weeks of Bitcoin, five of Litecoin. */
+    /** The maximum length of a catch-up: twenty weeks of Bitcoin blocks, or five of Litecoin. */
     static final int MAX_HEADERS = 20_160;
 
-    /** Two megabytes over a line of a third of a megabit. */
+    /** The timeout without progress, which is enough for two megabytes at a third of a megabit per second. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Link from;
@@ -56,10 +56,10 @@ final class Catchup {
     private final Set<Hash256> awaited = new HashSet<>();
     private final Set<Hash256> putOff = new LinkedHashSet<>();
 
-    /** Blocks about which there is nothing more to do. */
+    /** The blocks that need no further processing. */
     private final Set<Hash256> done = new HashSet<>();
 
-    /** What our chain does not have, from the newest block back; empty as long as that is not known. */
+    /** The blocks that our chain lacks, newest first; empty until the fork point is known. */
     private List<Step> road = List.of();
 
     private boolean looks;
@@ -75,23 +75,24 @@ final class Catchup {
 
     /** The outcome of a catch-up. */
     enum End {
-        /** Our nodes have the block. */
+        /** Our daemons have the block. */
         DONE,
-        /** Our branch has as much work: the member will come to it. */
+        /** Our branch has at least as much work, so the peer will switch to it. */
         LESS_WORK,
-        /** The member gives no headers that lead anywhere. */
+        /** The peer sent no usable headers. */
         NO_HEADERS,
-        /** Our nodes are of another mind. */
+        /** Our daemons rejected the peer's branch. */
         REFUSED,
-        /** More blocks than this is for. */
+        /** More blocks are missing than a catch-up downloads. */
         TOO_FAR,
-        /** No more answers. */
+        /** The peer or our daemons stopped responding. */
         STUCK
     }
 
     /**
-     * @param goal the block that our nodes shall have
-     * @param pushed it was found a moment ago, with today's work: it is brought to our nodes whatever else there is
+     * @param goal the block that our daemons should end up with
+     * @param pushed whether the peer has just found the block at the current difficulty, in which case it is submitted
+     *     even if its branch has less work
      */
     Catchup(Link from, Hash256 goal, boolean pushed, FetchContext with, Consumer<End> then) {
         this.from = from;
@@ -129,10 +130,11 @@ final class Catchup {
     }
 
     /**
-     * Blocks cost room on our nodes' disks for good, and a branch from long ago is cheap to make.
+     * Starts the download if the peer's branch has enough work. The check matters because blocks occupy our daemons'
+     * disks permanently, and a branch that forks far back is cheap to mine.
      *
-     * @param missing blocks that our chain does not have, the newest first
-     * @param fork the one before them
+     * @param missing the blocks that our chain lacks, newest first
+     * @param fork the parent of the oldest missing block
      */
     private void onFork(List<Step> missing, Hash256 fork) {
         if (ended || missing.isEmpty()) {
@@ -154,7 +156,7 @@ final class Catchup {
         });
     }
 
-    /** Expected hashes of all these blocks. */
+    /** Returns the total work of these blocks, in expected hashes. */
     private static BigInteger work(List<Step> blocks) {
         return blocks.stream().map(step -> ProofCheck.work(step.header())).reduce(BigInteger.ZERO, BigInteger::add);
     }
@@ -223,9 +225,9 @@ final class Catchup {
         byte[] raw = answer.rawBlock();
         if (raw.length < BlockHeader.BYTES) {
             if (ahead == 1) {
-                onEnd(End.STUCK); // it has none
+                onEnd(End.STUCK); // The peer does not have the block.
             } else {
-                putOff.add(block); // it has given others, and gives so many in a second
+                putOff.add(block); // The peer has served other blocks, so it is probably rate limiting us.
             }
         } else if (!with.proof().nameOf(raw).equals(block)) {
             from.close("it sent a block other than the one requested");
@@ -261,7 +263,10 @@ final class Catchup {
         }
     }
 
-    /** Who refuses a block refuses all on it; another node may be of another mind. */
+    /**
+     * Handles a rejected block. A daemon that rejects a block rejects all its descendants, but another daemon may still
+     * accept it.
+     */
     private void refused(Hash256 block) {
         with.look(goal, block, holding -> {
             if (holding.standing() == Standing.REFUSED) {
@@ -273,7 +278,7 @@ final class Catchup {
         });
     }
 
-    /** Now and then: asks again for what was put off, and ends what does not go on. */
+    /** Called periodically: repeats deferred requests, and aborts the catch-up if it has stalled. */
     void tick() {
         long silentNs = with.nowNs() - progressNs;
         if (search.way.isEmpty() && silentNs > FIRST_PATIENCE_NS) {
@@ -295,14 +300,14 @@ final class Catchup {
      * that this pool's chain contains. The newest such block is the fork point.
      */
     private final class ForkSearch {
-        /** From the newest block back. */
+        /** The headers collected so far, newest first. */
         private final List<Step> way = new ArrayList<>();
 
         private Hash256 wanted = goal;
         private boolean withheld;
         private boolean found;
 
-        /** As far as headers are known, then asks for more, unless our chain has what comes next. */
+        /** Walks back through the cached headers, then requests more unless our chain contains the next block. */
         void goBack() {
             BlockHeader next = with.shown().header(wanted);
             while (next != null && way.size() <= MAX_HEADERS) {
@@ -366,7 +371,10 @@ final class Catchup {
             });
         }
 
-        /** Halves the part of the way in which the newest block of our chain lies; {@code high} is in it, or the end. */
+        /**
+         * Binary-searches the collected headers for the newest block that is in our chain. {@code high} is the index of
+         * a block in our chain, or the size of the list.
+         */
         private void search(int low, int high) {
             found = true;
             if (low < high) {
@@ -382,7 +390,7 @@ final class Catchup {
             }
         }
 
-        /** Now and then: asks again for headers that the member would not give at once. */
+        /** Called periodically: repeats a headers request that the peer did not serve. */
         void tick() {
             if (withheld) {
                 withheld = false;

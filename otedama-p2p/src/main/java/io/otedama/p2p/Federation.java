@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class Federation implements BlockRelay {
-    /** Messages that wait to be worked on, before a member that sends more is dropped. */
+    /** The maximum number of queued messages. A peer that sends more is disconnected. */
     static final int MAX_WAITING = 1_024;
 
     private static final String NAME = "federation";
@@ -98,7 +98,7 @@ public final class Federation implements BlockRelay {
     /**
      * Returns the public key of a key file, creating the file if it does not exist.
      *
-     * @throws IOException when the file cannot be used
+     * @throws IOException if the file cannot be read or created
      */
     public static String keyOf(Path file) throws IOException {
         return TlsIdentity.of(file).key().text();
@@ -191,7 +191,7 @@ public final class Federation implements BlockRelay {
         Optional.ofNullable(attached).ifPresent(step);
     }
 
-    /** A step of the exchange of each chain that is merge-mined; the federation's own thread. */
+    /** Runs an action on the exchange of every merge-mined chain. Call on the federation's thread. */
     private void along(Consumer<MergedExchange> step) {
         merged.values().forEach(chain -> WorkQueue.run(() -> step.accept(chain)));
     }
@@ -306,7 +306,7 @@ public final class Federation implements BlockRelay {
             blocks.spreadBy(others);
         }
 
-        /** Comes back by itself; between two it works on what has come. */
+        /** Runs the periodic tasks and schedules the next run. Queued messages are processed in between. */
         private void tick() {
             if (closed) {
                 return;

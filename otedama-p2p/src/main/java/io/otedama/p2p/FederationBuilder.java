@@ -23,7 +23,7 @@ public final class FederationBuilder {
     /** The maximum number of peer pools; every block is sent to each of them directly. */
     public static final int MAX_MEMBERS = 64;
 
-    /** Longest name of a federation, in UTF-8. */
+    /** The maximum length of a federation's name, in UTF-8 bytes. */
     public static final int MAX_NAME_BYTES = MessageCodec.MAX_TEXT_BYTES;
 
     private final List<String> members = new ArrayList<>();
@@ -117,7 +117,11 @@ public final class FederationBuilder {
         return checks.problems();
     }
 
-    /** @throws ConfigurationException listing every error */
+    /**
+     * Builds the federation.
+     *
+     * @throws ConfigurationException listing every error
+     */
     public Federation build() {
         List<ConfigProblem> problems = problems();
         TlsIdentity identity = null;
@@ -134,7 +138,7 @@ public final class FederationBuilder {
         return new Federation(identity, membersBeside(identity.key(), members), settings);
     }
 
-    /** Without this pool itself, which may stand in a list that all share. */
+    /** Parses a member list and removes this pool's own entry, so that all pools can share the same list. */
     static List<Member> membersBeside(PeerKey own, List<String> members) {
         ConfigChecks checks = new ConfigChecks("federation.");
         List<Member> parsed = parse(members, checks);

@@ -22,8 +22,8 @@ final class FetchContext {
     private final TipWatch tips;
 
     /**
-     * @param own the executor of that thread
-     * @param clock monotonic nanoseconds
+     * @param own the executor of the federation's thread
+     * @param clock a monotonic clock in nanoseconds
      * @param shown the header cache, shared with everything else that receives headers from peers
      */
     FetchContext(
@@ -57,9 +57,9 @@ final class FetchContext {
     }
 
     /**
-     * By the system's clock, and with no header known yet.
+     * Creates a context with the system clock and an empty header cache.
      *
-     * @param watch whether anybody hears that a member's chain differs
+     * @param watch whether to report peers that are on a different chain
      */
     FetchContext(OwnNodes nodes, Executor own, ProofCheck proof, boolean watch) {
         this(
@@ -75,7 +75,9 @@ final class FetchContext {
         return clock.getAsLong();
     }
 
-    /** As {@link OwnNodes#submit}. This and the following answer on the thread of the rest. */
+    /**
+     * Calls {@link OwnNodes#submit}. This method and the following ones run their callbacks on the federation's thread.
+     */
     void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
         nodes.submit(rawBlock, hash, parent, onOwnThread(then));
     }
@@ -84,7 +86,10 @@ final class FetchContext {
         nodes.fetch(hash, onOwnThread(then));
     }
 
-    /** The 80 bytes of that very block's header; nothing when the nodes give none, or something else. */
+    /**
+     * Fetches a block's 80-byte header. The callback gets an empty array if the daemons return no header or the wrong
+     * one.
+     */
     void header(Hash256 hash, Consumer<byte[]> then) {
         nodes.header(hash, onOwnThread(header -> then.accept(isOf(hash, header) ? header : new byte[0])));
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * block that our daemons rejected. Not thread-safe.
  */
 final class KnownHeaders {
-    /** Ten days of Bitcoin. */
+    /** The cache size: ten days of Bitcoin headers. */
     static final int MAX_HEADERS = 1_440;
 
     private final Map<Hash256, BlockHeader> headers = RecentMap.byAge(MAX_HEADERS);
@@ -32,7 +32,10 @@ final class KnownHeaders {
         rawRefused = rawBlock;
     }
 
-    /** The last refused block, if it is that one: somebody may have told the nodes to think again. */
+    /**
+     * Returns the last rejected block if it has this hash, otherwise null. It is kept because an operator may make the
+     * daemons reconsider it.
+     */
     byte @Nullable [] refused(Hash256 hash) {
         return refused.equals(hash) && rawRefused.length > 0 ? rawRefused : null;
     }

@@ -48,7 +48,7 @@ public record MemberState(
                 linked && difference.isEmpty());
     }
 
-    /** All members together. */
+    /** Returns the combined health of all peer pools. */
     static ComponentHealth health(String name, List<MemberState> all) {
         long open = all.stream().filter(MemberState::linked).count();
         String detail = all.stream()

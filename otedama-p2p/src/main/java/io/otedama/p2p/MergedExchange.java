@@ -25,14 +25,14 @@ final class MergedExchange implements AutoCloseable {
     private final OwnDaemons submission;
     private final BlockExchange blocks;
 
-    /**
-     * @param own the thread
-     */
+    /** @param own the executor of the federation's thread */
     MergedExchange(MergedNode node, Network network, Executor own) {
         this.chain = network.id();
 
-        this.submission =
-                new OwnDaemons(node::submitters, node.chain(), () -> {}); // the pool asks for work each second
+        this.submission = new OwnDaemons(
+                node::submitters,
+                node.chain(),
+                () -> {}); // No refresh is needed, because the pool polls for work every second.
         this.with = new FetchContext(submission, own, new ProofCheck(network), false);
         this.blocks = new BlockExchange(with, true);
     }
@@ -80,7 +80,10 @@ final class MergedExchange implements AutoCloseable {
         blocks.onWork(Target.ofCompact(work.bits()), new Tip(work.height() - 1, work.previousBlock()));
     }
 
-    /** Only the daemon that has taken the pool's block knows the whole of it. */
+    /**
+     * Relays a block that this pool has found. It is fetched first, because only the daemon that accepted it has the
+     * full block.
+     */
     void onFound(Hash256 block, int height) {
         with.fetch(block, raw -> {
             if (raw.length > 0) {

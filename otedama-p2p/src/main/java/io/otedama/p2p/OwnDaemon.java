@@ -28,19 +28,22 @@ import org.slf4j.LoggerFactory;
 final class OwnDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(OwnDaemon.class);
 
-    /** Refused blocks, and those on them, that are remembered. */
+    /** The maximum number of rejected blocks and their descendants to remember. */
     static final int MAX_REFUSED = 4_096;
 
-    /** A chain may stay as it is when the daemon is told to think again. */
+    /**
+     * How long rejections are remembered. They must expire, because the tip may stay the same when an operator makes
+     * the daemon reconsider a block.
+     */
     static final long REFUSED_NS = TimeUnit.MINUTES.toNanos(10);
 
-    /** A daemon that is busy with the block before is asked again for so long. */
+    /** How long a submission is retried while the daemon is busy with the previous block. */
     private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Blocks that wait for it; it finds later ones by itself. */
+    /** The maximum number of blocks queued for the daemon, which gets any further ones from its own network. */
     private static final int MAX_BEHIND = 8;
 
-    /** What a daemon has is not asked again so soon after it did not answer: others wait. */
+    /** How long lookups skip a daemon after it has failed to respond, so that it does not delay other lookups. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final NodeSubmitter sender;
@@ -57,7 +60,10 @@ final class OwnDaemon {
         this.sender = new NodeSubmitter(submitter, GIVE_UP_NS, MAX_BEHIND);
     }
 
-    /** Returns at once. One answer follows, whatever is thrown: without it the next block would wait for ever. */
+    /**
+     * Submits a block asynchronously. The callback is invoked exactly once, even on an exception, because otherwise the
+     * next block would wait forever.
+     */
     void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
         try {
             sender.submit(
@@ -108,7 +114,7 @@ final class OwnDaemon {
         }
     }
 
-    /** {@link Hash256#ZERO} when it cannot tell. */
+    /** Returns the daemon's tip, or {@link Hash256#ZERO} if it is unknown. */
     private Hash256 tip() {
         try {
             return submitter.tip().orElse(Hash256.ZERO);
@@ -117,7 +123,7 @@ final class OwnDaemon {
         }
     }
 
-    /** Whether it has refused a block, or the one before it, and has no reason yet to think otherwise. */
+    /** Returns whether the daemon has rejected the block or its parent, and that rejection is still current. */
     boolean refuses(Hash256 block, Hash256 parent) {
         synchronized (refused) {
             if (!refused.contains(block) && !refused.contains(parent)) {
@@ -135,7 +141,7 @@ final class OwnDaemon {
         }
     }
 
-    /** Empty when it did not answer, now or a moment ago. */
+    /** Returns what the daemon has of a block; empty if it failed to respond, now or recently. */
     Optional<BlockHolding> look(Hash256 block) {
         Long since = silentNs;
         if (since != null && System.nanoTime() - since < SILENT_NS) {
@@ -152,7 +158,7 @@ final class OwnDaemon {
         }
     }
 
-    /** The chain answers for a daemon that cannot tell what it has. */
+    /** Queries what the daemon has of a block, falling back to the chain view if the submitter cannot report it. */
     private BlockHolding holding(Hash256 block) {
         return submitter.holding(block).orElseGet(() -> new BlockHolding(part(block), BigInteger.ZERO));
     }
@@ -165,12 +171,15 @@ final class OwnDaemon {
                 case IN_CHAIN -> Part.CHAIN;
             };
         } catch (NodeException e) {
-            // while it downloads the chain it does not say where a block is, but whether it has it
+            // During initial block download, the daemon cannot report a block's position, only whether it has the
+            // block.
             return chain.header(block).isEmpty() ? Part.NOTHING : Part.BLOCK;
         }
     }
 
-    /** Expected hashes of its chain above a block, if its chain has that. */
+    /**
+     * Returns the work of the daemon's chain above a block, in expected hashes; empty if the block is not in its chain.
+     */
     Optional<BigInteger> workAbove(Hash256 block) {
         return look(block)
                 .filter(below -> below.part() == Part.CHAIN)

@@ -35,16 +35,22 @@ import org.slf4j.LoggerFactory;
  * Every daemon receives the block, and the first acceptance determines the result.
  */
 final class OwnDaemons implements OwnNodes, AutoCloseable {
-    /** Blocks and questions that wait. */
+    /** The maximum number of queued blocks, and of queued lookups. */
     static final int MAX_WAITING = 64;
 
-    /** The same in bytes. */
+    /** The maximum total size of the queued blocks. */
     static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
 
-    /** Reads for members that wait behind the one under way: a new block neither waits for them nor is refused for them. */
+    /**
+     * The maximum number of queued reads for peers. They have their own queue, so that they neither delay nor displace
+     * a new block.
+     */
     static final int MAX_FETCHES = 8;
 
-    /** When one daemon has refused a block, another has so long to take it. A Template Provider refuses all that are not its own. */
+    /**
+     * How long to wait for another daemon to accept a block after one has rejected it. A Template Provider rejects
+     * every block that is not its own.
+     */
     private static final long OTHERS_MS = 15_000;
 
     private static final long CLOSE_WAIT_MS = 3_000;
@@ -61,8 +67,8 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     private final Map<BlockSubmitter, OwnDaemon> daemons = new ConcurrentHashMap<>();
 
     /**
-     * @param submitters of the daemons; asked each time
-     * @param taken told of each block that a daemon has taken
+     * @param submitters supplies the daemons' submitters; called on each use
+     * @param taken run for each block that a daemon has accepted
      */
     OwnDaemons(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable taken) {
         this.submitters = submitters;
@@ -70,7 +76,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         this.taken = taken;
     }
 
-    /** For the pool's own chain. */
+    /** Creates the instance for the pool's main chain. */
     static OwnDaemons of(CoinNode node) {
         return new OwnDaemons(
                 node::submitters, node.chain(), () -> node.templates().refresh());
@@ -173,9 +179,9 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     }
 
     /**
-     * Questions have threads of their own: a new block waits neither for them nor behind them.
+     * Runs a query on a thread that is separate from block submission, so that it never delays a new block.
      *
-     * @param busy the answer when too many wait; the caller asks again
+     * @param busy the result to deliver if the queue is full; the caller retries later
      */
     private static <T> void ask(Executor thread, Supplier<T> question, T busy, Consumer<T> then) {
         if (!Threads.offer(thread, () -> then.accept(question.get()))) {

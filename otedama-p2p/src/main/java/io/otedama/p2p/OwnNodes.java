@@ -10,23 +10,24 @@ import java.util.function.Consumer;
  * asynchronously, on any thread.
  */
 interface OwnNodes {
-    /** Hands over a block that somebody else has found. */
+    /** Submits a block that another pool has found. */
     void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then);
 
-    /** The whole block, nothing when there is none. */
+    /** Fetches a full block. The callback gets an empty array if it is not available. */
     void fetch(Hash256 hash, Consumer<byte[]> then);
 
-    /** The 80 bytes of a block's header, nothing when there is none. */
+    /** Fetches a block's 80-byte header. The callback gets an empty array if it is not available. */
     void header(Hash256 hash, Consumer<byte[]> then);
 
     /**
-     * What the nodes have of a block at this moment.
+     * Looks up the current state of a block on the daemons.
      *
-     * @param parent the block before it, or {@link Hash256#ZERO} when that is not known: who refuses that one refuses this one
+     * @param parent the block's parent, or {@link Hash256#ZERO} if unknown; a daemon that has rejected the parent
+     *     counts as rejecting the block too
      */
     void look(Hash256 block, Hash256 parent, Consumer<Holding> then);
 
-    /** Expected hashes of our chain above a block that it has; of the node that has least. */
+    /** Queries the work of our chain above one of its blocks, in expected hashes, on the daemon that has the least. */
     void workAbove(Hash256 block, Consumer<BigInteger> then);
 
     /**
@@ -44,14 +45,14 @@ interface OwnNodes {
     enum Standing {
         /** No daemon was reachable. */
         SILENT,
-        /** They rejected the block or an ancestor, and their tip has not changed since. */
+        /** The daemons rejected the block or an ancestor, and their tip has not changed since. */
         REFUSED,
         NOTHING,
-        /** The header alone. */
+        /** Only the header. */
         HEADER,
-        /** The whole block, which is not in the best chain. */
+        /** The full block, which is not in the best chain. */
         BLOCK,
-        /** The best chain has it. */
+        /** The block is in the best chain. */
         CHAIN
     }
 

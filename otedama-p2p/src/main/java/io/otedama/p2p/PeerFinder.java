@@ -29,7 +29,7 @@ final class PeerFinder {
     private static final long SAVE_MS = 600_000;
     private static final long LONGEST_PAUSE_MS = 60_000;
 
-    /** For members that have an address, and may be there in a moment. */
+    /** The delay before the first lookup of a peer with a configured address, which may be about to connect anyway. */
     private static final long PATIENCE_MS = 15_000;
 
     /** The time of the next DHT lookup for a peer pool, and the current retry delay. */
@@ -60,9 +60,9 @@ final class PeerFinder {
     }
 
     /**
-     * Begins. Thread-safe.
+     * Creates and starts a finder. Thread-safe.
      *
-     * @param links have started
+     * @param links the links, which must already be started
      */
     static PeerFinder start(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
         PeerFinder finder = new PeerFinder(links, work, identity, members);
@@ -77,7 +77,7 @@ final class PeerFinder {
     }
 
     private void tick() {
-        world.after(TICK_MS, this::tick); // first: it comes back whatever happens here
+        world.after(TICK_MS, this::tick); // Scheduled first, so that an exception below does not stop the ticks.
         Set<PeerKey> open = links.open().stream().map(Link::member).collect(Collectors.toSet());
         open.stream().filter(key -> !linked.contains(key)).forEach(key -> dht.onOpen(new Contact(key, "", 0)));
         linked.stream().filter(key -> !open.contains(key)).forEach(dht::onClosed);
@@ -113,7 +113,7 @@ final class PeerFinder {
         }
     }
 
-    /** What is known is kept for the next start. Thread-safe, before the work ends. */
+    /** Saves the known addresses for the next start. Thread-safe; call before the work queue is closed. */
     void close() {
         work.execute(this::save);
     }

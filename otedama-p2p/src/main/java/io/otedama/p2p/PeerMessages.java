@@ -51,7 +51,9 @@ final class PeerMessages implements BlockExchange.Spreading {
     }
 
     /**
-     * @param last there is no other link with this member
+     * Handles a closed link.
+     *
+     * @param last whether it was the last link to this peer
      */
     void onClosed(Link link, boolean last) {
         proofs.onClosed(link);
@@ -70,7 +72,9 @@ final class PeerMessages implements BlockExchange.Spreading {
             proofs.onTip(from, tip);
         } else if (message instanceof GossipMessage other) {
             gossip.onMessage(from.member(), other);
-        } else if (message instanceof CompactBlock block) { // which is judged elsewhere
+        } else if (message
+                instanceof
+                CompactBlock block) { // Only records the block as received; {@code BlockExchange} validates it.
             var unused = gossip.receive(from.member(), Sha256d.of(block.header()));
         }
     }
@@ -114,7 +118,7 @@ final class PeerMessages implements BlockExchange.Spreading {
         }
     }
 
-    /** Now and then: what did not come by itself, and what this pool has to say of itself. */
+    /** Called periodically: advances the tip proofs, and gossips this pool's own offer when a new one is due. */
     void tick() {
         proofs.tick();
         SignedRecord offer = own.next();
@@ -124,7 +128,7 @@ final class PeerMessages implements BlockExchange.Spreading {
         }
     }
 
-    /** The pool ends, which others hear at once. */
+    /** Announces immediately to the peers that this pool is shutting down. */
     void drain() {
         own.drain();
         tick();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class ProofCheck {
-    /** A quarter of the work of our next block is enough. */
+    /** A branch needs at least a quarter (a shift by 2 bits) of the work of our next block. */
     private static final int MAX_EASING_BITS = 2;
 
     private final PowHasher hasher;
@@ -43,29 +43,29 @@ final class ProofCheck {
         this.decides = chainId.isEmpty() && network.rules().algorithms().size() == 1;
     }
 
-    /** What the pool's own node asks of the next block. */
+    /** Sets the target that the pool's own daemon requires for the next block. */
     void onTarget(Target target) {
         now = target;
     }
 
     /**
-     * Whether a header that is not proven is a fraud. It is none on chains where the work may be in the header of another chain, or
-     * that of another algorithm: only daemons know there.
+     * Returns whether a header without valid proof of work is certainly invalid. That is not so on chains where the
+     * work may be in another chain's header or use another algorithm, because only the daemons can verify it there.
      */
     boolean decides() {
         return decides;
     }
 
-    /** The name of the block that begins with this header. */
+    /** Returns the hash of the block that starts with this header. */
     Hash256 nameOf(byte[] header) {
         names.hash(header, 0, hash, 0);
         return Hash256.ofInternal(hash);
     }
 
     /**
-     * Nothing else that a member sends is looked at before this.
+     * Returns whether a header meets its own target. Checked before anything else that a peer sends is processed.
      *
-     * @param header with the AuxPoW behind it, if there is one
+     * @param header the header, followed by its AuxPoW if it has one
      */
     boolean isProven(byte[] header) {
         Target target;
@@ -89,12 +89,15 @@ final class ProofCheck {
                                 .isEmpty());
     }
 
-    /** Expected hashes of a header, if it is proven. */
+    /** Returns the work of a header in expected hashes, assuming that its proof of work is valid. */
     static BigInteger work(BlockHeader header) {
         return Work.of(header.target()).toBigInteger();
     }
 
-    /** Whether so much work is more than a prank. On test networks difficulty may fall to nothing between two blocks. */
+    /**
+     * Returns whether this much work is enough to be worth processing. Always true on test networks, where the
+     * difficulty can drop to the minimum from one block to the next.
+     */
     boolean counts(BigInteger work) {
         return test
                 || now == null

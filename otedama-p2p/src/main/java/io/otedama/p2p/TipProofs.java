@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  * of work and they connect to a block that we know. Not thread-safe.
  */
 final class TipProofs {
-    /** Headers that a member gets once more, for the case that its chain or ours has changed. */
+    /** The number of headers that are resent to a peer, in case either chain has been reorganized. */
     private static final int OVERLAP = 6;
 
-    /** Headers of a member whose work is checked: a burst, and each second. A check of scrypt takes half a millisecond. */
+    /**
+     * The burst size of the per-peer limit on proof-of-work checks, which refills at one per second. One scrypt check
+     * takes half a millisecond.
+     */
     private static final int BURST = 2 * GossipMessage.MAX_HEADERS;
 
     private final FetchContext with;
@@ -35,7 +38,7 @@ final class TipProofs {
     private final HeaderTrail trail = new HeaderTrail();
     private final Map<Link, Talk> talks = new LinkedHashMap<>();
 
-    /** Of each member, whatever links it has had. */
+    /** The verification rate limit of each peer, which survives reconnections. */
     private final Map<PeerKey, TokenBucket> budgets = new HashMap<>();
 
     private @Nullable Tip tip;
@@ -80,7 +83,7 @@ final class TipProofs {
         trail.tick();
     }
 
-    /** A member that is far behind gets headers from there on. */
+    /** Handles a peer's tip announcement. A peer that is far behind is sent headers starting from its own height. */
     void onTip(Link from, Tip theirs) {
         Talk talk = talks.get(from);
         Tip ours = tip;
@@ -121,7 +124,7 @@ final class TipProofs {
             Hash256 hash = work.nameOf(raw);
             height++;
             if (!header.previousBlock().equals(previous)) {
-                sum = null; // older versions leave a gap after a long absence: what is behind it counts
+                sum = null; // Older versions leave a gap after a long outage, so only the headers after the gap count.
                 blocks.clear();
             }
             BigInteger known = workUpTo(talk, height, hash);
@@ -150,7 +153,10 @@ final class TipProofs {
                 .tryTake(1, nowNs);
     }
 
-    /** From our chain; null when it is not known how the block hangs together with that. */
+    /**
+     * Returns the work from our chain up to a block of the peer's branch, or null if the block is not known to connect
+     * to our chain.
+     */
     private @Nullable BigInteger workUpTo(Talk talk, int height, Hash256 block) {
         if (trail.has(height, block)) {
             return BigInteger.ZERO;
@@ -176,10 +182,12 @@ final class TipProofs {
      * contiguous.
      */
     private final class HeaderTrail {
-        /** Behind the tip, unless a member needs more. */
+        /** The number of headers kept up to the tip, unless a peer needs more. */
         static final int USUAL = 32;
 
-        /** A node that is busy is asked again, so often for one tip. */
+        /**
+         * The maximum number of failed header requests per tip. Requests are retried because the daemon may be busy.
+         */
         private static final int MAX_FAILURES = 10;
 
         private final TreeMap<Integer, byte[]> headers = new TreeMap<>();
@@ -192,7 +200,7 @@ final class TipProofs {
 
         void onTip(@Nullable Tip before, Tip now) {
             if (before != null) {
-                needed = Math.min(needed, before.height()); // members know what was shown to them
+                needed = Math.min(needed, before.height()); // Peers already have the headers up to the previous tip.
             }
             failures = 0;
             keep(lowest(now, 0), now.height());
@@ -206,7 +214,7 @@ final class TipProofs {
             blocks.tailMap(highest, false).clear();
         }
 
-        /** Now and then: asks again for what a node has not given. */
+        /** Called periodically: retries a failed header request. */
         void tick() {
             if (failed && failures < MAX_FAILURES) {
                 failed = false;
@@ -214,7 +222,7 @@ final class TipProofs {
             }
         }
 
-        /** A member knows no block above this. */
+        /** Extends the headers down to this height, for a peer that knows no later block. */
         void need(int height) {
             if (height < needed) {
                 needed = height;
@@ -242,7 +250,8 @@ final class TipProofs {
             if (height >= end) {
                 ask(height, expected);
             } else {
-                keep(height + 1, from.height()); // what is below a gap, or of another branch, leads nowhere
+                // Drops headers below a gap or from another branch, since they do not connect to the tip.
+                keep(height + 1, from.height());
                 showAll();
             }
         }
@@ -266,7 +275,7 @@ final class TipProofs {
             return Objects.equals(block, blocks.get(height));
         }
 
-        /** One behind the other, from a height up to the tip. */
+        /** Returns the concatenated headers from a height up to the tip. */
         byte[] from(int height) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             headers.tailMap(height, true).values().forEach(out::writeBytes);

@@ -25,15 +25,18 @@ import org.jspecify.annotations.Nullable;
  * stalled. If both pools have built on different blocks at the same height, the chain has split.
  */
 final class TipWatch {
-    /** Blocks that a pool is ahead before anybody is told: two in a row may come at once. */
+    /**
+     * The height difference at which a pool counts as ahead or behind. It is three because two blocks can arrive in
+     * quick succession.
+     */
     static final int BEHIND_BLOCKS = 3;
 
     static final int LASTS_MIN = 5;
 
-    /** Heights of which the block is remembered. */
+    /** The number of heights for which the block hash is remembered. */
     static final int MAX_HEIGHTS = GossipMessage.MAX_HEADERS;
 
-    /** A block with so many on top of it is no passing fork. */
+    /** The number of blocks on top of a fork after which it counts as a chain split rather than a transient fork. */
     private static final int SETTLED_BLOCKS = 2;
 
     private final LongSupplier clock;
@@ -43,8 +46,9 @@ final class TipWatch {
     private final Map<PeerKey, Branch> members = new LinkedHashMap<>();
 
     /**
-     * @param tells whether anybody hears of differences; how blocks stand to each other now is known in any case
-     * @param provable whether headers of this chain show the work behind them; else a member's word has to do
+     * @param tells whether lasting differences are reported; the current comparison of tips is available either way
+     * @param provable whether this chain's headers prove their work; if not, a peer's announcement is trusted without
+     *     verification
      */
     TipWatch(LongSupplier clock, boolean tells, boolean provable) {
         this.provable = provable;
@@ -58,7 +62,10 @@ final class TipWatch {
         private final TreeMap<Integer, Hash256> proven = new TreeMap<>();
         private @Nullable Long differsSinceNs;
 
-        /** The first block that it does not have in common with us, when that is too long ago for {@link #blocks}. */
+        /**
+         * The height of the first block that differs from our chain, for forks that are too old to be in
+         * {@link #blocks}.
+         */
         private @Nullable Integer fork;
 
         private void add(Tip tip) {
@@ -67,7 +74,7 @@ final class TipWatch {
             blocks.headMap(tip.height() - MAX_HEIGHTS, true).clear();
         }
 
-        /** Blocks of the same chain below its tip. */
+        /** Adds ancestors of the tip. */
         private void addBelow(SortedMap<Integer, Hash256> more) {
             if (!blocks.isEmpty()) {
                 blocks.putAll(more.headMap(height()));
@@ -89,16 +96,16 @@ final class TipWatch {
         members.values().forEach(this::compare);
     }
 
-    /** What our nodes' chain has below its tip. */
+    /** Records the blocks below the tip of our daemons' chain. */
     synchronized void onOwnChain(SortedMap<Integer, Hash256> blocks) {
         own.addBelow(blocks);
         members.values().forEach(this::compare);
     }
 
     /**
-     * Blocks of a member's chain.
+     * Records blocks of a peer's chain.
      *
-     * @param worked somebody has worked for them
+     * @param worked whether their proof of work has been verified
      */
     synchronized void onShown(PeerKey member, SortedMap<Integer, Hash256> blocks, boolean worked) {
         Branch branch = members.get(member);
@@ -113,16 +120,16 @@ final class TipWatch {
     }
 
     /**
-     * Where a member's chain leaves ours.
+     * Records where a peer's chain forks from ours.
      *
-     * @param newestFirst the member's branch; the last is the first block that we do not have in common
-     * @param apart our chain has other blocks in their place
-     * @param worked somebody has worked for them
+     * @param newestFirst the peer's branch, ending with the oldest block that our chain lacks
+     * @param apart whether our chain has different blocks at those heights
+     * @param worked whether their proof of work has been verified
      */
     synchronized void onBranch(PeerKey member, List<Hash256> newestFirst, boolean apart, boolean worked) {
         Branch branch = members.get(member);
         if (branch == null || !Objects.equals(newestFirst.get(0), branch.blocks.get(branch.height()))) {
-            return; // it has gone on
+            return; // The peer's tip has changed since.
         }
         TreeMap<Integer, Hash256> blocks = new TreeMap<>();
         for (int i = 0; i < Math.min(newestFirst.size(), MAX_HEIGHTS); i++) {
@@ -138,7 +145,7 @@ final class TipWatch {
         compare(branch);
     }
 
-    /** Without a link nothing is known of a pool's chain. */
+    /** Forgets a disconnected peer's chain. */
     synchronized void onClosed(PeerKey member) {
         members.remove(member);
     }
@@ -146,7 +153,7 @@ final class TipWatch {
     private void compare(Branch branch) {
         Hash256 newest = branch.blocks.get(branch.height());
         if (newest != null && Objects.equals(newest, own.blocks.get(branch.height()))) {
-            branch.proven.put(branch.height(), newest); // by our own node
+            branch.proven.put(branch.height(), newest); // Our own node has verified this block.
             branch.fork = null;
         }
         branch.proven.tailMap(branch.height(), false).clear();
@@ -159,8 +166,8 @@ final class TipWatch {
     }
 
     /**
-     * The lowest height from which on both have different blocks, when such a one is settled. Where they have the same block they have
-     * all before it in common, whatever passing fork either has seen.
+     * Returns the lowest height from which the two chains differ, or null if there is no settled split. A common block
+     * implies that all earlier blocks are common too, whatever transient forks either pool has seen.
      */
     private @Nullable Integer split(Branch branch) {
         int common = Math.min(branch.height(), own.height());
@@ -177,14 +184,14 @@ final class TipWatch {
         return lowest != null && lowest <= common - SETTLED_BLOCKS ? lowest : null;
     }
 
-    /** The newest block that it has proven. */
+    /** Returns the peer's newest verified block. */
     synchronized Optional<Tip> proven(PeerKey member) {
         return Optional.ofNullable(members.get(member))
                 .map(branch -> branch.proven.lastEntry())
                 .map(last -> new Tip(last.getKey(), last.getValue()));
     }
 
-    /** How its newest block stands to ours now, which often passes. */
+    /** Describes how the peer's tip currently compares with ours. A difference here is often transient. */
     synchronized String standing(PeerKey member) {
         Branch branch = members.get(member);
         if (branch == null || branch.height() < 0) {
@@ -212,7 +219,10 @@ final class TipWatch {
                 : "another block of the same height";
     }
 
-    /** Raises an alarm for each member whose chain has differed for long; a mere word raises none where there are proofs. */
+    /**
+     * Raises an alarm for each peer whose chain has differed for a prolonged time. On chains whose headers prove their
+     * work, an unproven claim raises no alarm.
+     */
     void alarm(RelayHost pool) {
         Map<PeerKey, String> alarms = new LinkedHashMap<>();
         synchronized (this) {
@@ -225,7 +235,7 @@ final class TipWatch {
         alarms.forEach((member, text) -> pool.alarm("pool " + member.shortText(), text));
     }
 
-    /** One sentence when a member's chain has differed for long, for the operator. */
+    /** Returns a one-sentence warning for the operator if the peer's chain has differed for a prolonged time. */
     synchronized Optional<String> difference(PeerKey member) {
         Branch branch = members.get(member);
         if (!tells

@@ -16,18 +16,24 @@ import org.slf4j.LoggerFactory;
 final class WorkQueue implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
 
-    /** What members' messages that wait may take in memory. */
+    /** The memory limit for queued peer messages. */
     static final long MAX_BYTES = 64L * 1024 * 1024;
 
-    /** Each member has so small a part of the bounds for itself, whatever the others send: who floods keeps nobody out. */
+    /**
+     * Each peer is guaranteed the limits divided by this number, whatever the others send, so that a flooding peer
+     * cannot starve them.
+     */
     private static final int PARTS = FederationBuilder.MAX_MEMBERS;
 
     private static final long CLOSE_WAIT_MS = 3_000;
 
-    /** Room that members cannot take: blocks and templates of the pool come by ones, not by thousands. */
+    /**
+     * Queue capacity reserved for the pool's own tasks. Its blocks and templates arrive one at a time, so this is
+     * ample.
+     */
     private static final int OWN_ROOM = 4_096;
 
-    /** Found blocks that overtake what waits. */
+    /** The capacity of the priority queue for found blocks. */
     private static final int URGENT = 256;
 
     private final int bound;
@@ -35,7 +41,7 @@ final class WorkQueue implements Executor, AutoCloseable {
     private final LinkedBlockingQueue<Runnable> urgent = new LinkedBlockingQueue<>(URGENT);
     private final Load all = new Load();
 
-    /** Of those that have something waiting. */
+    /** The backlog of each sender that has queued tasks. */
     private final Map<Object, Load> each = new HashMap<>();
 
     /** The size of the current backlog. */
@@ -49,15 +55,13 @@ final class WorkQueue implements Executor, AutoCloseable {
         }
     }
 
-    /**
-     * @param bound what may wait before members' messages are refused
-     */
+    /** @param bound the number of queued tasks at which peers' messages are rejected */
     WorkQueue(int bound) {
         this.bound = bound;
         this.thread = Threads.pool("otedama-federation", 1, 2 * bound + OWN_ROOM);
     }
 
-    /** For the pool itself; does nothing after the end. */
+    /** Queues one of the pool's own tasks. Does nothing after {@link #close}. */
     @Override
     public void execute(Runnable task) {
         var unused = Threads.offer(thread, () -> {
@@ -68,7 +72,7 @@ final class WorkQueue implements Executor, AutoCloseable {
         });
     }
 
-    /** Whatever it throws: what waits behind it has its turn. */
+    /** Runs a task and logs anything that it throws, so that later tasks still run. */
     static void run(Runnable task) {
         try {
             task.run();
@@ -77,17 +81,17 @@ final class WorkQueue implements Executor, AutoCloseable {
         }
     }
 
-    /** For the pool's found blocks: waits for nothing but what is being done at this moment. */
+    /** Queues a task for a found block, ahead of everything except the task that is currently running. */
     void executeFirst(Runnable task) {
         execute(urgent.offer(task) ? () -> {} : task);
     }
 
     /**
-     * For members.
+     * Queues a task for a peer's message.
      *
-     * @param from who has sent it
-     * @param bytes what it takes in memory
-     * @return false when too much waits already, and some of it is of this member
+     * @param from the sender
+     * @param bytes the memory that the message occupies
+     * @return false if the queue is full and this sender has used up its guaranteed share
      */
     boolean offer(Object from, int bytes, Runnable task) {
         if (!take(from, bytes)) {
@@ -126,7 +130,7 @@ final class WorkQueue implements Executor, AutoCloseable {
         }
     }
 
-    /** Gives what waits a moment to be done. */
+    /** Stops the thread, after waiting briefly for the queued tasks to finish. */
     @Override
     public void close() {
         Threads.end(thread, CLOSE_WAIT_MS);

@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
  * disk I/O, so it must not run on the event loop.
  */
 public final class AddressBook {
-    /** Its name, beside the pool's key. */
+    /** The file's name. It is stored in the same directory as the pool's key. */
     public static final String FILE = "federation.addresses";
 
-    /** Records of the file. */
+    /** The maximum number of records in the file. */
     public static final int MAX_RECORDS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
@@ -36,7 +36,7 @@ public final class AddressBook {
         this.file = file.toAbsolutePath();
     }
 
-    /** What the file has; nothing when there is none, or none that can be read. */
+    /** Returns the records in the file, or an empty list if it is missing or unreadable. */
     public List<SignedRecord> load() {
         List<SignedRecord> records = new ArrayList<>();
         try {
@@ -64,7 +64,7 @@ public final class AddressBook {
         }
     }
 
-    /** Replaces the file, whole or not at all. */
+    /** Replaces the file atomically. */
     public void save(List<SignedRecord> records) {
         String text = records.stream()
                 .limit(MAX_RECORDS)

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
  * into its own private network.
  */
 enum AddressReach {
-    /** From everywhere. */
+    /** Reachable from the internet. */
     PUBLIC,
-    /** Inside one site. */
+    /** Reachable only within a private network. */
     PRIVATE,
-    /** From the same host. */
+    /** Reachable only from the same host. */
     LOOPBACK,
-    /** No pool is there: multicast, links, translated and reserved addresses. */
+    /** Cannot be a pool's address: multicast, link-local, translated and reserved addresses. */
     NONE;
 
     private static final List<AddressRange> SITE =
@@ -54,7 +54,9 @@ enum AddressReach {
         return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
-    /** Whether a pool that lives here may connect there because another has said so. */
+    /**
+     * Returns whether a pool in this scope may connect to an address of the given scope that another pool has supplied.
+     */
     boolean mayDial(AddressReach there) {
         return there == PUBLIC || (there == this && there != NONE);
     }

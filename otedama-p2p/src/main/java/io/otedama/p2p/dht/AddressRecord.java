@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AddressRecord(
         Contact contact, NodeId id, AddressReach reach, long subnet, long number, long expiresMs, SignedRecord proof) {
-    /** From signing to the end. */
+    /** The time from signing a record to its expiry. */
     static final long LIFE_MS = 24 * 3_600_000L;
 
     static SignedRecord sign(Signer signer, long number, long expiresMs, String host, int port) {
@@ -44,7 +44,7 @@ record AddressRecord(
                         .array());
     }
 
-    /** Reads it, or null when it is of another kind or names no address. */
+    /** Parses a signed record. Returns null if it is of another kind or has no valid address. */
     static @Nullable AddressRecord of(SignedRecord record) {
         return record.kind() == SignedRecord.ADDRESS ? record.meaning(AddressRecord::read) : null;
     }
@@ -81,7 +81,10 @@ record AddressRecord(
         return contact.key();
     }
 
-    /** Not expired, and not made to last for ever; clocks may differ by hours. */
+    /**
+     * Returns whether the record has neither expired nor an expiry implausibly far in the future. The limit allows for
+     * hours of clock skew.
+     */
     boolean isCurrent(long calendarMs) {
         return expiresMs > calendarMs && expiresMs <= calendarMs + 2 * LIFE_MS;
     }

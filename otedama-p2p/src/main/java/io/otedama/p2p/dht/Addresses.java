@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
  * to others.
  */
 final class Addresses {
-    /** Unasked-for signatures that are verified: at once, and in a second. */
+    /** The rate limit on verifying the signatures of unsolicited records: burst size, and records per second. */
     static final int RECORD_BURST = 256;
 
     static final int RECORDS_PER_SECOND = 32;
 
-    /** Stored beside the members'; a pool is looked for at the twenty nearest to it. */
+    /**
+     * The maximum number of records stored in addition to the peer pools'. A pool is looked up at the twenty pools
+     * closest to it.
+     */
     private static final int MAX_NEAREST = 128;
 
     private final LongSupplier calendar;
@@ -38,15 +41,15 @@ final class Addresses {
     final RoutingTable table;
     private final Set<PeerKey> members;
 
-    /** What others may ask this pool for: the addresses of its members, and of the pools nearest to it. */
+    /** The records that this pool serves to others: those of its peer pools, and of the pools closest to it. */
     private final Map<NodeId, AddressRecord> ofMembers = new HashMap<>();
 
     private final TreeMap<NodeId, AddressRecord> ofNearest;
     private final TokenBucket records;
 
     /**
-     * @param calendar ms since 1970
-     * @param clock ms that only go forward
+     * @param calendar the wall clock, in epoch milliseconds
+     * @param clock a monotonic clock, in milliseconds
      */
     Addresses(Signer signer, LongSupplier calendar, LongSupplier clock, int port, Set<PeerKey> members) {
         this.calendar = calendar;
@@ -64,7 +67,7 @@ final class Addresses {
         return TimeUnit.MILLISECONDS.toNanos(clock.getAsLong());
     }
 
-    /** What this pool knew before a restart. Expired records are good for a try, and are told to nobody. */
+    /** Restores the records saved before a restart. Expired records are still tried, but never served to others. */
     void remember(Collection<SignedRecord> remembered) {
         for (SignedRecord signed : remembered) {
             AddressRecord record = AddressRecord.of(signed);
@@ -75,7 +78,7 @@ final class Addresses {
         }
     }
 
-    /** Whom to ask first. */
+    /** Returns the pools to query first in a lookup. */
     List<AddressRecord> nearest(NodeId target) {
         List<AddressRecord> nearest = table.nearest(target, RoutingTable.BUCKET_POOLS);
         if (nearest.size() < Lookup.PATHS) {
@@ -90,9 +93,9 @@ final class Addresses {
     }
 
     /**
-     * Somebody who asks says where it can be reached.
+     * Handles the address record that a requester sent about itself.
      *
-     * @return what should be tried, as there is a place for it in the table; or null
+     * @return the record if it should be pinged, because the routing table has room for it; otherwise null
      */
     @Nullable
     AddressRecord heard(PeerKey from, SignedRecord said) {
@@ -111,9 +114,9 @@ final class Addresses {
     }
 
     /**
-     * Somebody who has answered shows its own record.
+     * Handles the address record that a responder sent about itself.
      *
-     * @return one that should be asked whether it is still there; or null
+     * @return a routing table entry that should be pinged to see whether it is still alive, or null
      */
     @Nullable
     AddressRecord answered(AddressRecord record) {
@@ -126,7 +129,9 @@ final class Addresses {
         return table.answered(record, clock.getAsLong());
     }
 
-    /** First this pool's own address, then the one asked for, then those nearest to it. */
+    /**
+     * Returns the records for a response: this pool's own, then the requested one, then those closest to the target.
+     */
     List<SignedRecord> answer(NodeId target, PeerKey asker) {
         Map<PeerKey, SignedRecord> answer = new LinkedHashMap<>();
         SignedRecord mine = own.record();
@@ -146,7 +151,10 @@ final class Addresses {
         return List.copyOf(answer.values());
     }
 
-    /** Null when it is no address, an old one, or one that this pool must not connect to. Whether it is signed, is asked later. */
+    /**
+     * Parses a record without verifying its signature, which is checked later. Returns null if it is not an address,
+     * has expired, is this pool's own, or has an address that this pool must not connect to.
+     */
     @Nullable
     AddressRecord usable(SignedRecord signed) {
         AddressRecord record = AddressRecord.of(signed);
@@ -164,7 +172,7 @@ final class Addresses {
         return record;
     }
 
-    /** What a restart should begin with: pools that answer, and members. */
+    /** Returns the records to save for a restart: those of peer pools and of responsive pools. */
     List<SignedRecord> known() {
         Map<PeerKey, SignedRecord> known = new LinkedHashMap<>();
         ofMembers.values().forEach(record -> known.put(record.key(), record.proof()));
@@ -177,12 +185,12 @@ final class Addresses {
         ofNearest.values().removeIf(record -> !record.isCurrent(nowMs));
     }
 
-    /** All records. */
+    /** Returns the total number of records held. */
     int size() {
         return table.size() + ofMembers.size() + ofNearest.size();
     }
 
-    /** Keeps it for those that ask, instead of an older one. */
+    /** Stores a record to serve to others, replacing any older one. */
     private void store(AddressRecord record) {
         if (!isNews(record)) {
             return;
@@ -191,14 +199,14 @@ final class Addresses {
             ofMembers.put(record.id(), record);
             return;
         }
-        ofMembers.remove(record.id()); // it may have been a member
+        ofMembers.remove(record.id()); // The pool may have been removed from the member list.
         ofNearest.put(record.id(), record);
         if (ofNearest.size() > MAX_NEAREST) {
             ofNearest.pollLastEntry();
         }
     }
 
-    /** The record of the pool at exactly this place, or null. */
+    /** Returns the record of the pool with exactly this ID, or null. */
     private @Nullable AddressRecord stored(NodeId id) {
         return ofMembers.getOrDefault(id, ofNearest.get(id));
     }

@@ -26,19 +26,19 @@ import org.jspecify.annotations.Nullable;
  * {@code ProtocolContext}.
  */
 public final class Dht {
-    /** For an answer, a new connection included. */
+    /** The response timeout, including the time to open a connection. */
     static final long ANSWER_MS = 5_000;
 
-    /** After which a question is asked again, as long as there is time. */
+    /** The interval at which a request is resent until it times out. */
     static final long REPEAT_MS = 1_500;
 
-    /** Between two announcements of this pool. */
+    /** The interval between announcements of this pool's address. */
     static final long ANNOUNCE_MS = 3_600_000;
 
-    /** Between two searches that keep the table fresh, one bucket each. */
+    /** The interval between lookups that refresh the routing table, one bucket each. */
     static final long REFRESH_MS = 900_000;
 
-    /** Searches at one time; further ones find nothing. */
+    /** The maximum number of concurrent lookups. Further ones complete immediately without a result. */
     static final int MAX_SEARCHES = 128;
 
     private static final long FIRST_RETRY_MS = 10_000;
@@ -69,7 +69,7 @@ public final class Dht {
     private final Map<PeerKey, Contact> members = new LinkedHashMap<>();
     private final Map<Long, Question> questions = new HashMap<>();
 
-    /** Those that are not over. */
+    /** The lookups in progress. */
     private final Set<Search> searches = new HashSet<>();
 
     private int refreshed;
@@ -77,9 +77,9 @@ public final class Dht {
     private long announcedMs = Long.MIN_VALUE;
 
     /**
-     * @param calendar ms since 1970, for what expires
-     * @param port where this pool listens, or 0: it asks, and is found by nobody
-     * @param known pools whose addresses are always kept, and given to whoever asks
+     * @param calendar the wall clock in epoch milliseconds, used for record expiry
+     * @param port the port on which this pool listens, or 0 if it only sends requests and cannot be found
+     * @param known the pools whose addresses are always kept and served to any requester
      */
     public Dht(Signer signer, ProtocolContext world, LongSupplier calendar, int port, Set<PeerKey> known) {
         this.world = world;
@@ -88,9 +88,9 @@ public final class Dht {
     }
 
     /**
-     * Begins its upkeep.
+     * Starts the periodic announcements and table refreshes.
      *
-     * @param remembered what {@link #known} gave before a restart
+     * @param remembered the records that {@link #known} returned before a restart
      */
     public void start(Collection<SignedRecord> remembered) {
         addresses.remember(remembered);
@@ -98,14 +98,14 @@ public final class Dht {
         world.after(REFRESH_MS / 2 + world.random().nextLong(REFRESH_MS / 2), this::refresh);
     }
 
-    /** A member can be talked to. */
+    /** Handles a newly connected peer pool. */
     public void onOpen(Contact member) {
         members.put(member.key(), member);
-        check(member); // and learns where this pool is seen, before it announces that
+        check(member); // The response also reveals this pool's public address before it is announced.
         announceSoon();
     }
 
-    /** It cannot any more. */
+    /** Handles a disconnected peer pool. */
     public void onClosed(PeerKey member) {
         members.remove(member);
         if (addresses.own.forget(member)) {
@@ -113,7 +113,10 @@ public final class Dht {
         }
     }
 
-    /** Looks for a pool. It is found when it has answered itself, by its own key, at the address that others have named. */
+    /**
+     * Looks up a pool. It counts as found only when it has responded itself, authenticated by its key, at the address
+     * that others supplied.
+     */
     public void find(PeerKey key, Consumer<LookupResult> then) {
         search(NodeId.of(key), key, then);
     }
@@ -157,7 +160,7 @@ public final class Dht {
         }
     }
 
-    /** Is it there? */
+    /** Checks whether a pool is alive. */
     private void check(Contact pool) {
         ask(place, new Question(pool, null, null, true));
     }
@@ -179,7 +182,7 @@ public final class Dht {
         }
     }
 
-    /** From anybody who has proved this key. */
+    /** Handles a message from any pool that has authenticated with the given key. */
     public void onMessage(Contact from, LookupMessage message) {
         if (message instanceof Find find) {
             onFind(from, find);
@@ -233,7 +236,7 @@ public final class Dht {
         }
     }
 
-    /** After a moment, as members often come together. */
+    /** Schedules an announcement after a short delay, because peers often connect at about the same time. */
     private void announceSoon() {
         if (!announcing) {
             announcing = true;
@@ -241,7 +244,9 @@ public final class Dht {
         }
     }
 
-    /** Looks for its own place: those that are nearest to it keep the address that each question carries. */
+    /**
+     * Announces this pool by looking up its own ID. Every request carries its address, which the closest pools store.
+     */
     private void announce(long retryMs) {
         announcing = false;
         long started = world.nowMs();
@@ -264,12 +269,12 @@ public final class Dht {
         world.after(REFRESH_MS, this::refresh);
     }
 
-    /** What a restart should begin with: pools that answer, and members. */
+    /** Returns the records to save for a restart: those of peer pools and of responsive pools. */
     public List<SignedRecord> known() {
         return addresses.known();
     }
 
-    /** All that is kept: records, places in the table, questions under way. */
+    /** Returns the total number of stored records, routing table entries and pending requests. */
     int size() {
         return addresses.size() + questions.size();
     }

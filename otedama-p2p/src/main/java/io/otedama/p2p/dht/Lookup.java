@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class Lookup {
     static final int PATHS = 3;
 
-    /** Pools that have to answer on each path, all paths together a little more than a bucket. */
+    /** The number of pools that must respond on each path. All paths together cover slightly more than one bucket. */
     static final int PATH_POOLS = 8;
 
-    /** Questions under way on each path. */
+    /** The maximum number of requests in flight on each path. */
     static final int PATH_QUESTIONS = 2;
 
-    /** Of one search, whatever it is told. */
+    /** The maximum number of requests per lookup, whatever the responses contain. */
     static final int MAX_QUESTIONS = 128;
 
-    /** Pools that a path has heard of and not asked. */
+    /** The maximum number of candidates on each path. */
     private static final int MAX_WAITING = 64;
 
     /** A pool that the lookup may query. */
@@ -39,7 +39,7 @@ final class Lookup {
         private final NodeId id;
         private final @Nullable AddressRecord record;
 
-        /** Questions that had to be answered, one after the other, to hear of it; and the one to itself. */
+        /** The length of the chain of requests that leads to this pool, including the request to the pool itself. */
         final int hop;
 
         private final Path path;
@@ -77,9 +77,10 @@ final class Lookup {
     }
 
     /**
-     * Members, which are all asked, and at once: there are few, they are linked, and any of them may be the one that knows.
+     * Starts the lookup. All peer pools are queried at once, because they are few and already connected, and any of
+     * them may know the target.
      *
-     * @return whom to ask now
+     * @return the pools to query now
      */
     List<Candidate> begin(List<Contact> members, List<AddressRecord> nearest) {
         List<Candidate> now = new ArrayList<>();
@@ -122,7 +123,10 @@ final class Lookup {
         }
     }
 
-    /** An answer, and whom it names. The first ones serve all paths, as long as these have nobody to ask. */
+    /**
+     * Handles a response and the pools that it returned, which are also shared with paths that have not queried anyone
+     * yet. Returns the pools to query now.
+     */
     List<Candidate> answered(Candidate by, List<AddressRecord> named) {
         by.answered = true;
         by.path.underWay--;
@@ -135,14 +139,14 @@ final class Lookup {
         return next();
     }
 
-    /** No answer. */
+    /** Handles a timeout and returns the pools to query now. */
     List<Candidate> silent(Candidate by) {
         by.path.underWay--;
         by.path.candidates.remove(by);
         return next();
     }
 
-    /** Whom to ask now; nothing when answers are awaited, or when this search is over. */
+    /** Returns the pools to query now; empty while responses are pending or when the lookup is finished. */
     private List<Candidate> next() {
         List<Candidate> now = new ArrayList<>();
         for (Path path : paths) {
@@ -167,7 +171,7 @@ final class Lookup {
                         && (candidate.record == null || candidate.record.proof().isSigned())) {
                     return candidate;
                 }
-                path.candidates.remove(i--); // another path has asked it, or it is forged
+                path.candidates.remove(i--); // Another path has already queried this pool, or its record is forged.
             }
         }
         return null;

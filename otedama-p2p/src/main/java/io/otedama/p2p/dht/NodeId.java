@@ -35,7 +35,7 @@ record NodeId(long a, long b, long c, long d) {
                 .array());
     }
 
-    /** Leading bits that both have, 0 to 256. */
+    /** Returns the length of the common prefix of the two IDs, from 0 to 256 bits. */
     int sharedBits(NodeId other) {
         long[] xor = distance(other);
         for (int i = 0; i < xor.length; i++) {
@@ -46,7 +46,10 @@ record NodeId(long a, long b, long c, long d) {
         return BITS;
     }
 
-    /** The nearest to this place first. The first word decides nearly always, and needs no array. */
+    /**
+     * Returns a comparator that orders IDs by XOR distance from this one, closest first. The first word nearly always
+     * decides, which avoids allocating arrays.
+     */
     Comparator<NodeId> byDistance() {
         return (x, y) ->
                 x.a != y.a ? Long.compareUnsigned(x.a ^ a, y.a ^ a) : Arrays.compareUnsigned(distance(x), distance(y));
@@ -57,9 +60,9 @@ record NodeId(long a, long b, long c, long d) {
     }
 
     /**
-     * Some place that has exactly so many leading bits in common with this one.
+     * Returns a random ID that shares a prefix of exactly this length with this one.
      *
-     * @param bits fewer than 64: no federation is so large that more are needed
+     * @param bits the prefix length, less than 64; no federation is large enough to need more
      */
     NodeId neighbour(int bits, RandomGenerator random) {
         long keep = bits == 0 ? 0 : -1L << (Long.SIZE - bits);

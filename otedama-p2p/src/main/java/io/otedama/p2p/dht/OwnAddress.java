@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Determines this pool's public address by majority of what other pools report, and signs the record that announces it.
  */
 final class OwnAddress {
-    /** Of the latest ones to answer. */
+    /** The number of most recent responders whose reports are counted. */
     static final int MAX_VOTES = 9;
 
     private static final long RENEW_MS = AddressRecord.LIFE_MS / 4;
@@ -32,9 +32,7 @@ final class OwnAddress {
     private long signedMs;
     private @Nullable SignedRecord record;
 
-    /**
-     * @param port where this pool listens, or 0: it can be found by nobody
-     */
+    /** @param port the port on which this pool listens, or 0 if it cannot be found */
     OwnAddress(Signer signer, LongSupplier calendar, int port) {
         this.signer = signer;
         this.calendar = calendar;
@@ -45,7 +43,7 @@ final class OwnAddress {
      * Records the address from which another pool saw this pool's request. Once peer pools have reported one, other
      * pools are ignored.
      *
-     * @return whether that makes it another address than before
+     * @return whether this pool's address has changed as a result
      */
     boolean seen(PeerKey by, boolean isMember, String from) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(from);
@@ -62,10 +60,10 @@ final class OwnAddress {
     }
 
     /**
-     * A member is gone, and so is what it saw: when this pool has moved, some members cannot find it to see it anew. The last word
-     * stays.
+     * Discards the report of a disconnected peer, which may be unable to find this pool and report again after a move.
+     * If no reports remain, the current address is kept.
      *
-     * @return as {@link #seen}
+     * @return whether this pool's address has changed as a result
      */
     boolean forget(PeerKey member) {
         return votes.remove(member) != null && !votes.isEmpty() && decide();
@@ -82,7 +80,10 @@ final class OwnAddress {
         return true;
     }
 
-    /** Of equally many votes the latest counts; a public address before one that only neighbours see. */
+    /**
+     * Returns the most frequently reported address, preferring public addresses to private ones. The latest report
+     * breaks a tie.
+     */
     private InetAddress winner() {
         Comparator<InetAddress> order = Comparator.comparing(
                         (InetAddress vote) -> AddressReach.of(vote) == AddressReach.PUBLIC)
@@ -92,12 +93,15 @@ final class OwnAddress {
                 .orElseThrow();
     }
 
-    /** From where this pool can be reached, which decides whom it may connect to. */
+    /** Returns the scope of this pool's address, which determines the addresses that it may connect to. */
     AddressReach reach() {
         return reach;
     }
 
-    /** Somebody has a record of this pool with this number: the next one has a higher one, even if the clock was put back. */
+    /**
+     * Ensures that the next record has a higher number than one that another pool still holds, even if the clock was
+     * set back.
+     */
     void atLeast(long known) {
         if (known > number) {
             number = known;
@@ -105,7 +109,7 @@ final class OwnAddress {
         }
     }
 
-    /** For others; null while the address is not known, or when this pool does not listen. */
+    /** Returns this pool's signed address record, or null if its address is unknown or it does not listen. */
     @Nullable
     SignedRecord record() {
         long nowMs = calendar.getAsLong();

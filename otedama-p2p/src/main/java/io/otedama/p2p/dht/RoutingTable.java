@@ -13,22 +13,28 @@ import org.jspecify.annotations.Nullable;
  * only an unresponsive one.
  */
 final class RoutingTable {
-    /** No two pools of a federation have more bits in common; all who would are in the last one. */
+    /**
+     * The number of buckets. Pools of a federation do not share longer ID prefixes in practice; any that do go into the
+     * last bucket.
+     */
     static final int BUCKETS = 64;
 
-    /** In a bucket. */
+    /** The maximum number of pools in a bucket (Kademlia's k). */
     static final int BUCKET_POOLS = 20;
 
-    /** Newcomers that wait for a place in a full bucket. */
+    /** The size of a full bucket's replacement cache. */
     static final int BUCKET_SPARES = 8;
 
-    /** Of one subnet in a bucket, so that whoever rents a network does not get all places. */
+    /**
+     * The maximum number of pools from one subnet in a bucket, so that an attacker who controls a subnet cannot fill
+     * it.
+     */
     static final int BUCKET_SUBNET = 2;
 
-    /** Of one subnet in the table. */
+    /** The maximum number of pools from one subnet in the whole table. */
     static final int TABLE_SUBNET = 10;
 
-    /** Questions without answer after which a pool is silent. */
+    /** The number of unanswered requests after which a pool counts as unresponsive. */
     private static final int SILENT = 2;
 
     private static final class Entry {
@@ -70,7 +76,7 @@ final class RoutingTable {
         return null;
     }
 
-    /** The pool's latest record, or null when it has no place here. */
+    /** Returns the pool's latest record, or null if it is not in the table. */
     @Nullable
     AddressRecord find(PeerKey key) {
         Entry entry = find(bucket(NodeId.of(key)), key);
@@ -78,9 +84,9 @@ final class RoutingTable {
     }
 
     /**
-     * A pool has answered from there.
+     * Records that a pool has responded at this address.
      *
-     * @return one that should be asked whether it is still there, because the bucket is full; or null
+     * @return the least recently seen entry, which should be pinged, if there is no room for the pool; otherwise null
      */
     @Nullable
     AddressRecord answered(AddressRecord record, long nowMs) {
@@ -103,7 +109,10 @@ final class RoutingTable {
         return bucket.entries.isEmpty() ? null : bucket.entries.get(0).record;
     }
 
-    /** A pool that answered before a restart: asked when nobody better is known. */
+    /**
+     * Adds a pool that responded before a restart. It counts as unresponsive, so it is queried only if no better pool
+     * is known.
+     */
     void remember(AddressRecord record) {
         Bucket bucket = bucket(record.id());
         if (find(bucket, record.key()) == null) {
@@ -111,7 +120,7 @@ final class RoutingTable {
         }
     }
 
-    /** A pool has a newer record than the one that it is known by. */
+    /** Replaces a pool's record if the given one is newer. */
     void renew(AddressRecord record) {
         Entry entry = find(bucket(record.id()), record.key());
         if (entry != null && entry.record.number() < record.number()) {
@@ -138,7 +147,10 @@ final class RoutingTable {
         return true;
     }
 
-    /** Whether the subnet has its share already. On private networks, where everybody is a neighbour, there are no shares. */
+    /**
+     * Returns whether the record's subnet has reached its quota. Private networks have no quota, because all their
+     * pools share a subnet.
+     */
     private boolean isCrowded(Bucket bucket, AddressRecord record) {
         if (record.reach() != AddressReach.PUBLIC) {
             return false;
@@ -156,7 +168,10 @@ final class RoutingTable {
         return count;
     }
 
-    /** A question was not answered. Who is silent keeps its place until there is another for it: the fault may be on this side. */
+    /**
+     * Records an unanswered request. An unresponsive pool keeps its entry until there is a replacement, because the
+     * fault may be local.
+     */
     void silent(PeerKey key, long nowMs) {
         Bucket bucket = bucket(NodeId.of(key));
         Entry entry = find(bucket, key);
@@ -170,23 +185,23 @@ final class RoutingTable {
         }
     }
 
-    /** Whether this pool has heard of it lately. */
+    /** Returns whether the pool has responded since the given time and has not missed a request since. */
     boolean isFresh(PeerKey key, long sinceMs) {
         Entry entry = find(bucket(NodeId.of(key)), key);
         return entry != null && entry.unanswered == 0 && entry.heardMs >= sinceMs;
     }
 
-    /** Whether a pool at this place would find room. */
+    /** Returns whether the bucket for this ID has a free slot. */
     boolean hasRoom(NodeId id) {
         return bucket(id).entries.size() < BUCKET_POOLS;
     }
 
-    /** Those that answer, the nearest to a place first. */
+    /** Returns the responsive pools, closest to the target first. */
     List<AddressRecord> nearest(NodeId target, int most) {
         return nearest(target, most, SILENT);
     }
 
-    /** Those that do not answer too, for when there are no others. */
+    /** Like {@link #nearest(NodeId, int)}, but includes unresponsive pools, for use when there are too few others. */
     List<AddressRecord> nearestEver(NodeId target, int most) {
         return nearest(target, most, Integer.MAX_VALUE);
     }
@@ -201,7 +216,7 @@ final class RoutingTable {
                 .toList();
     }
 
-    /** Number of the last bucket that has somebody in it. */
+    /** Returns the index of the last non-empty bucket. */
     int depth() {
         int depth = buckets.size() - 1;
         while (depth > 0 && buckets.get(depth).entries.isEmpty()) {
@@ -210,7 +225,7 @@ final class RoutingTable {
         return depth;
     }
 
-    /** All places and spares that are taken. */
+    /** Returns the total number of entries and replacements. */
     int size() {
         return buckets.stream()
                 .mapToInt(bucket -> bucket.entries.size() + bucket.spares.size())

@@ -34,33 +34,35 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the thread of its {@code ProtocolContext}.
  */
 public final class Gossip {
-    /** Up to so many pools everything simply goes to all. */
+    /** With at most this many neighbours, every item is pushed to all of them. */
     public static final int PUSHED_TO_ALL = 30;
 
-    /** Among more pools, those that get a content unasked. */
+    /** With more neighbours, the number to which an item is pushed. */
     static final int PUSHES = 6;
 
-    /** Pools that are talked to. */
+    /** The maximum number of neighbours. */
     static final int MAX_CONTACTS = 256;
 
-    /** Hashes that are remembered, so that nothing comes twice. */
+    /** The number of item hashes remembered for deduplication. */
     static final int MAX_SEEN = 4_096;
 
-    /** Contents that are looked for at one time because the same pool was the first to announce them. */
+    /** The maximum number of pending fetches that one pool can start by being the first to announce an item. */
     static final int MAX_SEARCHES_EACH = 64;
 
-    /** Contents that are kept at one time. */
+    /** The maximum number of cached items. */
     static final int MAX_ITEMS = 256;
 
-    /** The same in bytes; the newest stays in any case. */
+    /** The maximum total size of the cached items. The newest is always kept. */
     static final long MAX_BYTES = 16L * 1024 * 1024;
 
     static final long KEPT_MS = 120_000;
 
-    /** A pool that asks for the same again and again gets it so often: messages can be lost. */
+    /**
+     * How often an item is sent to a pool that requests it repeatedly. More than once, because messages can be lost.
+     */
     private static final int MAX_GIVEN = 3;
 
-    /** Of one content; one after the other is asked. */
+    /** The maximum number of announcers remembered per item, which are queried one after another. */
     private static final int MAX_ANNOUNCERS = 8;
 
     private static final long GRACE_MS = 300;
@@ -100,10 +102,10 @@ public final class Gossip {
 
     /** An item that peers have announced but not yet delivered. */
     private static final class Search {
-        /** Has begun it: each pool may begin a bounded number. */
+        /** The pool whose announcement started this fetch, and against whose limit it counts. */
         private final PeerKey first;
 
-        /** Those that have not been asked yet. */
+        /** The announcers that have not been queried yet. */
         private final Set<PeerKey> announcers = new LinkedHashSet<>();
 
         private Search(PeerKey first) {
@@ -112,7 +114,7 @@ public final class Gossip {
         }
     }
 
-    /** This pool can be talked to from now on. */
+    /** Adds a connected pool as a neighbour, and announces the cached items to it. */
     public void join(Contact pool) {
         if (neighbours.size() < MAX_CONTACTS) {
             neighbours.put(pool.key(), new Neighbour(pool));
@@ -127,9 +129,9 @@ public final class Gossip {
     }
 
     /**
-     * A content has come.
+     * Records that an item has arrived.
      *
-     * @return false when it was judged before
+     * @return false if it has been processed before
      */
     public boolean receive(PeerKey from, Hash256 id) {
         Neighbour giver = neighbours.get(from);
@@ -140,16 +142,17 @@ public final class Gossip {
         return !seen.contains(id);
     }
 
-    /** It was judged, and nobody else shall hear of it from here. */
+    /** Marks an item as processed without forwarding it. */
     public void drop(Hash256 id) {
         end(id);
         seen.add(id);
     }
 
     /**
-     * Tells others of a content that is this pool's own, or that it has accepted; once.
+     * Sends or announces an item that this pool created or accepted to its neighbours, unless it has been processed
+     * before.
      *
-     * @param from who has given it, or null
+     * @param from the pool that sent it, or null
      */
     public void spread(Hash256 id, LinkMessage content, @Nullable PeerKey from) {
         if (seen.contains(id)) {
@@ -163,7 +166,10 @@ public final class Gossip {
         }
     }
 
-    /** As {@link #spread}, of what all have been sent already: it is kept for those that it did not reach. */
+    /**
+     * Like {@link #spread}, for an item that has already been sent to all neighbours. It is only cached for those that
+     * it did not reach.
+     */
     public void sent(Hash256 id, LinkMessage content) {
         if (!seen.contains(id)) {
             keep(id, content);
@@ -186,7 +192,7 @@ public final class Gossip {
         return others;
     }
 
-    /** Forgets what is old, and announces what is new once more; comes back as long as something is kept. */
+    /** Evicts expired items and announces recent ones again. Reschedules itself while any item is cached. */
     private void round() {
         round++;
         kept.values().removeIf(item -> world.nowMs() - item.sinceMs() >= KEPT_MS);
@@ -202,7 +208,7 @@ public final class Gossip {
         }
     }
 
-    /** A pool speaks of contents, or asks for some. */
+    /** Handles a neighbour's announcement of items, or its request for them. */
     public void onMessage(PeerKey from, GossipMessage message) {
         Neighbour neighbour = neighbours.get(from);
         if (neighbour == null) {
@@ -260,7 +266,7 @@ public final class Gossip {
         Search search = searches.remove(id);
         Neighbour first = search == null ? null : neighbours.get(search.first);
         if (first != null) {
-            first.searches = Math.max(0, first.searches - 1); // it may have left and come back
+            first.searches = Math.max(0, first.searches - 1); // The count may have been reset by a reconnection.
         }
     }
 
@@ -271,7 +277,7 @@ public final class Gossip {
         }
     }
 
-    /** Everything that is remembered, for tests that it is bounded. */
+    /** Returns the total size of all collections, so that tests can check that it is bounded. */
     int remembered() {
         return neighbours.size() + seen.size() + kept.size() + searches.size();
     }

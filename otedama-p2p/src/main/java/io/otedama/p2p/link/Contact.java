@@ -10,7 +10,7 @@ import java.net.InetAddress;
  * @param port 0 if it is known only through its link
  */
 public record Contact(PeerKey key, String host, int port) {
-    /** The neighbourhood that shares limits: IPv4 /24 or IPv6 /48. */
+    /** Returns the subnet whose addresses share limits: the IPv4 /24 or IPv6 /48. */
     public static long subnet(InetAddress address) {
         byte[] bytes = address.getAddress();
         int length = bytes.length == 4 ? 3 : 6;

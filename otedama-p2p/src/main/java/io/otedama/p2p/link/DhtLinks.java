@@ -30,26 +30,26 @@ import org.jspecify.annotations.Nullable;
  * connection that allows nothing else. Public methods are thread-safe; the rest is confined to the event loop.
  */
 public final class DhtLinks {
-    /** Links that strangers have opened. */
+    /** The maximum number of inbound connections from pools that are not members. */
     static final int MAX_VISITORS = 32;
 
-    /** The same, from one IPv4 /24 or IPv6 /48. */
+    /** The maximum number of such connections from one IPv4 /24 or IPv6 /48. */
     static final int SUBNET_VISITORS = 8;
 
-    /** Pools that this one calls at one time. */
+    /** The maximum number of concurrent outbound connection attempts. */
     static final int MAX_CALLS = 32;
 
-    /** The same, in a second and at once. */
+    /** The rate limit on outbound connection attempts: per second, and burst size. */
     static final int CALLS_PER_SECOND = 4;
 
     static final int CALLS_BURST = 128;
 
-    /** Questions of all strangers, in a second and at once. */
+    /** The rate limit on requests from all non-members together: per second, and burst size. */
     static final int QUESTIONS_PER_SECOND = 32;
 
     static final int QUESTIONS_BURST = 128;
 
-    /** The largest answer. */
+    /** The maximum frame size, which fits the largest response. */
     static final int MAX_FRAME_BYTES = 32 * 1024;
 
     private final Links links;
@@ -58,7 +58,7 @@ public final class DhtLinks {
     private final Set<DhtLinkHandler> all = new HashSet<>();
     private final Map<PeerKey, DhtLinkHandler> answering = new HashMap<>();
 
-    /** The latest question for each pool that is being called. */
+    /** The latest message for each pool to which a connection is being opened. */
     private final Map<Contact, LookupMessage> waiting = new LinkedHashMap<>();
 
     private volatile @Nullable BiConsumer<Contact, LookupMessage> listener;
@@ -68,16 +68,16 @@ public final class DhtLinks {
     }
 
     /**
-     * From now on strangers are let in.
+     * Starts accepting DHT connections from non-members.
      *
-     * @param messages hears all lookup messages, members' too, with the key that was proved and the address they come from; on the
-     *     event loop
+     * @param messages receives every lookup message, including members', with the sender's authenticated key and source
+     *     address; called on the event loop
      */
     public void listen(BiConsumer<Contact, LookupMessage> messages) {
         listener = messages;
     }
 
-    /** Calls the pool when there is no link. Never waits; what cannot be delivered is lost. */
+    /** Sends a message, connecting to the pool if necessary. Never blocks; an undeliverable message is dropped. */
     public void send(Contact to, LookupMessage message) {
         links.schedule(() -> sendNow(to, message), 0);
     }
@@ -116,12 +116,12 @@ public final class DhtLinks {
         return member != null || stranger != null;
     }
 
-    /** There is a link now. */
+    /** Sends any pending message for a pool that has just connected. */
     void onOpen(PeerKey key) {
         waiting.entrySet().removeIf(call -> call.getKey().key().equals(key) && deliver(key, call.getValue()));
     }
 
-    /** Whether a pool that is no member may stay. */
+    /** Returns whether a connection with a non-member is accepted. */
     boolean admits(Channel channel, boolean dialled) {
         if (listener == null || dialled) {
             return listener != null;
@@ -140,7 +140,7 @@ public final class DhtLinks {
         return Contact.subnet(((InetSocketAddress) channel.remoteAddress()).getAddress());
     }
 
-    /** For a connection whose key is proved, in place of the handler for members. */
+    /** Creates the handler for an authenticated connection with a non-member. */
     DhtLinkHandler handler(PeerKey key, Channel channel, boolean dialled) {
         return new DhtLinkHandler(key, channel, dialled);
     }
@@ -149,7 +149,7 @@ public final class DhtLinks {
         return all.size();
     }
 
-    /** To whoever listens. */
+    /** Passes a message to the listener, if there is one. */
     void pass(PeerKey from, Channel channel, LookupMessage message) {
         BiConsumer<Contact, LookupMessage> hears = listener;
         if (hears != null && channel.remoteAddress() instanceof InetSocketAddress address) {
@@ -157,7 +157,10 @@ public final class DhtLinks {
         }
     }
 
-    /** Two pools may have called each other: then the answer can come over the other link. */
+    /**
+     * Returns whether a response from this pool is expected, and counts it as received. If two pools have connected to
+     * each other, the response can arrive on either connection.
+     */
     private boolean isAwaited(PeerKey from) {
         return all.stream().anyMatch(link -> link.key.equals(from) && link.takeAnswer());
     }
@@ -167,10 +170,10 @@ public final class DhtLinks {
      * has a short maximum lifetime.
      */
     final class DhtLinkHandler extends SimpleChannelInboundHandler<ByteBuf> {
-        /** The longest that such a link lasts. */
+        /** The maximum lifetime of such a connection. */
         static final int LIFE_S = 60;
 
-        /** What may wait for a stranger that reads slowly, some ten answers. */
+        /** The write buffer limit for a slow reader, enough for about ten responses. */
         private static final int MAX_WAITING_BYTES = 64 * 1024;
 
         private final PeerKey key;
@@ -205,7 +208,7 @@ public final class DhtLinks {
             var unused = channel.isWritable() ? channel.writeAndFlush(message, channel.voidPromise()) : channel.close();
         }
 
-        /** Whether it was asked something and has not answered; once for each question. */
+        /** Returns whether a response is outstanding on this connection, and counts it as received. */
         boolean takeAnswer() {
             boolean awaited = unanswered > 0;
             unanswered -= awaited ? 1 : 0;
@@ -235,12 +238,17 @@ public final class DhtLinks {
                 }
                 close();
             } else if (!(message
-                    instanceof Hello)) { // of a pool that lists this one, and is told that it is only visited
+                    instanceof
+                    Hello)) { // A Hello is tolerated: it comes from a pool that lists this one and learns from our
+                              // Visit that the connection is DHT-only.
                 close();
             }
         }
 
-        /** Strangers share what there is for them, and answer only what they were asked. */
+        /**
+         * Passes on a lookup message. Requests count against the rate limit shared by all non-members, and an
+         * unsolicited response closes the connection.
+         */
         private void onLookup(LookupMessage message) {
             if (message instanceof LookupMessage.Found && !isAwaited(key)) {
                 close();

@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param software this pool's software version, for the peer's log
  */
 public record Greeting(Network network, String federation, String software) {
-    /** Of the protocol; a pool speaks the lower of both. */
+    /** The protocol version. Two pools use the lower of their versions. */
     static final int VERSION = 3;
 
-    /** The first that reads {@link Packed} messages. */
+    /** The first protocol version that supports {@link Packed} messages. */
     static final int PACKED = 2;
 
-    /** The first that says one nonce in all its links, and takes a {@link Remark} before it has greeted. */
+    /**
+     * The first protocol version that sends the same nonce on all its links, and accepts a {@link Remark} before the
+     * link is open.
+     */
     static final int REMARKS = 3;
 
     /** The first protocol version that supports merge-mined chains. */
@@ -40,7 +43,7 @@ public record Greeting(Network network, String federation, String software) {
         return objection(new Hello(other.version(), other.genesis(), 0, other.federation(), ""));
     }
 
-    /** Why the two do not belong together, or null. */
+    /** Returns why the other pool is incompatible with this one, or null if it is compatible. */
     @Nullable
     String objection(Hello other) {
         if (!other.genesis().equals(network.id())) {

@@ -4,27 +4,29 @@ import io.otedama.p2p.wire.LinkMessage;
 
 /** An open, authenticated connection to a peer pool. Thread-safe. */
 public interface Link {
-    /** Whose link it is, proved by the handshake. */
+    /** Returns the peer's key, as authenticated by the TLS handshake. */
     PeerKey member();
 
-    /** Never waits. A member that does not read what it is sent is dropped. */
+    /** Sends a message without blocking. A peer that does not read its messages is disconnected. */
     void send(LinkMessage message);
 
     /**
-     * As {@link #send}, but in fewer bytes when that pays and the member can read it. Takes time on this thread, some 20 ms for a
-     * megabyte: not for a block that others wait for.
+     * Like {@link #send}, but compresses the message if that is worthwhile and the peer supports it. Compression takes
+     * about 20 ms per megabyte on the calling thread, so do not use this for a latency-critical block.
      */
     default void sendPacked(LinkMessage message) {
         send(message);
     }
 
-    /** Whether the member reads {@link LinkMessage.Merged}: older ones must not be sent any. */
+    /** Returns whether the peer supports {@link LinkMessage.Merged}, which must not be sent to older versions. */
     default boolean readsMerged() {
         return false;
     }
 
     /**
-     * @param reason for the log
+     * Closes the link.
+     *
+     * @param reason the reason to log
      */
     void close(String reason);
 }

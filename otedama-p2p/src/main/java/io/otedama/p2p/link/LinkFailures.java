@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Records, for the operator, why the latest link to each peer pool closed or could not be established. Thread-safe.
  */
 public final class LinkFailures {
-    /** What another pool says is said again as long as it holds. */
+    /** How long a warning lasts. The other pool repeats it while the problem persists. */
     private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final Map<PeerKey, String> latest = new ConcurrentHashMap<>();
@@ -23,25 +23,25 @@ public final class LinkFailures {
         latest.put(member, trouble);
     }
 
-    /** Something is wrong though there may be a link. */
+    /** Records a problem with a peer that may nevertheless be connected. */
     void warn(PeerKey member, String text) {
         warnings.put(member, new Warning(text, System.nanoTime()));
     }
 
-    /** What is wrong with a member that has a link. */
+    /** Returns the current warning about a connected peer, if any. */
     public Optional<String> warning(PeerKey member) {
         return Optional.ofNullable(warnings.get(member))
                 .filter(warning -> System.nanoTime() - warning.sinceNs() < WARNING_NS)
                 .map(Warning::text);
     }
 
-    /** Never empty: some failures have no message, but a name. */
+    /** Returns the failure's message, or its class name if it has none. */
     static String reason(Throwable failure) {
         String text = failure.getMessage();
         return text == null || text.isBlank() ? failure.getClass().getSimpleName() : text;
     }
 
-    /** A few words. */
+    /** Returns a short description of why the peer is not connected. */
     public String of(Member member) {
         return latest.getOrDefault(
                 member.key(), member.host() == null ? "it has not connected yet" : "not reached yet");

@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
  * except for sending and {@link #close}.
  */
 final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements Link {
-    /** What may wait for a member that reads slowly, bytes; two full blocks. */
+    /** The write buffer limit for a slow peer, enough for two full blocks. */
     static final int MAX_WAITING_BYTES = 16 * 1024 * 1024;
 
-    /** Who is refused has so long to greet, and a link that is replaced to answer. */
+    /** How long a rejected pool has to send its greeting, and a replaced link has to respond to a ping. */
     private static final int REFUSAL_S = 5;
 
     static final String NO_POOL =
@@ -45,21 +45,19 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     private final SocketChannel channel;
     private final @Nullable PeerKey expected;
     private final long pingId = ThreadLocalRandom.current().nextLong();
-    private @Nullable PeerKey key; // null: nobody who may say anything
+    private @Nullable PeerKey key; // Null until a member has authenticated; its messages are ignored until then.
 
     private boolean open;
     private boolean replaced;
     private boolean told;
 
-    /** Said to the other side as soon as it can hear it, and then this ends. */
+    /** The rejection reason, which is sent once the other side has greeted, just before the connection is closed. */
     private @Nullable String refusal;
 
     private volatile @Nullable Hello hello;
     private volatile String end = "it rejects the link; its log has the reason";
 
-    /**
-     * @param expected whom this pool has dialled, or null when it was dialled
-     */
+    /** @param expected the key of the pool that was dialled, or null for an inbound connection */
     LinkHandler(Links links, SocketChannel channel, @Nullable PeerKey expected) {
         this.links = links;
         this.channel = channel;
@@ -110,7 +108,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             return;
         }
         if (expected != null && !expected.equals(proved) && !links.isMember(expected)) {
-            part(); // somebody has named a wrong address for it
+            part(); // The DHT supplied a wrong address for this pool.
         } else if (expected != null && !expected.equals(proved)) {
             links.log.warn(
                     "not " + expected,
@@ -136,7 +134,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         }
     }
 
-    /** The reason goes out once the other side has greeted: older ones do not take it. */
+    /**
+     * Rejects the connection. The reason is sent only after the other side's greeting, which shows whether its version
+     * supports remarks.
+     */
     private void refuse(String reason) {
         refusal = reason;
         var unused = channel.eventLoop().schedule(this::part, REFUSAL_S, TimeUnit.SECONDS);
@@ -150,7 +151,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             part();
         }
         if (key == null || !channel.isActive()) {
-            return; // it was refused, and had said more before it could hear so
+            return; // Ignores messages that a rejected pool sent before it learned of the rejection.
         }
         LinkMessage message = MessageCodec.read(open ? Packed.unpack(frame) : frame);
         if (replaced) {
@@ -163,7 +164,8 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             greeted(other);
         } else if (message instanceof Visit && !open && links.strangers().admits(channel, false)) {
             DhtLinks.DhtLinkHandler visitor = links.strangers().handler(key, channel, false);
-            channel.pipeline().replace(this, null, visitor); // this pool lists it, but not the other way round
+            // This pool lists the other as a member, but not vice versa.
+            channel.pipeline().replace(this, null, visitor);
             visitor.hear(message);
         } else if (!open) {
             close("it sent no greeting");
@@ -188,7 +190,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             links.listener.onOpen(this);
             links.strangers().onOpen(member());
         } else {
-            part(); // the other link of the same two pools stays
+            part(); // The existing link between the two pools is kept.
         }
     }
 
@@ -199,26 +201,28 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         links.log.warn(key + end, "Peer pool " + member().shortText() + ": " + end);
     }
 
-    /** Tells the other pool's operator something, if it can hear it. */
+    /** Sends a text for the other pool's operator, if its version supports remarks. */
     void remark(String text) {
         if (speaks(Greeting.REMARKS)) {
             send(new Remark(text));
         }
     }
 
-    /** False before it has greeted. */
+    /** Returns whether the peer supports the given protocol version; false until it has greeted. */
     private boolean speaks(int version) {
         Hello other = hello;
         return other != null && other.version() >= version;
     }
 
-    /** The same for all links of one run of a pool; 0 when its version does not say so. */
+    /**
+     * Returns the nonce that identifies the peer's process across all its links, or 0 if its version does not send one.
+     */
     long process() {
         Hello other = hello;
         return other != null && speaks(Greeting.REMARKS) ? other.nonce() : 0;
     }
 
-    /** There is a better link. Event loop. */
+    /** Closes this link in favor of a duplicate. Call on the event loop. */
     void giveWay() {
         end = "a duplicate link to this pool is used instead";
         part();
@@ -228,7 +232,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         var unused = channel.close();
     }
 
-    /** There is a newer link of that key, of another run: a pool that answers here all the same is another one. Event loop. */
+    /**
+     * Pings and then closes this link, which a link from another process with the same key has replaced. A response
+     * means that two running pools share the key. Call on the event loop.
+     */
     void giveWayUnlessItAnswers() {
         replaced = true;
         send(new Ping(~pingId));
@@ -240,7 +247,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (open) {
             open = false;
             links.remove(this);
-            if (links.to(member()) == null) { // else a better one has taken its place
+            if (links.to(member()) == null) { // Otherwise a duplicate link has replaced this one.
                 links.troubles().note(member(), end);
                 LOG.info("Link with peer pool {} closed", member().shortText());
             }

@@ -6,12 +6,12 @@ import io.otedama.p2p.wire.LinkMessage;
  * Receives link events and messages. The calls for one link are made in order on its event loop and must not block.
  */
 public interface LinkListener {
-    /** Greeted: messages may be sent. */
+    /** Called when both sides have greeted and messages can be sent. */
     void onOpen(Link link);
 
-    /** Neither greeting nor sign of life. */
+    /** Called for each message other than greetings and keep-alives. */
     void onMessage(Link link, LinkMessage message);
 
-    /** Nothing more will come; only after {@link #onOpen}. */
+    /** Called when a link has closed, but only if {@link #onOpen} was called. No further calls follow. */
     void onClosed(Link link);
 }

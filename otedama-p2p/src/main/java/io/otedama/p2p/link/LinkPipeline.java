@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets up the Netty pipeline of a peer connection: TLS, length-prefixed frames and the message codec. */
 final class LinkPipeline extends ChannelInitializer<SocketChannel> {
-    /** Of a member nothing is heard for so long: it is dead. */
+    /** The read timeout, after which a peer is considered dead. */
     static final int SILENT_AFTER_S = 35;
 
     private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
@@ -31,16 +31,17 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
 
     private static final MessageSizeEstimator.Handle BYTES = DefaultMessageSizeEstimator.DEFAULT.newHandle();
 
-    /** Messages count as waiting from the moment that they are sent, not only when the event loop has made bytes of them. */
+    /**
+     * Counts messages against the write buffer limit as soon as they are sent, not only after the event loop has
+     * encoded them.
+     */
     private static final MessageSizeEstimator SIZES =
             () -> sent -> sent instanceof LinkMessage message ? message.sizeBytes() : BYTES.size(sent);
 
     private final Links links;
     private final @Nullable PeerKey dialled;
 
-    /**
-     * @param dialled whom this pool has dialled, or null when it was dialled
-     */
+    /** @param dialled the key of the pool that was dialled, or null for an inbound connection */
     LinkPipeline(Links links, @Nullable PeerKey dialled) {
         this.links = links;
         this.dialled = dialled;
@@ -65,7 +66,10 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         channel.pipeline().addLast(new LinkHandler(links, channel, dialled));
     }
 
-    /** Silence is judged by bytes: over a slow line a block takes longer than a member may be silent. */
+    /**
+     * Adds the framing handlers. Idleness is measured in bytes rather than messages, because on a slow link a block can
+     * take longer than the read timeout.
+     */
     static void addFrames(ChannelPipeline pipeline) {
         pipeline.addLast(new IdleStateHandler(SILENT_AFTER_S, PING_AFTER_S, 0))
                 .addLast(new FrameDecoder())
@@ -73,7 +77,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
                 .addLast(new SharedFlush());
     }
 
-    /** A member has proved its key: it may send whole blocks. */
+    /** Raises the frame size limit for an authenticated peer, so that it can send full blocks. */
     static void trust(ChannelPipeline pipeline) {
         pipeline.get(FrameDecoder.class).most = MessageCodec.MAX_FRAME_BYTES;
     }
@@ -83,7 +87,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         private int most = DhtLinks.MAX_FRAME_BYTES;
 
         private FrameDecoder() {
-            super(MessageCodec.MAX_FRAME_BYTES + 4, 0, 4, 0, 4); // which counts the length, too
+            super(MessageCodec.MAX_FRAME_BYTES + 4, 0, 4, 0, 4); // Netty's limit includes the length prefix.
         }
 
         @Override
@@ -112,7 +116,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
      * waits for further writes, and flushes a found block immediately. Confined to the event loop.
      */
     private static final class SharedFlush extends FlushConsolidationHandler {
-        /** The most that a TLS record has: there is nothing to gain with more. */
+        /** The maximum payload of a TLS record. Larger messages gain nothing from batching. */
         private static final int RECORD_BYTES = 16 * 1024;
 
         private SharedFlush() {

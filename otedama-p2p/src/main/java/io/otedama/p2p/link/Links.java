@@ -48,28 +48,28 @@ public final class Links implements AutoCloseable {
     private static final long FIRST_PAUSE_MS = 500;
     private static final long LONGEST_PAUSE_MS = 30_000;
 
-    /** Longer than until a pool dials again. */
+    /** How long a detected duplicate key is remembered, which must exceed the longest reconnect delay. */
     private static final long TWINS_NS = TimeUnit.MINUTES.toNanos(2);
 
-    // what all connections share
+    // State shared by all connections.
     final TlsIdentity identity;
     final Greeting greeting;
     final LinkListener listener;
     final HandshakeBudget handshakes = new HandshakeBudget(System.nanoTime());
 
-    /** For what strangers cause, and members again and again. */
+    /** Rate-limited log for events that non-members cause or that peers cause repeatedly. */
     final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(Links.class));
 
-    /** Of this run of the pool. */
+    /** Identifies this process to its peers. */
     final long nonce = ThreadLocalRandom.current().nextLong();
 
     private final Map<PeerKey, Member> members = new ConcurrentHashMap<>();
     private final LinkFailures troubles = new LinkFailures();
 
-    /** One for each member that can be talked to. Thread-safe reads, the event loop writes. */
+    /** The open link to each connected peer. Written on the event loop and read from any thread. */
     private final Map<PeerKey, LinkHandler> open = new ConcurrentHashMap<>();
 
-    /** When a key was last seen to be that of two pools. */
+    /** When each key was last found to be in use by two pools. */
     private final Map<PeerKey, Long> twins = new ConcurrentHashMap<>();
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
@@ -78,12 +78,15 @@ public final class Links implements AutoCloseable {
 
     private final DhtLinks strangers = new DhtLinks(this);
 
-    /** Connections that have not proved a key yet, in the order in which they came. Event loop. */
+    /** Inbound connections that have not authenticated yet, oldest first. Confined to the event loop. */
     private final Set<Channel> unknown = new LinkedHashSet<>();
 
     private final Function<Member, InetSocketAddress> lookUp;
 
-    /** Names are looked up here, one for each member at a time: the system may take half a minute, and all links share one loop. */
+    /**
+     * Resolves host names, at most one per peer at a time. A DNS lookup can take half a minute, so it must not run on
+     * the event loop that all links share.
+     */
     private final ThreadPoolExecutor names = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -91,7 +94,7 @@ public final class Links implements AutoCloseable {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             new DefaultThreadFactory("otedama-federation-names", true),
-            new ThreadPoolExecutor.DiscardPolicy()); // of what comes after the end
+            new ThreadPoolExecutor.DiscardPolicy()); // Discards lookups submitted after close.
 
     private volatile @Nullable InetSocketAddress address;
     private volatile boolean closed;
@@ -100,9 +103,7 @@ public final class Links implements AutoCloseable {
         this(identity, members, greeting, listener, Member::address);
     }
 
-    /**
-     * @param lookUp finds a member's address, and may take long
-     */
+    /** @param lookUp resolves a peer's address; may block */
     Links(
             TlsIdentity identity,
             List<Member> members,
@@ -119,8 +120,8 @@ public final class Links implements AutoCloseable {
     /**
      * Starts listening and connecting.
      *
-     * @param listen where peer pools connect, or null: this pool only dials
-     * @throws ConfigurationException when the address is in use or does not belong to this host
+     * @param listen the address to listen on, or null for outbound connections only
+     * @throws ConfigurationException if the address is in use or does not belong to this host
      */
     public void start(@Nullable InetSocketAddress listen) {
         if (listen != null) {
@@ -137,7 +138,7 @@ public final class Links implements AutoCloseable {
                 address = (InetSocketAddress) server.localAddress();
             } catch (RuntimeException e) {
                 throw e;
-            } catch (Exception e) { // Netty throws what it was told
+            } catch (Exception e) { // Netty rethrows checked exceptions without declaring them.
                 throw new ConfigurationException(
                         "federation.listen",
                         listen + " cannot be used: " + e.getMessage(),
@@ -147,27 +148,27 @@ public final class Links implements AutoCloseable {
         members.values().stream().filter(member -> member.host() != null).forEach(member -> dial(member, 0));
     }
 
-    /** Where members connect to; null when this pool only dials. */
+    /** Returns the listening address, or null if this pool only makes outbound connections. */
     public @Nullable InetSocketAddress address() {
         return address;
     }
 
-    /** Those that can be talked to now. */
+    /** Returns the currently open links. */
     public List<Link> open() {
         return List.copyOf(open.values());
     }
 
-    /** To a member, or null when there is none now. */
+    /** Returns the link to a peer, or null if it is not connected. */
     public @Nullable Link to(PeerKey member) {
         return open.get(member);
     }
 
-    /** Why there is no link, of members that have none. */
+    /** Returns the reasons why peers are not connected. */
     public LinkFailures troubles() {
         return troubles;
     }
 
-    /** Runs something later on the event loop; it does not block. */
+    /** Runs a task on the event loop after a delay. The task must not block. */
     public void schedule(Runnable task, long delayMs) {
         if (!closed) {
             var unused = loops.schedule(task, delayMs, TimeUnit.MILLISECONDS);
@@ -175,9 +176,9 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * The real world for protocols.
+     * Returns a protocol context that uses the system clock and these links.
      *
-     * @param work the thread that they live on
+     * @param work the executor of the protocol's thread
      */
     public ProtocolContext context(Executor work) {
         RandomGenerator random = new SecureRandom();
@@ -209,7 +210,7 @@ public final class Links implements AutoCloseable {
         };
     }
 
-    /** Whom this pool may link with from now on. */
+    /** Replaces the member list, disconnecting removed peers and dialling new ones. */
     public void members(List<Member> now) {
         List<Member> added = now.stream()
                 .filter(member -> !member.equals(members.get(member.key())))
@@ -222,7 +223,7 @@ public final class Links implements AutoCloseable {
         added.stream().filter(member -> member.host() != null).forEach(member -> dial(member, 0));
     }
 
-    /** Those whose offers are heard, and so on; changes with the list. */
+    /** Returns a live view of the keys of the configured peers. */
     public Set<PeerKey> keys() {
         return Collections.unmodifiableSet(members.keySet());
     }
@@ -280,12 +281,14 @@ public final class Links implements AutoCloseable {
                 .connect(to);
     }
 
-    /** Once, whoever it is: a member stays. */
+    /**
+     * Makes a single connection attempt to any pool. If it turns out to be a member, the connection becomes its link.
+     */
     ChannelFuture call(Contact to) {
         return connect(to.key(), new InetSocketAddress(to.host(), to.port()));
     }
 
-    /** Whether a new connection may begin its handshake. */
+    /** Returns whether a new connection may start its TLS handshake. */
     boolean admits(SocketChannel channel, boolean dialled) {
         if (closed || (!dialled && !handshakes.admits(channel.remoteAddress().getAddress(), System.nanoTime()))) {
             return false;
@@ -296,7 +299,10 @@ public final class Links implements AutoCloseable {
         return channels.add(channel);
     }
 
-    /** When places are short, the one that has been silent for longest gives way. */
+    /**
+     * Tracks an unauthenticated connection. At the limit, the oldest one is closed, preferring one that does not come
+     * from a peer's address.
+     */
     private void addUnknown(Channel caller) {
         if (unknown.size() >= MAX_UNKNOWN_CALLERS) {
             Channel oldest = unknown.stream()
@@ -314,15 +320,16 @@ public final class Links implements AutoCloseable {
         return channel.remoteAddress() instanceof InetSocketAddress from && handshakes.isTrusted(from.getAddress());
     }
 
-    /** It has proved its key. */
+    /** Stops tracking a connection that has authenticated. */
     void onProved(Channel channel) {
         unknown.remove(channel);
     }
 
     /**
-     * Of two links between the same two pools both keep the one that the lower key has dialled; of two in the same direction the
-     * newer one, as the older may be dead without anybody's knowing. So it is after a restart, unless the older one still answers:
-     * then two pools have one key, and the first to be found out stays away.
+     * Registers a link, or returns false if an existing link to the same peer is kept instead. Of two links in opposite
+     * directions, both pools keep the one that the lower key dialled. Of two in the same direction they keep the newer,
+     * since the older may be dead without either side knowing. The newer link also wins after a peer's restart. But if
+     * the older link still responds, two pools share one key, and the displaced one is rejected when it reconnects.
      */
     boolean takeIn(LinkHandler link) {
         PeerKey key = link.member();
@@ -350,7 +357,10 @@ public final class Links implements AutoCloseable {
         return true;
     }
 
-    /** Two pools that run at this moment have the same key. All three are told. */
+    /**
+     * Handles two running pools that share a key, by warning both of them and this pool's operator and closing the
+     * given link.
+     */
     void onTwins(LinkHandler second) {
         PeerKey key = second.member();
         String text = "two pools use the key " + key + ": give one of them a key of its own";
@@ -368,7 +378,7 @@ public final class Links implements AutoCloseable {
         open.remove(link.member(), link);
     }
 
-    /** Questions for addresses, from and to whomever. */
+    /** Returns the transport for DHT messages, to and from both members and non-members. */
     public DhtLinks strangers() {
         return strangers;
     }
@@ -391,12 +401,12 @@ public final class Links implements AutoCloseable {
      * flood cannot lock it out. Confined to the event loop.
      */
     static final class HandshakeBudget {
-        /** At once, and in a second, from everywhere. */
+        /** The handshake rate limit for all addresses together: burst size, and per second. */
         static final int BURST = 256;
 
         static final int PER_SECOND = 32;
 
-        /** The same from one IPv4 /24 or IPv6 /48. */
+        /** The handshake rate limit for one IPv4 /24 or IPv6 /48. */
         static final int SUBNET_BURST = 64;
 
         static final int SUBNET_PER_SECOND = 2;
@@ -412,12 +422,12 @@ public final class Links implements AutoCloseable {
             all = new TokenBucket(BURST, PER_SECOND, nowNs);
         }
 
-        /** A member has proved its key from there. */
+        /** Gives an address its own budget, after a peer has authenticated from it. */
         void trust(InetAddress address, long nowNs) {
             members.computeIfAbsent(address, key -> new TokenBucket(BURST, PER_SECOND, nowNs));
         }
 
-        /** Whether a member has come from there. */
+        /** Returns whether a peer has authenticated from this address. */
         boolean isTrusted(InetAddress address) {
             return members.get(address) != null;
         }

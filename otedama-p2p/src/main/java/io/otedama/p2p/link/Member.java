@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param host where it listens; null if it is discovered through the DHT or connects to this pool
  */
 public record Member(PeerKey key, @Nullable String host, int port) {
-    /** The port of a federation unless said otherwise. */
+    /** The default federation port. */
     public static final int DEFAULT_PORT = 3340;
 
     private static final Pattern HOST = Pattern.compile("[^\\s/@\"']+");
 
     /**
-     * Reads {@code KEY@HOST:PORT}, {@code KEY@HOST} or {@code KEY}; an IPv6 address stands in brackets.
+     * Parses {@code KEY@HOST:PORT}, {@code KEY@HOST} or {@code KEY}. An IPv6 address must be in brackets.
      *
-     * @throws IllegalArgumentException when it is none of them, with the remedy
+     * @throws IllegalArgumentException if the text has none of these forms; the message gives the remedy
      */
     public static Member parse(String text) {
         String trimmed = text.trim();
@@ -50,7 +50,7 @@ public record Member(PeerKey key, @Nullable String host, int port) {
         return new Member(key, host, port);
     }
 
-    /** Looks the name up, which may take a while. */
+    /** Resolves the host name, which may block. */
     InetSocketAddress address() {
         return new InetSocketAddress(host, port);
     }

@@ -16,12 +16,10 @@ public record PeerKey(String text) implements Comparable<PeerKey> {
     private static final int BYTES = 32;
     private static final Pattern TEXT = Pattern.compile("[0-9a-f]{64}");
 
-    /** The algorithm's name and the length, as X.509 writes them before an Ed25519 key. */
+    /** The X.509 encoding that precedes an Ed25519 key: the algorithm identifier and the length. */
     private static final byte[] X509_PREFIX = Hex.decode("302a300506032b6570032100");
 
-    /**
-     * @throws IllegalArgumentException when it is no key
-     */
+    /** @throws IllegalArgumentException if the text is not a valid key */
     public PeerKey {
         text = text.trim().toLowerCase(Locale.ROOT);
         if (!TEXT.matcher(text).matches()) {
@@ -30,9 +28,9 @@ public record PeerKey(String text) implements Comparable<PeerKey> {
     }
 
     /**
-     * That which the other side of a connection has proved.
+     * Returns the key with which the other side of a TLS session has authenticated.
      *
-     * @throws SSLPeerUnverifiedException when it has shown none, or one of another kind
+     * @throws SSLPeerUnverifiedException if it presented no key, or one that is not Ed25519
      */
     static PeerKey of(SSLSession session) throws SSLPeerUnverifiedException {
         byte[] encoded = session.getPeerCertificates()[0].getPublicKey().getEncoded();
@@ -43,7 +41,7 @@ public record PeerKey(String text) implements Comparable<PeerKey> {
         return new PeerKey(Hex.encode(encoded, X509_PREFIX.length, encoded.length));
     }
 
-    /** The first digits, enough for people to tell members apart. */
+    /** Returns the first 8 hex digits, which are enough for people to distinguish peers. */
     public String shortText() {
         return text.substring(0, 8);
     }

@@ -22,9 +22,9 @@ public final class PeerProbe {
     private PeerProbe() {}
 
     /**
-     * Waits for the answer, some seconds at most.
+     * Probes a peer, blocking for a few seconds at most.
      *
-     * @return {@code linked}, or what is wrong
+     * @return {@code linked}, or a description of the problem
      */
     public static String ask(TlsIdentity own, Member member, Greeting greeting) {
         InetSocketAddress address = member.address();
@@ -58,7 +58,7 @@ public final class PeerProbe {
             byte[] frame = new byte[Math.max(0, Math.min(in.readInt(), DhtLinks.MAX_FRAME_BYTES))];
             in.readFully(frame);
             first = MessageCodec.read(Unpooled.wrappedBuffer(frame));
-        } catch (IOException | CorruptedFrameException e) { // it greets members only
+        } catch (IOException | CorruptedFrameException e) { // The other pool only greets its members.
             first = null;
         }
         if (!(first instanceof Hello hello)) {

@@ -8,14 +8,14 @@ import java.util.random.RandomGenerator;
  * protocol and runs its tasks on one thread, so a protocol needs no locks and can be simulated in virtual time.
  */
 public interface ProtocolContext {
-    /** Goes forward only; of no calendar. */
+    /** Returns monotonic time in milliseconds, unrelated to the wall clock. */
     long nowMs();
 
     RandomGenerator random();
 
-    /** Runs a task once, later, on the protocol's thread. */
+    /** Runs a task once on the protocol's thread, after a delay. */
     void after(long delayMs, Runnable task);
 
-    /** Never waits. What cannot be delivered is lost without a word. */
+    /** Sends a message without blocking. An undeliverable message is silently dropped. */
     void send(Contact to, LinkMessage message);
 }

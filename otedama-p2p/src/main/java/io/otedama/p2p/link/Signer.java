@@ -7,7 +7,9 @@ public interface Signer {
     PeerKey key();
 
     /**
-     * @param kind one of the kinds of {@link SignedRecord}
+     * Signs a record.
+     *
+     * @param kind one of the kind constants of {@link SignedRecord}
      */
     SignedRecord sign(int kind, byte[] body);
 }

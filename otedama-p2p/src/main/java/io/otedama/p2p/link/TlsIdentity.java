@@ -59,7 +59,7 @@ public final class TlsIdentity implements Signer {
     private static final AlgorithmIdentifier ALGORITHM =
             new AlgorithmIdentifier(new ASN1ObjectIdentifier("1.3.101.112"));
 
-    /** Largest key file that is read. */
+    /** The maximum size of a key file. */
     private static final int MAX_FILE_BYTES = 256;
 
     private static final Instant LAST_DAY = Instant.parse("9999-12-31T23:59:59Z");
@@ -83,15 +83,16 @@ public final class TlsIdentity implements Signer {
         }
     }
 
-    /** A new key that nobody keeps. */
+    /** Creates an identity with a new key that is not persisted. */
     public static TlsIdentity create() {
         return new TlsIdentity(newSecret(), null);
     }
 
     /**
-     * The key in a file of 64 hex digits; made, for its owner only, when there is none.
+     * Loads the key from a file of 64 hex digits. A missing file is created with owner-only permissions.
      *
-     * @throws IOException when the file cannot be read or written, others than its owner can open it, or it holds something else
+     * @throws IOException if the file cannot be read or written, is accessible to other users, or does not contain a
+     *     key
      */
     public static TlsIdentity of(Path file) throws IOException {
         if (!Files.exists(file)) {
@@ -111,7 +112,7 @@ public final class TlsIdentity implements Signer {
         try {
             SecretFile.create(file, text.getBytes(StandardCharsets.US_ASCII));
         } catch (FileAlreadyExistsException e) {
-            // somebody was first: that key is read
+            // Another process created the file first, so its key is used.
         }
     }
 
@@ -149,8 +150,8 @@ public final class TlsIdentity implements Signer {
     private static SSLContext context(PrivateKey signs, Certificate certificate)
             throws GeneralSecurityException, IOException {
         char[] none = new char[0];
-        KeyStore store =
-                KeyStore.getInstance("JKS"); // only in memory: PKCS12 hashes a password thousands of times for it
+        KeyStore store = KeyStore.getInstance(
+                "JKS"); // JKS, because PKCS12 hashes the password thousands of times even for an in-memory store.
         store.load(null, null);
         store.setKeyEntry("pool", signs, none, new Certificate[] {certificate});
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
@@ -160,13 +161,13 @@ public final class TlsIdentity implements Signer {
         return context;
     }
 
-    /** What other pools write into their lists. */
+    /** Returns the public key, which other pools add to their member lists. */
     @Override
     public PeerKey key() {
         return key;
     }
 
-    /** Where it is kept, if it is. */
+    /** Returns the key file, or empty if the key is not persisted. */
     public Optional<Path> file() {
         return Optional.ofNullable(file);
     }
@@ -176,7 +177,7 @@ public final class TlsIdentity implements Signer {
         return SignedRecord.of(kind, body, secret);
     }
 
-    /** The calling side of a connection that is there. */
+    /** Wraps a connected socket as a TLS client. */
     SSLSocket socket(Socket connected) throws IOException {
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connected, null, true);
         socket.setUseClientMode(true);
@@ -184,7 +185,7 @@ public final class TlsIdentity implements Signer {
         return socket;
     }
 
-    /** For one connection; both sides show their certificates. */
+    /** Creates the TLS engine for one connection, with mutual authentication. */
     SSLEngine engine(boolean client) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(client);

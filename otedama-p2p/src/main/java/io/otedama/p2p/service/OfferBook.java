@@ -14,7 +14,9 @@ import java.util.function.LongSupplier;
 
 /** Holds each peer pool's latest fallback offer for miners until it expires. Thread-safe. */
 public final class OfferBook {
-    /** An offer that says to hold for longer is none: it could not be taken back. */
+    /**
+     * The maximum validity period. An offer that claims a longer one is rejected, because it could not be withdrawn.
+     */
     static final long MAX_HOLDS_MS = 3_600_000;
 
     private final Set<PeerKey> members;
@@ -26,18 +28,18 @@ public final class OfferBook {
 
     /** How to handle a received offer. */
     public enum Judgement {
-        /** New: others should hear of it. */
+        /** A new offer, which should be forwarded. */
         NEW,
-        /** Old, of a stranger, or for others. */
+        /** Outdated, from a non-member, or for another chain or federation. */
         IGNORED,
-        /** It has run out, or holds for too long: when it comes from its own pool, one of the two clocks is wrong. */
+        /** Expired, or valid for too long. If it came directly from its own pool, one of the two clocks is wrong. */
         WRONG_TIME,
-        /** Nobody has signed it: whoever passes such a thing on does not check. */
+        /** The signature is invalid, so the pool that forwarded it does not verify records. */
         FORGED
     }
 
     /**
-     * @param members whose offers are kept; may change
+     * @param members a live view of the peers whose offers are kept
      * @param scope see {@link ServiceOffer#scope}
      */
     public OfferBook(Set<PeerKey> members, Hash256 scope, LongSupplier epochMillis) {
@@ -55,7 +57,8 @@ public final class OfferBook {
         try {
             offer = ServiceOffer.of(record.body());
         } catch (IllegalArgumentException e) {
-            return record.isSigned() ? Judgement.IGNORED : Judgement.FORGED; // perhaps of a later version
+            // A correctly signed offer may be in a later version's format.
+            return record.isSigned() ? Judgement.IGNORED : Judgement.FORGED;
         }
         long now = epochMillis.getAsLong();
         Entry before = entries.get(key);
@@ -72,18 +75,21 @@ public final class OfferBook {
         return Judgement.NEW;
     }
 
-    /** A disconnected peer counts as down until a newer offer from it arrives through other pools. */
+    /**
+     * Records whether a peer is connected. A disconnected peer counts as down until a newer offer from it arrives
+     * through other pools.
+     */
     public synchronized void onLink(PeerKey member, boolean open) {
         entries.computeIfPresent(member, (key, entry) -> new Entry(entry.record, entry.offer, open));
     }
 
-    /** For a pool that has just come. */
+    /** Returns the current offers, for sending to a newly connected peer. */
     public synchronized List<SignedRecord> records() {
         forgetOld();
         return entries.values().stream().map(Entry::record).toList();
     }
 
-    /** Those that take miners first, the emptiest first. */
+    /** Returns the fallback pools: those that accept miners first, then by increasing load. */
     public synchronized List<BackupPool> pools() {
         forgetOld();
         return entries.entrySet().stream()

@@ -15,10 +15,10 @@ import org.slf4j.LoggerFactory;
 
 /** Builds and signs this pool's offer to serve as a fallback for other pools' miners. Not thread-safe. */
 public final class OwnOffer {
-    /** So long an offer holds; clocks of two pools may differ by less. */
+    /** How long an offer is valid. The clocks of two pools must differ by less than this. */
     static final long HOLDS_MS = 600_000;
 
-    /** It is made anew so often, with the load of that moment. */
+    /** The interval at which the offer is renewed with the current load. */
     static final long RENEWED_MS = 120_000;
 
     private static final int PERCENT = 100;
@@ -32,12 +32,12 @@ public final class OwnOffer {
     private final LongSupplier epochMillis;
     private @Nullable ServiceOffer last;
     private @Nullable SignedRecord signed;
-    private long known; // highest number that anybody has
+    private long known; // The highest offer number that any pool is known to hold.
     private boolean draining;
 
     /**
-     * @param addresses where miners connect now, as URLs; none: nothing is offered
-     * @param capacity connections that the pool can take
+     * @param addresses supplies the current Stratum URLs; if there are none, nothing is offered
+     * @param capacity the number of connections that the pool can accept
      */
     public OwnOffer(
             Signer signer,
@@ -54,14 +54,14 @@ public final class OwnOffer {
         this.epochMillis = epochMillis;
     }
 
-    /** From now on no miner should come. */
+    /** Marks this pool as no longer accepting miners. */
     public void drain() {
         draining = true;
     }
 
     /**
-     * Somebody has this record. If it is an offer of this pool's from before a restart, the next one has a higher number, even if the
-     * clock was put back: else it would count for nothing until the old one ends.
+     * Inspects a received record. If it is this pool's own offer from before a restart, the next offer gets a higher
+     * number even if the clock was set back. Otherwise peers would ignore new offers until the old one expires.
      */
     public void heard(SignedRecord record) {
         if (record.kind() != SignedRecord.SERVICE
@@ -69,15 +69,15 @@ public final class OwnOffer {
                 || !record.isSigned()) {
             return;
         }
-        Calls.parsed(() -> ServiceOffer.of(record.body())) // one of another version is of no use to this one
+        Calls.parsed(() -> ServiceOffer.of(record.body())) // Ignores an offer in another version's format.
                 .filter(offer -> offer.scope().equals(scope))
                 .ifPresent(offer -> known = Math.max(known, offer.number()));
     }
 
-    /** The offer when there is something new to say, else null. */
+    /** Returns a new offer if the last one has changed or is due for renewal, otherwise null. */
     public @Nullable SignedRecord next() {
         if (pool.payout().isEmpty()) {
-            return null; // whoever came would work for nothing
+            return null; // Without a payout scheme, miners who failed over would not be paid.
         }
         List<String> doors = addresses.get().stream()
                 .filter(ServiceOffer::isAddress)
@@ -107,7 +107,7 @@ public final class OwnOffer {
         return signed;
     }
 
-    /** The last one, or null when nothing was ever offered. */
+    /** Returns the latest offer, or null if none has been made. */
     public @Nullable SignedRecord current() {
         return signed;
     }
@@ -116,7 +116,7 @@ public final class OwnOffer {
         return offer.ready() == ready
                 && (doors.isEmpty() || offer.addresses().equals(doors))
                 && offer.untilMillis() - now > HOLDS_MS - RENEWED_MS
-                && offer.untilMillis() - now <= HOLDS_MS; // else the clock was set back
+                && offer.untilMillis() - now <= HOLDS_MS; // A longer remaining time means that the clock was set back.
     }
 
     private int load() {

@@ -5,17 +5,17 @@ import io.otedama.chain.Sha256d;
 import java.util.List;
 
 /** The messages of the gossip protocol. */
-@SuppressWarnings("ArrayRecordComponent") // read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are read once and never compared.
 public sealed interface GossipMessage extends LinkMessage {
-    /** Of one message. */
+    /** The maximum number of IDs per message. */
     int MAX_IDS = 256;
 
-    /** Of one message: a day and a half of Bitcoin. */
+    /** The maximum number of headers per message: about a day and a half of Bitcoin blocks. */
     int MAX_HEADERS = 200;
 
     /** Carries a signed record. */
     record News(SignedRecord record) implements GossipMessage {
-        /** Hash of the whole record. */
+        /** Returns the hash of the whole record. */
         public Hash256 id() {
             return Sha256d.of(record.toBytes());
         }

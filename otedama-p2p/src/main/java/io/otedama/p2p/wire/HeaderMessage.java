@@ -3,9 +3,9 @@ package io.otedama.p2p.wire;
 import io.otedama.chain.Hash256;
 
 /** The header synchronization messages, with which a pool that is far behind finds the blocks that it lacks. */
-@SuppressWarnings("ArrayRecordComponent") // read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are read once and never compared.
 public sealed interface HeaderMessage extends LinkMessage {
-    /** Of one message. A check of scrypt takes half a millisecond. */
+    /** The maximum number of headers per message. Verifying one scrypt header takes half a millisecond. */
     int MAX_HEADERS = 128;
 
     /** Requests the headers leading to a block. */

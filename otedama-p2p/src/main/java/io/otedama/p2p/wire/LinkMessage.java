@@ -6,9 +6,9 @@ import io.otedama.spi.SubmitResult;
 import java.util.List;
 
 /** A message between peer pools. Byte arrays are shared and must not be modified. */
-@SuppressWarnings("ArrayRecordComponent") // read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are read once and never compared.
 public interface LinkMessage {
-    /** Roughly what it takes in memory. Those that do not say so themselves have 32 KiB at most. */
+    /** Returns the message's approximate size in memory. Types that do not override this take at most 32 KiB. */
     default int sizeBytes() {
         return 1_024;
     }
@@ -27,7 +27,7 @@ public interface LinkMessage {
      */
     record CompactBlock(int height, byte[] header, boolean witness, byte[] coinbase, byte[] shortIds, byte[] mweb)
             implements LinkMessage {
-        /** The short form of a block. */
+        /** Returns the compact form of a block. */
         public static CompactBlock of(FoundBlock block) {
             return new CompactBlock(
                     block.height(),
@@ -76,7 +76,7 @@ public interface LinkMessage {
 
     /** The response to {@link AskForBlock}; empty if the sender does not have the block. */
     record WholeBlock(Hash256 hash, byte[] rawBlock) implements LinkMessage {
-        /** The same, or nothing when the block does not fit into a message. */
+        /** Creates the response, which is empty if the block does not fit in a message. */
         public static WholeBlock of(Hash256 hash, byte[] rawBlock) {
             boolean fits = 1 + Hash256.BYTES + rawBlock.length <= MessageCodec.MAX_FRAME_BYTES;
             return new WholeBlock(hash, fits ? rawBlock : new byte[0]);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The DHT messages with which a pool discovers another pool's address. */
 public sealed interface LookupMessage extends LinkMessage {
-    /** Of an answer: a whole bucket, the one asked for, and the sender's own. */
+    /** The maximum number of records in a response: a full bucket, the requested record and the sender's own. */
     int MAX_RECORDS = 22;
 
     /**

@@ -36,16 +36,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes messages as the package documentation describes. The transport adds the length prefix. */
 public final class MessageCodec {
-    /** Largest frame, without its length: a full block with its extension block has half of it. */
+    /**
+     * The maximum frame size, excluding the length prefix. It is twice the size of a full block with its extension
+     * block.
+     */
     public static final int MAX_FRAME_BYTES = 8 * 1024 * 1024;
 
-    /** A coinbase is at most a small part of a block. */
+    /** The maximum size of a coinbase, which is only a small part of a block. */
     static final int MAX_COINBASE_BYTES = 100_000;
 
-    /** Most transactions that are asked for one by one. */
+    /** The maximum number of transactions that can be requested individually. */
     public static final int MAX_TRANSACTIONS = 65_536;
 
-    /** Of a text: what is longer is cut. */
+    /** The maximum length of a text field. Longer texts are truncated. */
     public static final int MAX_TEXT_BYTES = 255;
 
     static final int ASK_FOR_TRANSACTIONS = 3;
@@ -62,13 +65,13 @@ public final class MessageCodec {
     private static final int ASK_FOR_HEADERS = 48;
     private static final int HEADERS = 49;
 
-    /** By their numbers in a verdict. */
+    /** The outcomes, indexed by their wire code in a verdict. */
     private static final List<Outcome> OUTCOMES =
             List.of(Outcome.ACCEPTED, Outcome.DUPLICATE, Outcome.INCONCLUSIVE, Outcome.REJECTED);
 
     private MessageCodec() {}
 
-    /** Appends type and body. */
+    /** Writes a message's type and body. */
     public static void write(LinkMessage message, ByteBuf out) {
         if (message instanceof Hello m) {
             out.writeByte(0).writeShort(m.version());
@@ -185,10 +188,10 @@ public final class MessageCodec {
     }
 
     /**
-     * One frame without its length.
+     * Decodes one frame, without its length prefix.
      *
-     * @return null for a type that is not known
-     * @throws CorruptedFrameException when the body is not what the type promises
+     * @return the message, or null if its type is unknown
+     * @throws CorruptedFrameException if the body is malformed for its type
      */
     public static @Nullable LinkMessage read(ByteBuf in) {
         try {
@@ -270,7 +273,7 @@ public final class MessageCodec {
         return ids;
     }
 
-    /** All that is left, of one size each. */
+    /** Reads the rest of the frame as a list of fixed-size items. */
     private static byte[] rows(ByteBuf in, int size, int most) {
         int length = in.readableBytes();
         if (length % size != 0 || length / size > most) {

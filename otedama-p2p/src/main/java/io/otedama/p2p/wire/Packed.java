@@ -22,20 +22,23 @@ import java.util.zip.Inflater;
  * @param size of its uncompressed body
  * @param body the zlib data
  */
-@SuppressWarnings("ArrayRecordComponent") // read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are read once and never compared.
 public record Packed(int type, int size, byte[] body) implements LinkMessage {
-    /** A smaller message is one packet anyway. */
+    /** The minimum size worth compressing. A smaller message fits in one packet anyway. */
     static final int MIN_BYTES = 1_400;
 
-    /** A tenth has to be saved. */
+    /** Compression must save at least a tenth of the size. */
     static final int MIN_SAVING = 10;
 
-    /** No message is packed into less than an eighth: what a member makes others unpack stays near to what it sends. */
+    /** The maximum compression ratio, which keeps a peer from making others decompress much more than it sends. */
     static final int MAX_GROWTH = 8;
 
     static final int TYPE = 64;
 
-    /** What zlib makes at one go: the garbage collector may wait for it, and the whole pool with that. */
+    /**
+     * The maximum output of one zlib call. The garbage collector may have to wait for the call, which would pause the
+     * whole pool.
+     */
     private static final int SLICE_BYTES = 16 * 1024;
 
     @Override
@@ -43,7 +46,10 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         return body.length;
     }
 
-    /** The same in fewer bytes, or the message itself when that does not pay. Takes some 20 ms for a megabyte. */
+    /**
+     * Returns the compressed message, or the message itself if compression is not worthwhile. Takes about 20 ms per
+     * megabyte.
+     */
     public static LinkMessage of(LinkMessage message) {
         LinkMessage content = message instanceof Merged merged ? merged.message() : message;
         if (!(content instanceof AskForTransactions || content instanceof WholeBlock)
@@ -53,8 +59,9 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         ByteBuf plain = Unpooled.buffer(1 + Hash256.BYTES + message.sizeBytes());
         MessageCodec.write(message, plain);
         int size = plain.readableBytes() - 1;
-        byte[] packed = new byte[size - size / MIN_SAVING]; // no room for more than what pays
-        Deflater deflater = new Deflater(Deflater.BEST_SPEED); // the usual level takes half as long again for 2 % more
+        byte[] packed = new byte[size - size / MIN_SAVING]; // Sized so that output that saves too little does not fit.
+        Deflater deflater =
+                new Deflater(Deflater.BEST_SPEED); // The default level takes 50 % longer and saves only 2 % more.
         try {
             deflater.setInput(plain.array(), 1, size);
             deflater.finish();
@@ -77,9 +84,9 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
     }
 
     /**
-     * What {@link MessageCodec#read} reads: the frame itself when nothing is packed in it.
+     * Decompresses a frame for {@link MessageCodec#read}, or returns it unchanged if it is not compressed.
      *
-     * @throws CorruptedFrameException when it is not what it says
+     * @throws CorruptedFrameException if the frame is malformed or exceeds its size limit
      */
     public static ByteBuf unpack(ByteBuf frame) {
         if (!frame.isReadable() || frame.getUnsignedByte(frame.readerIndex()) != TYPE) {
@@ -112,7 +119,10 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         };
     }
 
-    /** Fills all but the first byte; false when there is less, more, or something behind it. */
+    /**
+     * Decompresses into {@code plain}, after its first byte. Returns false if the output is shorter or longer than
+     * that, or the input has trailing data.
+     */
     private static boolean inflate(ByteBuf packed, byte[] plain) {
         Inflater inflater = new Inflater();
         try {

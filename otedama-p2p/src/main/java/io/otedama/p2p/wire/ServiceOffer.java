@@ -40,7 +40,7 @@ public record ServiceOffer(
         int feeBasisPoints,
         String payout,
         List<String> addresses) {
-    /** Addresses of one pool. */
+    /** The maximum number of addresses in an offer. */
     public static final int MAX_ADDRESSES = 6;
 
     private static final int MAX_ADDRESS_CHARACTERS = 140;
@@ -49,9 +49,7 @@ public record ServiceOffer(
     private static final Pattern PAYOUT = Pattern.compile("[A-Za-z0-9._-]{1,32}");
     private static final int ALL_BASIS_POINTS = 10_000;
 
-    /**
-     * @throws IllegalArgumentException when a field is out of bounds
-     */
+    /** @throws IllegalArgumentException if a field is out of range */
     public ServiceOffer {
         addresses = List.copyOf(addresses);
         if (loadPercent < 0
@@ -66,17 +64,17 @@ public record ServiceOffer(
         }
     }
 
-    /** Whether miners could use it, and others will show it. */
+    /** Returns whether a URL is a valid Stratum address, which other pools will display. */
     public static boolean isAddress(String url) {
         return url.length() <= MAX_ADDRESS_CHARACTERS && ADDRESS.matcher(url).matches();
     }
 
-    /** The chain and the federation that an offer is for: it is worth nothing in another one. */
+    /** Returns the hash that binds an offer to a chain and federation, so that it is invalid in any other. */
     public static Hash256 scope(Hash256 genesis, String federation) {
         return Sha256d.of(ByteArrays.concat(genesis.toBytes(), federation.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** To be signed. */
+    /** Encodes the offer for signing. */
     public byte[] toBody() {
         ByteBuf out = Unpooled.buffer();
         out.writeLong(number)
@@ -92,9 +90,9 @@ public record ServiceOffer(
     }
 
     /**
-     * Addresses of a kind that this version does not know are left out.
+     * Decodes an offer, omitting addresses of a kind that this version does not support.
      *
-     * @throws IllegalArgumentException when it is no offer
+     * @throws IllegalArgumentException if the body is not a valid offer
      */
     public static ServiceOffer of(byte[] body) {
         ByteBuf in = Unpooled.wrappedBuffer(body);

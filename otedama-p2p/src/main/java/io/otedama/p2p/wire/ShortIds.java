@@ -12,32 +12,32 @@ import java.util.List;
  * wtxid). Collisions cannot be prepared before the block is found.
  */
 public final class ShortIds {
-    /** Size of one. */
+    /** The size of a short ID. */
     public static final int BYTES = 6;
 
     private final MessageDigest digest;
     private final byte[] block;
     private final byte[] work = new byte[Hash256.BYTES];
 
-    /** For the transactions of one block. */
+    /** Creates the ID generator for one block's transactions. */
     public ShortIds(Hash256 block) {
         this.digest = Sha256.digest();
         this.block = block.toBytes();
     }
 
-    /** The short id as a number. */
+    /** Returns a transaction's short ID as a number. */
     public long of(Hash256 wtxid) {
         digest.update(block);
         wtxid.writeTo(work, 0);
         return read(digest.digest(work), 0);
     }
 
-    /** The number at a place in bytes. */
+    /** Reads the short ID at an offset. */
     public static long read(byte[] bytes, int offset) {
         return ByteArrays.bigEndian(bytes, offset, BYTES);
     }
 
-    /** All of a block, one behind the other. */
+    /** Returns the concatenated short IDs of a block's transactions. */
     static byte[] of(Hash256 block, List<TemplateTransaction> transactions) {
         ShortIds ids = new ShortIds(block);
         byte[] out = new byte[BYTES * transactions.size()];

@@ -25,24 +25,24 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class SignedRecord {
-    /** Where a pool can be reached. */
+    /** The kind of record that announces a pool's address. */
     public static final int ADDRESS = 1;
 
-    /** What a pool offers to miners. */
+    /** The kind of record that carries a pool's fallback offer for miners. */
     public static final int SERVICE = 2;
 
-    /** Of the body. */
+    /** The maximum size of the body. */
     public static final int MAX_BODY_BYTES = 1_024;
 
     private static final int KEY_BYTES = 32;
     private static final int BODY_AT = KEY_BYTES + 1 + Short.BYTES;
     private static final int SIGNATURE_BYTES = 64;
 
-    /** The same key signs TLS handshakes, which begin otherwise. */
+    /** A domain separation prefix, because the same key also signs TLS handshakes. */
     private static final byte[] PREFIX = "otedama record".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] bytes;
-    private volatile @Nullable Boolean signed; // takes a tenth of a millisecond, so only when asked
+    private volatile @Nullable Boolean signed; // Verified lazily, because it takes a tenth of a millisecond.
     private volatile @Nullable Object meaning;
 
     private SignedRecord(byte[] bytes) {
@@ -50,9 +50,9 @@ public final class SignedRecord {
     }
 
     /**
-     * Signs.
+     * Creates and signs a record.
      *
-     * @throws IllegalArgumentException when the body is too long
+     * @throws IllegalArgumentException if the body is too long
      */
     public static SignedRecord of(int kind, byte[] body, Ed25519PrivateKeyParameters secret) {
         if (body.length > MAX_BODY_BYTES) {
@@ -69,12 +69,12 @@ public final class SignedRecord {
         return new SignedRecord(bytes);
     }
 
-    /** What is signed. */
+    /** Returns the bytes that the signature covers. */
     private static byte[] text(int kind, byte[] body) {
         return ByteArrays.concat(PREFIX, new byte[] {(byte) kind}, body);
     }
 
-    /** Verifies the signature. Nothing may be trusted, stored or forwarded before that. */
+    /** Returns whether the signature is valid. A record must not be trusted, stored or forwarded before this check. */
     public boolean isSigned() {
         if (signed == null) {
             signed = verify();
@@ -85,12 +85,12 @@ public final class SignedRecord {
     private boolean verify() {
         byte[] text = text(kind(), body());
         int signatureAt = bytes.length - SIGNATURE_BYTES;
-        // a key that is no point of the curve is refused
+        // A key that is not a point on the curve counts as an invalid signature.
         return Calls.falseIfInvalid(() -> new Ed25519PublicKeyParameters(bytes, 0)
                 .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt));
     }
 
-    /** The signer's, 64 hex digits. */
+    /** Returns the signer's public key as 64 hex digits. */
     public String key() {
         return Hex.encode(bytes, 0, KEY_BYTES);
     }
@@ -99,17 +99,17 @@ public final class SignedRecord {
         return bytes[KEY_BYTES] & 0xff;
     }
 
-    /** A copy. */
+    /** Returns a copy of the body. */
     public byte[] body() {
         return Arrays.copyOfRange(bytes, BODY_AT, bytes.length - SIGNATURE_BYTES);
     }
 
     /**
-     * What the body says. Read once, as records are handed on far more often than made.
+     * Returns the parsed body. It is cached, because records are forwarded far more often than they are created.
      *
-     * @param reader always the same for one kind; may return null, and is asked again then
+     * @param reader the parser, which must always be the same for one kind; a null result is not cached
      */
-    @SuppressWarnings("unchecked") // one kind has one reader
+    @SuppressWarnings("unchecked") // Each kind has only one parser.
     public <T> @Nullable T meaning(Function<SignedRecord, @Nullable T> reader) {
         Object known = meaning;
         if (known == null) {
@@ -119,13 +119,15 @@ public final class SignedRecord {
         return (T) known;
     }
 
-    /** As drawn above. Shared, not to be modified. */
+    /** Returns the encoded record. The array is shared and must not be modified. */
     public byte[] toBytes() {
         return bytes;
     }
 
     /**
-     * @throws CorruptedFrameException when it is none, or ends too early; whether it is signed is another question
+     * Reads a record without verifying its signature.
+     *
+     * @throws CorruptedFrameException if the record is too large or truncated
      */
     public static SignedRecord read(ByteBuf in) {
         byte[] head = MessageCodec.exactly(in, BODY_AT);

@@ -8,7 +8,8 @@
  *
  *   0 Hello          version 2 | genesis 32 | nonce 8 | federation text | software text
  *   1 Tip            height 4 | hash 32
- *   2 CompactBlock   height 4 | header 80 | witness 1 | coinbase bytes | short ids bytes, 6 each | mweb bytes, empty without
+ *   2 CompactBlock   height 4 | header 80 | witness 1 | coinbase bytes | short ids bytes, 6 each | mweb bytes, empty
+ * without
  *                    | the AuxPoW, where another chain's header solves the block
  *   3 AskForTransactions   block 32 | places, 4 each
  *   4 Transactions   block 32 | for each: txid 32, bytes
@@ -22,7 +23,7 @@
  *   17 Found         id 8 | address of the asker text | count 1 | a SignedRecord each
  *   18 Visit         version 2 | genesis 32 | federation text
  *
- *   32 News          a SignedRecord
+ *   32 GossipRecord          a SignedRecord
  *   33 Have, 34 Want the hash of each content, 32 each
  *   35 TipProof      height 4 | headers, 80 each, the tip's last
  *
