@@ -36,7 +36,11 @@ final class ArgumentFiles {
         return line.words.toArray(String[]::new);
     }
 
-    /** @param visited the files that this argument has already included, which ends a cycle */
+    /**
+     * Adds an argument, expanding it if it names a file.
+     *
+     * @param visited the files that this argument has already included, used to break cycles
+     */
     private void add(String word, Set<Path> visited) {
         if (word.startsWith("@@")) {
             words.add(word.substring(1));

@@ -45,7 +45,10 @@ final class GatewayCommand extends PoolCommand {
         return ExitCode.OK;
     }
 
-    /** Anyone who compromises this host obtains its database credentials. */
+    /**
+     * Warns if the database user has write access, because anyone who compromises this host obtains its database
+     * credentials.
+     */
     private void warnOfRights(PostgresStore store) {
         try {
             if (store.mayWrite()) {
@@ -55,7 +58,7 @@ final class GatewayCommand extends PoolCommand {
         } catch (StoreException e) {
             LOG.debug(
                     "Cannot check the database user's rights: the store is unreachable",
-                    e); // which is told by whoever waits for it
+                    e); // The code that waits for the store already reports that it is unavailable.
         }
     }
 }

@@ -24,7 +24,7 @@ final class HeapTuning {
 
     private HeapTuning() {}
 
-    /** Changes nothing if another collector is in use or any of the options was set explicitly. */
+    /** Applies the options, unless another collector is in use or any of them was set explicitly. */
     static void apply() {
         try {
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);

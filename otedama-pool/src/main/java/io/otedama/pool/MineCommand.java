@@ -155,7 +155,8 @@ final class MineCommand extends PoolCommand {
         Difficulty fitting = new PoissonVardiff(VardiffConfig.defaults())
                 .difficultyFor(BigInteger.valueOf(speed), pow.shareMultiplier());
         if (fitting != null) {
-            settings.suggestedDifficulty(fitting); // else a pool for large machines waits for days for the first share
+            // Otherwise a pool tuned for ASICs would wait days for the first share.
+            settings.suggestedDifficulty(fitting);
         }
         try (StratumClient client = settings.proofOfWork(pow).listener(run).build()) {
             return run.mine(client, pow);
@@ -198,10 +199,10 @@ final class MineCommand extends PoolCommand {
         private volatile boolean welcome;
 
         /**
-         * Mines until it is stopped.
+         * Mines until stopped.
          *
          * @return the exit code
-         * @throws PoolException when the pool does not take this miner
+         * @throws PoolException if the pool rejects this miner
          */
         int mine(ReconnectingClient<?, ?> client, ProofOfWork pow) {
             CpuMiner miner = CpuMiner.builder(client, pow).threads(threads).build();
@@ -230,7 +231,7 @@ final class MineCommand extends PoolCommand {
             return ExitCode.OK;
         }
 
-        /** Looks now, and after a moment again. */
+        /** Returns whether the run is finished. If it is not, waits up to one poll interval for a stop request. */
         private boolean isOver(MinerCounts counts) {
             if (counts.accepted() == 0
                     && counts.rejected().getOrDefault(SubmitReply.LOW_DIFFICULTY, 0L) >= WRONG_ALGORITHM) {
@@ -251,7 +252,7 @@ final class MineCommand extends PoolCommand {
                     + (reasons.isEmpty() ? "" : " (" + reasons + ")");
         }
 
-        // ---- what the client reports, on its event loop
+        // ---- client callbacks, called on its event loop
 
         @Override
         public void onConnected(ClientSession session) {
@@ -283,7 +284,10 @@ final class MineCommand extends PoolCommand {
             LOG.debug("Ignoring an invalid message from the pool", error);
         }
 
-        /** Only a rejection of the first login is final: a pool that accepted this miner before may be restarting. */
+        /**
+         * Handles a disconnect. Only a rejection of the first login is fatal: a pool that accepted this miner before
+         * may be restarting.
+         */
         @Override
         public void onDisconnected(DisconnectReason reason, String detail) {
             boolean no = reason == DisconnectReason.REFUSED || reason == DisconnectReason.UNTRUSTED;

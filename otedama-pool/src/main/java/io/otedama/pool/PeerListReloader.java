@@ -29,7 +29,7 @@ final class PeerListReloader implements AutoCloseable {
     private final Supplier<@Nullable FederationSettings> settings;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-federation-members");
 
-    // the thread's own
+    // Confined to the polling thread once it has started.
     private List<String> known = List.of();
     private @Nullable FileTime seen;
 
@@ -39,8 +39,10 @@ final class PeerListReloader implements AutoCloseable {
     }
 
     /**
-     * @param federation null: there is nothing to do
-     * @param first as the pool has started
+     * Starts polling the settings file.
+     *
+     * @param federation null if the pool is not federated, in which case nothing is started
+     * @param first the federation settings that the pool started with
      */
     void start(@Nullable Federation federation, @Nullable FederationSettings first) {
         Path watched = file;
@@ -66,12 +68,12 @@ final class PeerListReloader implements AutoCloseable {
             }
         } catch (PoolException e) {
             LOG.warn("{} changed but is invalid; the list of peer pools is unchanged: {}", watched, e.getMessage());
-        } catch (RuntimeException e) { // it would end the rounds without a word
+        } catch (RuntimeException e) { // An uncaught exception would silently cancel the periodic task.
             LOG.error("Failed to reload {}; the list of peer pools is unchanged", watched, e);
         }
     }
 
-    /** Returns the epoch while the file is missing, as it is during a replacement. */
+    /** Returns the file's modification time, or the epoch while the file is missing, as it is during a replacement. */
     private static FileTime time(Path file) {
         try {
             return Files.getLastModifiedTime(file);

@@ -44,7 +44,10 @@ public final class PluginFolder {
 
     private PluginFolder() {}
 
-    /** Requires an agent, because there is no other way to add a jar to the class path of {@code java -jar}. */
+    /**
+     * Adds the plug-in jars to the class path. This has to be an agent, because there is no other way to extend the
+     * class path of {@code java -jar}.
+     */
     public static void agentmain(String unused, Instrumentation machine) throws URISyntaxException {
         Path jar = Path.of(PluginFolder.class
                 .getProtectionDomain()
@@ -54,7 +57,10 @@ public final class PluginFolder {
         addJars(jar.resolveSibling(FOLDER), machine::appendToSystemClassLoaderSearch);
     }
 
-    /** Java leaves the property as it was, and the processes of {@code demo --members} are started with it. */
+    /**
+     * Adds each jar to the class loader and to {@code java.class.path}. The JVM does not update that property itself,
+     * and the child processes of {@code demo --members} are started with it.
+     */
     static void addJars(Path folder, Consumer<JarFile> classLoader) {
         for (Path plugin : jarsIn(folder)) {
             try {
@@ -71,7 +77,10 @@ public final class PluginFolder {
         return plugin + " cannot be read and is skipped: " + e.getMessage();
     }
 
-    /** In a container the folder is on the class path, where Java leaves out without a word what it cannot read. */
+    /**
+     * Returns a warning for each unreadable plug-in jar on the class path. In a container the plug-in directory is on
+     * the class path, where the JVM silently skips unreadable jars.
+     */
     static List<String> leftOut(String classPath) {
         List<String> leftOut = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator, -1)) {
@@ -87,20 +96,20 @@ public final class PluginFolder {
         return leftOut;
     }
 
-    /** In alphabetical order. */
+    /** Returns the jars in a directory, in alphabetical order. */
     private static Set<Path> jarsIn(Path folder) {
         TreeSet<Path> jars = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.jar")) {
             files.forEach(jars::add);
         } catch (NoSuchFileException e) {
-            return Set.of(); // most pools have no plug-ins
+            return Set.of(); // Most pools have no plug-ins.
         } catch (IOException | DirectoryIteratorException e) {
             say(folder + " is not a readable directory; no plug-ins are loaded");
         }
         return jars;
     }
 
-    /** The pool runs all the same: settings that need a plug-in name it. */
+    /** Prints a warning. The pool still starts; a setting that needs the missing plug-in reports it by name. */
     private static void say(String message) {
         System.err.println("otedama-pool: " + message);
     }

@@ -43,7 +43,7 @@ public final class PoolLife {
     /**
      * Assembles the pool. A cluster node does so later, when it becomes the leader.
      *
-     * @param options from which the settings came
+     * @param options the options from which the settings were loaded
      */
     public PoolLife(PoolSettings settings, PoolOptions options, CommandOutput output, StopSignal stop) {
         this.settings = settings;
@@ -68,13 +68,13 @@ public final class PoolLife {
         return current;
     }
 
-    /** Returns null until this node has joined its cluster. Thread-safe. */
+    /** Returns this cluster node, or null until it has joined its cluster. Thread-safe. */
     public @Nullable ClusterNode member() {
         return member;
     }
 
     /**
-     * Returns the exit code.
+     * Runs the pool until it stops, and returns the exit code.
      *
      * @param begun called when miners can connect or this node becomes a follower; possibly more than once
      */

@@ -84,10 +84,10 @@ import picocli.CommandLine.ScopeType;
             "With a node:  java -jar otedama-pool.jar init"
         })
 public final class PoolMain extends CommandGroup {
-    /** System property that names a file of chains. */
+    /** The system property that names a file of chain definitions. */
     private static final String CHAINS = "otedama.chains";
 
-    /** System properties that say where native libraries are unpacked. */
+    /** The system properties that set where native libraries are unpacked. */
     private static final List<String> UNPACKED_IN = List.of("fr.acinq.secp256k1.tmpdir", "org.sqlite.tmpdir");
 
     /** The commands that run until they are stopped. */
@@ -130,9 +130,10 @@ public final class PoolMain extends CommandGroup {
     }
 
     public static void main(String[] args) {
-        // Netty's search for leaks follows one buffer in 128, which allocates three bytes per share; tests have it on
+        // Netty's leak detection tracks one buffer in 128, which allocates three bytes per share. Tests keep it
+        // enabled.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
-        // else Java sets its whole flight recorder up while miners wait for a pool that starts
+        // Otherwise the JVM initialises Flight Recorder during startup, while miners are waiting.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         // Netty's buffer pool grows in chunks of 512 kB instead of 4 MB per event loop; Stratum messages are small
         System.getProperties().putIfAbsent("io.netty.allocator.maxOrder", "6");
@@ -143,14 +144,15 @@ public final class PoolMain extends CommandGroup {
             main.ownsJvm = true;
             code = main.execute(args);
         } finally {
-            stop.finished(code); // after an Error too: else the process would wait for a pool that drains
+            stop.finished(code); // Also after an Error; otherwise the process would wait for the pool to drain.
         }
         System.exit(code);
     }
 
     /**
-     * To be called before a native library is loaded; returns what deletes the directory. Loaders leave their files for Java to delete when it
-     * ends, but {@link StopSignal} halts it before that. Where nothing can be written, the loaders say what to do.
+     * Creates a temporary directory for native libraries and returns an action that deletes it. Call before any native
+     * library is loaded. The loaders rely on delete-on-exit, but {@link StopSignal} halts the JVM before that runs. If
+     * the directory cannot be created, the loaders report the problem themselves.
      */
     private static Runnable makeLibraryDirectory() {
         try {
@@ -166,11 +168,11 @@ public final class PoolMain extends CommandGroup {
         try {
             Directories.delete(directory);
         } catch (IOException e) {
-            return; // some systems keep a library that is loaded
+            return; // Some operating systems cannot delete a loaded library.
         }
     }
 
-    /** Runs one command to its end and returns the exit code. */
+    /** Runs one command to completion and returns the exit code. */
     public int execute(String... args) {
         String[] words;
         try {
@@ -181,14 +183,17 @@ public final class PoolMain extends CommandGroup {
         return commandLine(args.length == 0 ? "" : args[0]).execute(words);
     }
 
-    /** The command that is named first, with its options; every command when it is none. */
+    /**
+     * Builds the parser with only the subcommand that the first argument names, or with all subcommands if it names
+     * none.
+     */
     CommandLine commandLine(String first) {
         CommandLine line = new CommandLine(this);
         commands(first).forEach(line::addSubcommand);
         listSubcommands(line);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOptionsCaseInsensitive(true);
-        line.setExpandAtFiles(false); // ArgumentFiles has done that
+        line.setExpandAtFiles(false); // ArgumentFiles has already expanded them.
         registerConverters(line);
         line.setOut(new PrintWriter(output.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(output.err(), true, StandardCharsets.UTF_8));
@@ -198,10 +203,14 @@ public final class PoolMain extends CommandGroup {
         return line;
     }
 
-    /** This command alone, if it is one: to read the options of all takes half a second. Else all, in the order of the help. */
+    /**
+     * Returns only the named command if there is one, because parsing the options of all commands takes half a second.
+     * Otherwise returns all commands in help order.
+     */
     private static List<Class<? extends PoolCommand>> commands(String first) {
         if (first.equals("run")) {
-            return List.of(RunCommand.class); // miners wait for a pool that starts: no other command is even loaded
+            // Miners are waiting for the pool to start, so the other command classes are not even loaded.
+            return List.of(RunCommand.class);
         }
         List<Class<? extends PoolCommand>> all = List.of(
                 InitCommand.class,
@@ -230,14 +239,14 @@ public final class PoolMain extends CommandGroup {
         return named.isEmpty() ? all : named;
     }
 
-    /** In the first line of each help. */
+    /** Lists the subcommand names in the synopsis of each help page. */
     private static void listSubcommands(CommandLine line) {
         String names = String.join(" | ", line.getSubcommands().keySet());
         line.getCommandSpec().usageMessage().synopsisSubcommandLabel('(' + names + ')');
         line.getSubcommands().values().forEach(PoolMain::listSubcommands);
     }
 
-    /** Options are read as the settings are. */
+    /** Registers converters so that options are parsed in the same way as settings. */
     private static void registerConverters(CommandLine line) {
         line.registerConverter(Path.class, TypedPath::ofOption);
         line.registerConverter(LogFormat.class, LogFormat::ofOption);
@@ -250,7 +259,7 @@ public final class PoolMain extends CommandGroup {
     private int executeLogged(ParseResult parsed) {
         String command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
-        // log lines would interrupt the dialogue of init and the live line of demo
+        // Log lines would interrupt the prompts of init and the status line of demo.
         boolean quiet = command.equals("init") || (command.equals("demo") && output.isTerminal());
         Level level = logLevel != null ? logLevel : quiet ? Level.WARN : Level.INFO;
         LogSetup.adjust(level.name(), logFormat);

@@ -90,7 +90,7 @@ final class ProfileCommand extends PoolCommand {
         return ExitCode.OK;
     }
 
-    /** Before anything is recorded, and for its owner only. */
+    /** Creates the output file before recording starts, accessible only to its owner. */
     private static void create(Path file) {
         try {
             Files.createFile(file, WholeFile.ownerOnly(file));
@@ -142,19 +142,20 @@ final class ProfileCommand extends PoolCommand {
             return pools.get(0);
         }
 
-        /** A JVM's main class or jar and its arguments. */
+        /** Returns whether a JVM's command line (main class or jar, then arguments) is that of a pool. */
         private static boolean isPool(String commandLine) {
             String program = commandLine.split(" ", 2)[0];
             return program.endsWith("otedama-pool.jar") || program.equals(PoolMain.class.getName());
         }
 
         /**
-         * Records for so long, or until the signal to stop, and writes the recording to a file. Blocks meanwhile.
+         * Records for the given time, or until a stop is requested, and writes the recording to a file. Blocks until
+         * then.
          *
-         * @param file that exists, absolute: the other process writes to it
-         * @throws PoolException when there is no such process, it is somebody else's, or it ends meanwhile
+         * @param file an existing file with an absolute path, because the other process writes to it
+         * @throws PoolException if the process does not exist, belongs to another user, or exits during the recording
          */
-        @SuppressWarnings("BanJNDI") // the address is that of the agent that was just started, on this machine
+        @SuppressWarnings("BanJNDI") // The address is that of the management agent that was just started on this host.
         static void record(long pid, int seconds, Path file, StopSignal stop) throws InterruptedException {
             try (JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(agent(pid)))) {
                 MBeanServerConnection there = connector.getMBeanServerConnection();
@@ -164,7 +165,7 @@ final class ProfileCommand extends PoolCommand {
                 try {
                     recorder.setPredefinedConfiguration(recording, SETTINGS);
                     recorder.setRecordingSettings(recording, ours(recorder.getRecordingSettings(recording)));
-                    // ends by itself when this process is killed
+                    // With a duration, the recording stops by itself if this process is killed.
                     recorder.setRecordingOptions(recording, Map.of("duration", seconds + SPARE_SECONDS + " s"));
                     recorder.startRecording(recording);
                     var unused = stop.isRequestedWithin(Duration.ofSeconds(seconds));
@@ -185,7 +186,9 @@ final class ProfileCommand extends PoolCommand {
             return all;
         }
 
-        /** Where the JVM's own management listens: on this host, for this user. */
+        /**
+         * Starts the target JVM's management agent and returns its address, which only this user on this host can use.
+         */
         private static String agent(long pid) {
             if (pid == ProcessHandle.current().pid()) {
                 throw new PoolException("process " + pid + " is this command itself");

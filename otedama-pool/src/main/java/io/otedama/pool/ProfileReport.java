@@ -62,7 +62,7 @@ final class ProfileReport {
         }
     }
 
-    /** {@code byte[]} for {@code [B}. */
+    /** Converts an array descriptor to source form, such as {@code [B} to {@code byte[]}. */
     private static String readable(String className) {
         return className.startsWith("[")
                 ? ClassDesc.ofDescriptor(className.replace('.', '/')).displayName()
@@ -83,7 +83,7 @@ final class ProfileReport {
         return method == null ? "?" : method.getType().getName() + "." + method.getName();
     }
 
-    /** Tables with a line between them; those without a row are left out. */
+    /** Returns the report's tables, separated by blank lines. Tables without rows are omitted. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         section(lines, shares("time, by method", methods));

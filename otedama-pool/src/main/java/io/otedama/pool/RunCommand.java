@@ -62,7 +62,8 @@ final class RunCommand extends PoolCommand {
     }
 
     /**
-     * Takes the place of the pool that runs on the same data. Returns when the data is free; at once when it was.
+     * Stops the pool that is using the same data directory and waits until the directory is free. Returns
+     * immediately if it is not in use.
      *
      * <pre>
      *   that one   serves --------------------------------&gt; SIGTERM, drains, ends

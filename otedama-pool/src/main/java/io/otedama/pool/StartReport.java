@@ -41,9 +41,7 @@ public final class StartReport {
     private final Problems problems;
     private final Problems hints;
 
-    /**
-     * @param keyNames how the user wrote a key
-     */
+    /** @param keyNames maps a settings key to the form in which the user wrote it */
     StartReport(PoolSettings settings, UnaryOperator<String> keyNames) {
         this.settings = settings;
         this.problems = new Problems(keyNames);
@@ -129,7 +127,10 @@ public final class StartReport {
         return String.join("; ", parts);
     }
 
-    /** A pool that mines only at upstream pools has no address either, but it finds no blocks. */
+    /**
+     * Returns whether the coinbase pays each block to its finder. A pool that mines only at upstream pools has no
+     * address either, but it finds no blocks.
+     */
     private boolean paysFinders() {
         return settings.address() == null && settings.upstreams().open().usesOwnNodes();
     }
@@ -148,7 +149,9 @@ public final class StartReport {
         return ports;
     }
 
-    /** In plain digits: who wrote 500.000 may have meant half a million. */
+    /**
+     * Describes the share difficulty in plain digits, because a user who wrote 500.000 may have meant half a million.
+     */
     private static String difficulty(ShareDifficulty difficulty, PoolSnapshot pool) {
         Difficulty first = difficulty.fixed() == null ? difficulty.vardiff().startDifficulty() : difficulty.fixed();
         MiningJob job = pool.job();

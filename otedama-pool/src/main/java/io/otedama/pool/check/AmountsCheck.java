@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class AmountsCheck {
     private static final double RISK = 0.001;
 
-    /** What is proposed to whoever takes none, basis points. */
+    /** The fee suggested to a pool that takes none, in basis points. */
     private static final int USUAL_FEE = 200;
 
-    /** A tenth of a per cent; no pool is known to take less, and many take that many per cent. */
+    /** 0.1%, in basis points. No pool is known to take less, so a value up to this was probably meant as percent. */
     private static final int SMALL_FEE = 10;
 
     private final PoolSettings settings;
@@ -70,7 +70,7 @@ final class AmountsCheck {
         hints.add("payout", "is " + terms.scheme() + " " + problem, remedy(terms, block));
     }
 
-    /** Blocks that the reserve must be worth. */
+    /** Returns how many blocks the reserve must be worth at this fee. */
     private static int blocks(int feeBasisPoints) {
         return (int) Math.ceil(-Math.log(RISK) * PayoutTerms.ALL_BASIS_POINTS / (2.0 * feeBasisPoints));
     }
@@ -83,9 +83,10 @@ final class AmountsCheck {
     }
 
     /**
-     * Thresholds in coins, where base units count, and fees in per cent, where basis points do.
+     * Warns about thresholds written in coins instead of base units, and fees written in percent instead of basis
+     * points.
      *
-     * @param network that the daemons are on; null if it is not known
+     * @param network the nodes' chain; null if unknown
      */
     void checkUnits(@Nullable Network network) {
         PayoutTerms terms = settings.payout();

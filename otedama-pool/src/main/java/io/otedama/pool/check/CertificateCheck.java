@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class CertificateCheck {
     private static final String KEY = "tls";
 
-    /** Kinds of names in a certificate, RFC 5280. */
+    /** The subjectAltName types of RFC 5280. */
     private static final int DNS_NAME = 2;
 
     private static final int IP_ADDRESS = 7;
@@ -36,7 +36,7 @@ final class CertificateCheck {
         this.hints = hints;
     }
 
-    /** Says nothing when there is no certificate. */
+    /** Checks the configured certificate, if there is one. */
     void check(Instant now) {
         TlsFiles tls = settings.ports().tls();
         if (tls != null) {
@@ -81,12 +81,15 @@ final class CertificateCheck {
                         .forEach(one -> names.add(String.valueOf(one.get(1)).toLowerCase(Locale.ROOT)));
             }
         } catch (CertificateParsingException e) {
-            return names; // as if it had none
+            return names; // Treat it as a certificate without names.
         }
         return names;
     }
 
-    /** Host names that the settings tell; of most pools only their miners' settings have one. */
+    /**
+     * Returns the host names that appear in the settings. For most pools the name appears only in the miners'
+     * configuration.
+     */
     private List<String> hosts() {
         List<String> hosts = new ArrayList<>();
         for (StratumPort port : settings.stratumPorts()) {
@@ -101,7 +104,7 @@ final class CertificateCheck {
         }
         FederationSettings federation = settings.federation();
         if (federation != null && federation.publicHost() != null) {
-            hosts.add(federation.publicHost()); // miners of other pools are sent there
+            hosts.add(federation.publicHost()); // Miners of peer pools are directed to this host.
         }
         return hosts.stream()
                 .map(host -> host.toLowerCase(Locale.ROOT))
@@ -110,7 +113,10 @@ final class CertificateCheck {
                 .toList();
     }
 
-    /** {@code *.example.org} is every name with one word more. */
+    /**
+     * Returns whether a certificate name matches a host. A wildcard such as {@code *.example.org} matches exactly one
+     * additional label.
+     */
     private static boolean covers(String name, String host) {
         return name.equals(host)
                 || (name.startsWith("*.")

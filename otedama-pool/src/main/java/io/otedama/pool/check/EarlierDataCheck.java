@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
  * pay the balances in it.
  */
 public final class EarlierDataCheck {
-    /** Named at most. */
+    /** The maximum number of other ledgers to report. */
     private static final int MOST = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(EarlierDataCheck.class);
 
     private EarlierDataCheck() {}
 
-    /** Whether the pool owes miners a payout and its data directory has no ledger yet. */
+    /** Returns whether the pool has a payout scheme and its data directory has no ledger yet. */
     public static boolean startsNewLedger(PoolSettings settings) {
         return settings.payout() != null && settings.data() != null && !hasLedger(settings.data());
     }
@@ -76,9 +76,10 @@ public final class EarlierDataCheck {
     }
 
     /**
-     * Directories of the same name that have a journal: around the one that the pool is started in, and around the user's own.
+     * Finds other directories with the same relative path that contain a journal, near the working directory and the
+     * user's home directory.
      *
-     * @param standing which relative names begin at
+     * @param standing the working directory, against which relative paths are resolved
      */
     static List<Path> of(Path data, Path standing, Path home) {
         Set<Path> found = new LinkedHashSet<>();
@@ -103,7 +104,10 @@ public final class EarlierDataCheck {
         }
     }
 
-    /** A start that found no node leaves a journal without records. */
+    /**
+     * Returns whether the directory has a journal with records. A start that reached no node leaves an empty journal,
+     * which does not count.
+     */
     static boolean hasLedger(Path data) {
         Path journal = DataDirectory.JOURNAL.in(data);
         try {

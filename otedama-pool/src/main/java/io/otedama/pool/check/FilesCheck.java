@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class FilesCheck {
     private static final int PROBE_BYTES = 1 << 16;
 
-    /** What Java calls a user of which the system knows a number alone, as in containers. */
+    /** The name that Java reports for a user who has only a numeric ID, as in containers. */
     private static final String NAMELESS = "?";
 
     private final PoolSettings settings;
@@ -37,9 +37,7 @@ final class FilesCheck {
     private final Problems problems;
     private final Problems hints;
 
-    /**
-     * @param user whose rights this process has
-     */
+    /** @param user the user that this process runs as */
     FilesCheck(PoolSettings settings, String user, Problems problems, Problems hints) {
         this.settings = settings;
         this.user = user;
@@ -91,16 +89,16 @@ final class FilesCheck {
         }
     }
 
-    /** Whether a pool runs on that directory. */
+    /** Returns whether a pool is running on this data directory. */
     static boolean isInUse(Path data) {
         try {
             return FileJournal.isInUse(DataDirectory.JOURNAL.in(data));
         } catch (JournalException e) {
-            return false; // said of the directory
+            return false; // The directory check reports this.
         }
     }
 
-    /** After one start by another user they may be that one's. */
+    /** Checks the subdirectories, which may belong to another user who once started the pool. */
     private void checkParts(Path data) {
         Stream.of(DataDirectory.JOURNAL, DataDirectory.SNAPSHOTS, DataDirectory.GUARD, DataDirectory.BLOCKS)
                 .map(part -> part.in(data))
@@ -117,7 +115,7 @@ final class FilesCheck {
             problems.add(key, there + " is not a directory", "Choose another directory");
             return;
         }
-        try { // permissions alone say nothing of a disk that is full or only for reading
+        try { // Write a probe file, because permissions do not reveal a full or read-only disk.
             Path probe = Files.createTempFile(there, ".otedama", null);
             try {
                 Files.write(probe, new byte[PROBE_BYTES]);
@@ -129,7 +127,10 @@ final class FilesCheck {
         }
     }
 
-    /** Whoever obeys must not give away a directory in which others have theirs. */
+    /**
+     * Reports an unwritable directory. If only an ancestor exists, the remedy does not suggest changing its owner,
+     * because other users may have directories in it.
+     */
     private void addUnwritable(String key, Path directory, Path there, String reason) {
         if (there.equals(directory)) {
             problems.add(key, there + " cannot be written by " + user + " (" + reason + ')', remedyOfForeign(there));
@@ -141,7 +142,10 @@ final class FilesCheck {
         }
     }
 
-    /** What belongs to another pool's user must stay there. */
+    /**
+     * Returns the remedy for an existing directory. It does not suggest taking ownership from a user who may be running
+     * another pool.
+     */
     private String remedyOfForeign(Path there) {
         String owner;
         try {
@@ -170,10 +174,10 @@ final class FilesCheck {
     }
 
     /**
-     * A file that does not exist is made at the start, but no directory for it.
+     * Checks the Stratum V2 authority key file. A missing file is created at startup, but its directory is not.
      *
-     * @param file null: each start makes a key of its own
-     * @param data made before the key
+     * @param file null if each start generates a new key
+     * @param data the data directory, which is created before the key
      */
     private void checkKey(@Nullable Path file, @Nullable Path data) {
         try {
@@ -195,7 +199,10 @@ final class FilesCheck {
         } else if (data == null
                 || !data.toAbsolutePath()
                         .normalize()
-                        .startsWith(directory.normalize())) { // else it is made with that one
+                        .startsWith(
+                                directory
+                                        .normalize())) { // An ancestor of the data directory would be created together
+                                                         // with it.
             problems.add(
                     "authorityKey", directory + " does not exist", "Create that directory, or choose another file");
         }

@@ -38,7 +38,10 @@ public final class IgnoredLedger {
         }
     }
 
-    /** Returns a health issue if miners have claims in such a ledger, which this replays from its newest snapshot. */
+    /**
+     * Returns a health issue if miners have unpaid work or balances in such a ledger. Replays the ledger from its
+     * newest snapshot.
+     */
     public static Optional<ComponentHealth> health(PoolSettings settings) {
         if (!hasDroppedItsDirectory(settings) || !hasAbandonedClaims(DataDirectory.UNNAMED, settings.address())) {
             return Optional.empty();
@@ -56,9 +59,10 @@ public final class IgnoredLedger {
     }
 
     /**
-     * A ledger that is in use, or of another chain, belongs to another pool.
+     * Returns whether this pool's miners may have unpaid work or balances in the ledger. A ledger that is in use, or of
+     * another chain, belongs to another pool.
      *
-     * @param address this pool's, which shows its chain before any node has responded
+     * @param address this pool's address, which identifies its chain before any node has responded
      */
     static boolean hasAbandonedClaims(Path data, @Nullable String address) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {

@@ -51,9 +51,10 @@ final class JournalCheck {
     }
 
     /**
-     * What the start would do to work that is in the data directory and not paid for; empty when nothing.
+     * Checks the journal, and returns a description of how starting would affect the unpaid work in it; empty if it
+     * would not.
      *
-     * @param network that the daemons are on; null when none has told
+     * @param network the nodes' chain; null if no node has reported it
      */
     Optional<String> check(@Nullable Network network) {
         Path data = settings.data();
@@ -90,7 +91,7 @@ final class JournalCheck {
             problems.addAll(e, PoolSettings::key);
         } catch (JournalException e) {
             found.add(DATA, String.valueOf(e.getMessage()), "The pool cannot start until its journal is readable");
-        } catch (IllegalArgumentException e) { // a type of record that is not known here
+        } catch (IllegalArgumentException e) { // The journal has a record type that this version does not know.
             found.add(
                     DATA,
                     "has a journal that this version cannot read (" + e.getMessage() + ")",
@@ -110,17 +111,17 @@ final class JournalCheck {
         }
     }
 
-    /** Whether there is a journal to be read, with records or without. */
+    /** Returns whether a journal exists, with or without records. */
     private static boolean hasSegments(Path journal) {
         try {
-            // none also when the way to it is closed, which is a problem of the data directory
+            // The list is also empty if the path is inaccessible, which the data directory check reports.
             return !Directories.list(journal, "*.seg").isEmpty();
         } catch (IOException e) {
-            return true; // whoever reads it says why that is not possible
+            return true; // Opening the journal will report why it cannot be read.
         }
     }
 
-    /** Whether this pool could fill its schema of a PostgreSQL server. */
+    /** Checks that this pool could write to its schema on a PostgreSQL server. */
     void checkStore() {
         if (settings.store() == null || settings.data() == null) {
             return;
@@ -133,13 +134,14 @@ final class JournalCheck {
                     String.valueOf(e.getMessage()),
                     "Until this is fixed the pool mines, but the dashboard shows no history");
         } catch (JournalException | IllegalArgumentException e) {
-            LOG.debug("{}", e.getMessage()); // the journal is a problem of its own
+            LOG.debug("{}", e.getMessage()); // The journal check reports this.
         }
     }
 
     private void tryToWrite(PostgresStore store, Path journal) {
         if (hasSegments(journal)) {
-            StorePosition stored = position(); // first: a running pool goes on
+            // Read the store's position before the journal, because a running pool keeps advancing both.
+            StorePosition stored = position();
             try (JournalReader records = JournalReader.open(journal)) {
                 store.belongTo(records);
                 store.tryToWrite();
@@ -156,18 +158,23 @@ final class JournalCheck {
             }
             return;
         }
-        if (settings.replica() == null) { // a machine that joins gets the journal of the others
+        // A joining cluster node gets its journal from the other nodes, so ownership is checked only for a standalone
+        // pool.
+        if (settings.replica() == null) {
             store.belongTo(new InMemoryJournal(2));
         }
         store.tryToWrite();
     }
 
-    /** Asked as a reader, which leaves the tables of an older version as they are. */
+    /**
+     * Reads the store's position through a read-only connection, which does not migrate the tables of an older version.
+     */
     private StorePosition position() {
         try (PostgresStore store = Objects.requireNonNull(settings.store()).openToRead()) {
             return store.position();
         } catch (StoreException e) {
-            return StorePosition.NONE; // it has no tables of this version, or the try to write says what is wrong
+            // Either the store has no tables of this version, or the write test reports the problem.
+            return StorePosition.NONE;
         }
     }
 }

@@ -40,9 +40,9 @@ final class ListenCheck {
     }
 
     /**
-     * Takes each port for a moment.
+     * Binds each port briefly.
      *
-     * @param taken for those that a program has which is not the pool on the same data
+     * @param taken receives the ports that are in use by a program other than the pool on the same data directory
      */
     void tryPorts(Problems problems, Problems taken) {
         Map<String, InetSocketAddress> places = settings.places();
@@ -52,7 +52,9 @@ final class ListenCheck {
                     .map(group -> group.alone().roster().get(0))
                     .ifPresent(self -> places.put("replica.members", new InetSocketAddress(self.host(), self.port())));
             places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
-        } else if (settings.replica() == null) { // a member gets its ports, and perhaps its address, when it leads
+        } else if (settings.replica()
+                == null) { // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it
+                           // becomes the leader.
             FileJournal.user(DataDirectory.JOURNAL.in(data))
                     .flatMap(ListenCheck::portsOf)
                     .ifPresent(own -> places.forEach((key, address) -> tryPort(key, address, own, problems, taken)));
@@ -76,7 +78,7 @@ final class ListenCheck {
         }
     }
 
-    /** The system's words; null when the port can be had. */
+    /** Returns the operating system's error message, or null if the port can be bound. */
     private static @Nullable String refusal(SocketAddress address) {
         try {
             HostPorts.requireFree(address);
@@ -86,16 +88,22 @@ final class ListenCheck {
         }
     }
 
-    /** Java has one exception for every reason, in the user's language. So this asks twice for a free port, and hears what taken means. */
+    /**
+     * Returns the system's message for "address already in use", by binding a free port twice. Java throws the same
+     * exception for every cause, with a localised message.
+     */
     private static @Nullable String refusalOfTaken(InetAddress host) {
         try (ServerSocket first = new ServerSocket(0, 1, host)) {
             return refusal(first.getLocalSocketAddress());
         } catch (IOException e) {
-            return null; // no address of this machine
+            return null; // The address does not belong to this host.
         }
     }
 
-    /** Many systems give the machine's own name an address that nobody else can reach. */
+    /**
+     * Warns about host names that resolve to loopback. Many systems map the host's own name to an address that other
+     * hosts cannot reach.
+     */
     void findLoopbackNames(Problems hints) {
         settings.places().forEach((key, address) -> findLoopbackName(key, address, hints));
     }
@@ -113,7 +121,10 @@ final class ListenCheck {
         }
     }
 
-    /** The TCP ports on which a process listens, as Linux tells them in {@code /proc}; empty when the system does not tell this user. */
+    /**
+     * Returns the TCP ports on which a process listens, from Linux's {@code /proc}; empty if this user cannot read
+     * them.
+     */
     private static Optional<Set<Integer>> portsOf(ProcessHandle process) {
         Path proc = Path.of("/proc", Long.toString(process.pid()));
         try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
@@ -136,7 +147,7 @@ final class ListenCheck {
         try {
             return Files.readSymbolicLink(descriptor).toString();
         } catch (IOException e) {
-            return ""; // closed meanwhile
+            return ""; // The descriptor was closed in the meantime.
         }
     }
 }

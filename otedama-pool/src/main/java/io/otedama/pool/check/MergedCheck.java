@@ -33,8 +33,8 @@ final class MergedCheck {
     private final Problems hints;
 
     /**
-     * @param problems that keep it from being mined
-     * @param hints at what may be over by itself
+     * @param problems receives what would prevent the coin from being mined
+     * @param hints receives findings that may resolve themselves
      */
     MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
         this.coin = coin;
@@ -80,7 +80,7 @@ final class MergedCheck {
                     coin.chain().name(),
                     coin.chain().rules().chainId().orElseThrow());
         } catch (ForbiddenException e) {
-            LOG.debug("{}", e.getMessage()); // whoever looks at the rights names all that are missing
+            LOG.debug("{}", e.getMessage()); // checkRpcPermissions reports all forbidden methods together.
         }
     }
 

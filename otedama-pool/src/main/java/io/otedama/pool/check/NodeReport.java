@@ -50,7 +50,7 @@ record NodeReport(
             ". If it never finishes syncing, it has no good peers, enforces a rule that other nodes "
                     + "do not, or its chain has stalled (docs/chains.md)";
 
-    /** Of a user that may not call some of the methods that the pool needs. */
+    /** Returns the failure for an RPC user that may not call some of the methods that the pool needs. */
     static NodeException lacking(List<String> forbidden, Collection<String> needed) {
         return forbidden.size() == needed.size()
                 ? new NodeException(
@@ -66,7 +66,7 @@ record NodeReport(
      *
      * @param rules the template's consensus rules; empty without a template
      * @param none why the node cannot supply a template yet; null if it supplied one, or if waiting would not help
-     * @param block its verdict on a block proposal built from the template
+     * @param block the node's verdict on a block proposal built from the template
      * @param note the parts of the template that the pool does not support; empty if there are none
      */
     record Work(List<String> rules, @Nullable String none, BlockTrial.@Nullable Outcome block, String note) {
@@ -74,9 +74,9 @@ record NodeReport(
     }
 
     /**
-     * Asks each daemon; blocks up to their time-outs, never throws because of one.
+     * Queries each node. Blocks up to their timeouts; a node's failure goes into its report instead of being thrown.
      *
-     * @param algorithm that is set; null: the chain's usual one
+     * @param algorithm the configured algorithm; null for the chain's default
      */
     static List<NodeReport> askAll(List<NodeEndpoint> nodes, @Nullable String algorithm) {
         return nodes.stream().map(node -> ask(node, algorithm)).toList();
@@ -137,7 +137,7 @@ record NodeReport(
                 DaemonAge.doubt(rpc, network));
     }
 
-    /** As the pool asks for it and reads it. */
+    /** Requests and parses a block template as the pool does, and tests a block proposal built from it. */
     private static Work askForWork(CoinRpc rpc, Network network) {
         NodeTemplate template = rpc.template(network);
         BlockTrial trial = BlockTrial.of(rpc, template);
@@ -178,7 +178,7 @@ record NodeReport(
                 + (work.block() == null ? "?" : work.block().name().toLowerCase(Locale.ROOT));
     }
 
-    /** Says which daemons cannot be used, and why. */
+    /** Reports which nodes cannot be used, and why. */
     static void addFailures(List<NodeReport> reports, Problems problems, Problems hints) {
         for (int i = 0; i < reports.size(); i++) {
             NodeReport report = reports.get(i);
@@ -198,7 +198,7 @@ record NodeReport(
         }
     }
 
-    /** A daemon that is too old is a problem; what is still to come, or not known, is a hint. */
+    /** Reports a node that is too old as a problem, and an upcoming or uncertain version issue as a hint. */
     static void addAge(DaemonAge.@Nullable Doubt doubt, String key, String daemon, Problems problems, Problems hints) {
         if (doubt != null) {
             Problems list = doubt.kind() == DaemonAge.Kind.TOO_OLD ? problems : hints;

@@ -39,11 +39,12 @@ public final class PoolCheck {
     /**
      * Prints the {@code check:} lines, and returns normally if the pool could start.
      *
-     * @throws ConfigurationException with every problem
+     * @throws ConfigurationException listing every problem
      */
     public void run() {
         Problems problems = new Problems(options::written);
-        Problems taken = new Problems(options::written); // perhaps by the program that this pool is to follow
+        // The ports may be held by the program that this pool is going to replace.
+        Problems taken = new Problems(options::written);
         try {
             PoolSettings settings = load();
             Problems hints = new Problems(options::written);
@@ -84,7 +85,10 @@ public final class PoolCheck {
         output.contract("check: " + line);
     }
 
-    /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */
+    /**
+     * Loads the settings. An address may be invalid only because its coin is unknown here, so in that case the nodes
+     * are queried to report what is missing.
+     */
     private PoolSettings load() {
         try {
             return options.load();
@@ -102,7 +106,10 @@ public final class PoolCheck {
         }
     }
 
-    /** A mistyped key or port shows before the pool runs. None of the other pools is needed for a start. */
+    /**
+     * Contacts the peer pools, so that a mistyped key or port shows before the pool runs. None of them has to be
+     * reachable for the pool to start.
+     */
     private void callMembers(@Nullable FederationSettings federation, @Nullable Network network) {
         if (federation == null || network == null) {
             return;
@@ -111,11 +118,11 @@ public final class PoolCheck {
             Federation.call(federation.keyFile(), federation.members(), network, federation.name())
                     .forEach((member, answer) -> output.contract("check: pool " + member + ": " + answer));
         } catch (IOException e) {
-            LOG.debug("{}", e.getMessage()); // the key's file is a problem of its own
+            LOG.debug("{}", e.getMessage()); // The file check reports an unreadable key file.
         }
     }
 
-    /** The log says how much is gained. */
+    /** Prints how many hashes of an expensive algorithm are computed together. The speedup is logged. */
     private void tryHashing(ProofOfWork algorithm) {
         if (algorithm.costClass() == CostClass.EXPENSIVE) {
             int together = HashTrial.quickest(algorithm).newHasher().lanes();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * never broadcast.
  */
 final class ReplacementCheck {
-    /** Waiting transactions that are looked at: most chains have a replaceable one among them. */
+    /** The maximum number of mempool transactions to inspect. On most chains one of that many is replaceable. */
     private static final int MOST_LOOKED_AT = 100;
 
     /** {@code MAX_BIP125_RBF_SEQUENCE}. */
@@ -29,16 +29,17 @@ final class ReplacementCheck {
     }
 
     /**
-     * True when it refuses every replacement; false when it does not, or cannot tell at the moment.
+     * Returns true if the node rejects all replacements; false if it accepts them or that cannot be determined at the
+     * moment.
      *
-     * @param address that the transaction pays
+     * @param address the address that the test transaction pays
      */
     boolean isRefused(String address) {
         try {
             JsonNode spent = replaceableInput();
             return spent != null && isConflict(spent, address);
         } catch (RpcException | ForbiddenException e) {
-            return false; // a call is missing, or the transaction has gone
+            return false; // An RPC method is unavailable, or the transaction has left the mempool.
         }
     }
 

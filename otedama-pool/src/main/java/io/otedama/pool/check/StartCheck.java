@@ -47,17 +47,19 @@ public final class StartCheck {
     }
 
     /**
-     * Asks what {@code check} asks, but for what a pool does without: spare daemons, newer versions of them, and the store.
+     * Runs the checks of {@code check}, except those that a pool can start without: backup nodes, node upgrades and the
+     * query store.
      *
-     * @param keyNames how the user wrote a key
-     * @throws io.otedama.error.ConfigurationException with every problem
+     * @param keyNames maps a settings key to the form in which the user wrote it
+     * @throws io.otedama.error.ConfigurationException listing every problem
      */
     public static void require(PoolSettings settings, UnaryOperator<String> keyNames) {
         Problems problems = new Problems(keyNames);
         StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
         check.ofMachine(problems);
         Path data = settings.data();
-        if (settings.replica() != null && data != null) { // check may come before the group is founded
+        // Checked only here, because the check command may run before the cluster is created.
+        if (settings.replica() != null && data != null) {
             problems.attempt(key -> key, () -> {
                 ReplicaEngine.require();
                 return ClusterKey.ofMember(data);
@@ -69,9 +71,9 @@ public final class StartCheck {
     }
 
     /**
-     * Files and ports.
+     * Checks the host's files and ports.
      *
-     * @param taken for ports that other programs have at the moment
+     * @param taken receives the ports that other programs are currently using
      */
     void ofMachine(Problems taken) {
         new FilesCheck(settings, System.getProperty("user.name"), problems, hints).check();
@@ -139,7 +141,10 @@ public final class StartCheck {
         amounts.checkUnits(network);
     }
 
-    /** Only a coinbase that pays the block's finder has room for everyone who earns from it. */
+    /**
+     * Warns about missing wallets. Only a scheme that pays the block's finder in the coinbase needs none, because only
+     * then does every payee fit into the coinbase.
+     */
     private void findMissingWallets() {
         PayoutTerms terms = settings.payout();
         if (terms == null || settings.engine().manualPayments()) {
@@ -163,7 +168,10 @@ public final class StartCheck {
                         remedy));
     }
 
-    /** Some test chains are built for another algorithm than their name says. */
+    /**
+     * Warns if the algorithm is unusual for a test chain. It is only a hint, because some test chains are built for
+     * another algorithm than their name suggests.
+     */
     private void checkAlgorithm(Network network) {
         String algorithm = settings.algorithmName();
         if (algorithm != null && network.test() && !network.rules().algorithms().contains(algorithm)) {

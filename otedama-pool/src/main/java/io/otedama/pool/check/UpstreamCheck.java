@@ -39,7 +39,7 @@ public final class UpstreamCheck {
     /**
      * Returns one line for scripts about each usable upstream.
      *
-     * @param plan receives a line for the operator on how the sources divide the hashrate
+     * @param plan receives a line for the operator on how the hashrate is divided among the sources
      */
     List<String> check(Network chain, Consumer<String> plan) {
         WorkSources sources = settings.upstreams().open();
@@ -64,7 +64,7 @@ public final class UpstreamCheck {
 
     /**
      * Returns the largest {@code upstreamExtranonce} that suits this upstream; the default if it is unusable with any.
-     * Logs in up to twice, because a Stratum V2 pool may grant just what it is asked for.
+     * Logs in up to twice, because a Stratum V2 pool may grant exactly the size requested.
      */
     public static int extranonceBytes(StratumUpstream login, Network chain) {
         int usual = WorkSources.DEFAULT_EXTRANONCE_BYTES;

@@ -52,9 +52,12 @@ final class WalletCheck {
     }
 
     /**
-     * @param mined the pool's chain, null when no node has told
-     * @param address that block rewards go to; null if the pool mines at upstreams only
-     * @param told of the pool's daemons, one of which mostly has the wallet: that is not said again
+     * Checks the wallet and its node.
+     *
+     * @param mined the pool's chain; null if no node has reported it
+     * @param address the address that block rewards go to; null if the pool mines only at upstream pools
+     * @param told the version warnings already reported for the pool's nodes; the wallet is usually on one of them, so
+     *     these are not repeated
      */
     void check(@Nullable Network mined, @Nullable String address, List<DaemonAge.Doubt> told) {
         String name = wallet.endpoint().name();
@@ -112,7 +115,10 @@ final class WalletCheck {
         }
     }
 
-    /** Reports each {@code paysTo} that is not the wallet's, since the pool would never see a payment to it. */
+    /**
+     * Reports each {@code paysTo} address that does not belong to the wallet, since the pool would never see a payment
+     * to it.
+     */
     void checkEarningsAccounts(List<UpstreamSettings.Entry> upstreams) {
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
             for (int i = 0; i < upstreams.size(); i++) {
@@ -136,11 +142,11 @@ final class WalletCheck {
             return;
         }
         if (!locked) {
-            return; // somebody works with it
+            return; // The wallet is unlocked, so someone is using it.
         }
         char[] secret = source.get();
         try {
-            client.ask("walletpassphrase", new String(secret), 1); // locks itself again after that second
+            client.ask("walletpassphrase", new String(secret), 1); // The wallet locks itself again after one second.
         } catch (RpcException e) {
             if (e.code() != WRONG_PASSPHRASE) {
                 throw e;
@@ -151,7 +157,7 @@ final class WalletCheck {
         }
     }
 
-    /** An old daemon may lack what a payment needs. */
+    /** Queries the wallet as a payout run would, because an old node may lack what a payment needs. */
     private void tryToPay(Network mined) {
         try (CoreWallet payer = wallet.open(null, mined)) {
             var unused = payer.spendable();
@@ -174,17 +180,17 @@ final class WalletCheck {
     }
 
     private static boolean isOwn(JsonRpcClient client, String address) {
-        for (String method : List.of("getaddressinfo", "validateaddress")) { // older daemons have the second only
+        for (String method : List.of("getaddressinfo", "validateaddress")) { // Older nodes have only the second method.
             try {
                 return client.ask(method, address).path("ismine").asBoolean(true);
             } catch (RpcException | ForbiddenException e) {
-                // it cannot tell
+                // This method is unavailable, so try the next one.
             }
         }
         return true;
     }
 
-    /** The daemon does not know the wallet. */
+    /** Reports why {@code getwalletinfo} failed, usually because the node does not know the wallet. */
     private void explain(JsonRpcClient client, RpcException refusal) {
         if (refusal.isTransient()) {
             hints.add(WALLET, String.valueOf(refusal.getMessage()), "Run check again when the node is ready");

@@ -48,7 +48,7 @@ final class ZmqCheck {
                         entry.path("type").asText(),
                         entry.path("address").asText()));
             }
-        } catch (NodeException e) { // older nodes, and those built without ZMQ, lack the method
+        } catch (NodeException e) { // Older nodes, and those built without ZMQ, lack this method.
             LOG.debug("{} does not list its ZMQ publishers: {}", node.name(), e.getMessage());
         }
     }
@@ -61,7 +61,8 @@ final class ZmqCheck {
         List<Publisher> onHost = onPort.stream()
                 .filter(publisher -> address.equals("tcp://" + publisher.node() + port))
                 .toList();
-        List<Publisher> meant = onHost.isEmpty() ? onPort : onHost; // a host can have several names
+        // A host can have several names, so fall back to matching by port alone.
+        List<Publisher> meant = onHost.isEmpty() ? onPort : onHost;
         if (!meant.isEmpty()
                 && meant.stream().noneMatch(publisher -> publisher.type().equals(HASHBLOCK))) {
             String options = meant.stream()

@@ -11,7 +11,7 @@ public abstract class CommandGroup extends PoolCommand {
     @Spec
     private @Nullable CommandSpec spec;
 
-    /** Called without a subcommand. */
+    /** Fails with a usage error, because it is only called when no subcommand was given. */
     @Override
     public final Integer call() {
         throw new MissingCommandException(Objects.requireNonNull(spec));

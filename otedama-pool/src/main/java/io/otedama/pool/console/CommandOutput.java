@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
  * Thread-safe.
  */
 public final class CommandOutput {
-    /** Of a pool in an application, which prints nothing. */
+    /** Discards all output; for a pool embedded in an application. */
     public static final CommandOutput NONE = new CommandOutput(
             new PrintStream(OutputStream.nullOutputStream()), new PrintStream(OutputStream.nullOutputStream()), false);
 
-    /** What ends a line or moves a terminal's cursor; JSON has none of them outside its texts. */
+    /** Matches characters that end a line or control a terminal. JSON output has them only inside strings. */
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029]");
 
     private static final Path STDERR = Path.of("/proc/self/fd/2");
@@ -32,9 +32,7 @@ public final class CommandOutput {
     private final boolean terminal;
     private final String speaker;
 
-    /**
-     * @param terminal true when a person watches {@code err}, so that a line may be overwritten
-     */
+    /** @param terminal whether {@code err} is a terminal, so that a line may be overwritten */
     public CommandOutput(PrintStream out, PrintStream err, boolean terminal) {
         this(out, err, terminal, "");
     }
@@ -46,13 +44,15 @@ public final class CommandOutput {
         this.speaker = speaker;
     }
 
-    /** The streams of this process. */
+    /** Returns an output on this process's standard streams. */
     public static CommandOutput ofProcess() {
         return new CommandOutput(System.out, System.err, isWatched());
     }
 
-    /** Whether a person watches standard error: Java only knows of all three streams together. */
-    @SuppressWarnings("SystemConsoleNull") // only asked where null still means what it says
+    /** Returns whether standard error is a terminal. Java's own test covers only all three streams together. */
+    @SuppressWarnings(
+            "SystemConsoleNull") // System.console() is only called on Java versions where null means that there is no
+                                 // terminal.
     private static boolean isWatched() {
         if (Files.isSymbolicLink(STDERR)) {
             try {
@@ -62,11 +62,14 @@ public final class CommandOutput {
                 return false;
             }
         }
-        // without /proc: present only when no stream is redirected
+        // Without /proc, fall back to the console, which exists only if no stream is redirected.
         return Runtime.version().feature() < 22 && System.console() != null;
     }
 
-    /** For one of several pools: its lines for people begin with its name, and scripts are told nothing. */
+    /**
+     * Returns the output for one of several pools in a process: messages are prefixed with the pool's name, and
+     * standard output is discarded.
+     */
     public CommandOutput ofOneAmongSeveral(String name) {
         return new CommandOutput(new PrintStream(OutputStream.nullOutputStream()), err, terminal, name + ": ");
     }
@@ -95,7 +98,7 @@ public final class CommandOutput {
         out.flush();
     }
 
-    /** Lines for scripts, as {@link #contract}. */
+    /** Prints a table on standard output, line by line through {@link #contract}. */
     public void table(TextTable table) {
         table.lines().forEach(this::contract);
     }
@@ -105,12 +108,15 @@ public final class CommandOutput {
         contract(Json.line(object));
     }
 
-    /** A line for a person that begins with the program's name. */
+    /** Prints a message on standard error, prefixed with the program's name. */
     public void tell(String message) {
         note("otedama-pool: " + message);
     }
 
-    /** A line that is written over and over, for a person at a terminal; writes nothing elsewhere. Every other line ends it. */
+    /**
+     * Draws a status line that overwrites the previous one. Does nothing unless standard error is a terminal. Any other
+     * output ends the status line.
+     */
     public void live(String text) {
         if (terminal) {
             err.print(OVERWRITE + text + CLEAR_REST);
@@ -119,7 +125,7 @@ public final class CommandOutput {
         }
     }
 
-    /** What is written next gets a line of its own. */
+    /** Ends the status line, if any, so that the next output starts on a new line. */
     public void endLive() {
         if (live.getAndSet(false)) {
             err.println();
@@ -127,7 +133,7 @@ public final class CommandOutput {
         }
     }
 
-    /** A line for a person. */
+    /** Prints a line on standard error. */
     public void note(String line) {
         endLive();
         err.println(speaker + line);

@@ -2,19 +2,19 @@ package io.otedama.pool.console;
 
 /** The exit codes of all commands. */
 public final class ExitCode {
-    /** Done, or stopped because it was asked to. */
+    /** The command completed, or stopped on request. */
     public static final int OK = 0;
 
-    /** It failed while it ran: no node, port in use, the pool stopped itself. */
+    /** A runtime failure, such as an unreachable node, a port in use, or a pool that stopped itself. */
     public static final int FAILURE = 1;
 
-    /** The command line or the settings are wrong; nothing has run. */
+    /** The command line or the settings are invalid; nothing was run. */
     public static final int CONFIGURATION = 2;
 
-    /** The ledger is not what the journal says it was. */
+    /** The ledger does not match the journal. */
     public static final int DIFFERS = 1;
 
-    /** The journal cannot be read, or there is none. */
+    /** The journal is missing or cannot be read. */
     public static final int UNREADABLE = 2;
 
     private ExitCode() {}

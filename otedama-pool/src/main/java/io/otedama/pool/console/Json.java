@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Formats command results as single-line JSON or as {@code key=value} pairs. Thread-safe. */
 public final class Json {
-    /** Where a record of the engine has another name for a field. */
+    /** Maps component names of the engine's records to the field names used in the output. */
     private static final Map<String, String> NAMES = Map.of(
             "sinceMillis", "since",
             "untilMillis", "until",
@@ -24,10 +24,14 @@ public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper()
             .setPropertyNamingStrategy(new Names())
             .registerModule(new SimpleModule()
-                    .addSerializer(BigInteger.class, ToStringSerializer.instance) // others read numbers of 53 bits
+                    .addSerializer(
+                            BigInteger.class,
+                            ToStringSerializer
+                                    .instance) // Written as a string, because other JSON parsers keep only 53 bits of a
+                                               // number.
                     .addSerializer(Instant.class, ToStringSerializer.instance));
 
-    @SuppressWarnings("serial") // never written
+    @SuppressWarnings("serial") // Never serialised.
     private static final class Names extends PropertyNamingStrategies.NamingBase {
         @Override
         public String translate(String name) {
@@ -37,7 +41,7 @@ public final class Json {
 
     private Json() {}
 
-    /** The same fields as {@link #line} has, written {@code a=1 b=2}. */
+    /** Formats the same fields as {@link #line} in the form {@code a=1 b=2}. */
     public static String pairs(Object object) {
         return MAPPER.valueToTree(object).properties().stream()
                 .map(field -> field.getKey() + "=" + field.getValue().asText())
@@ -45,7 +49,9 @@ public final class Json {
     }
 
     /**
-     * @param object a record, or a map; of both, texts, integers, truth values and nulls
+     * Formats an object as one line of JSON.
+     *
+     * @param object a record or map whose values are records, maps, strings, integers, booleans or null
      */
     public static String line(Object object) {
         try {

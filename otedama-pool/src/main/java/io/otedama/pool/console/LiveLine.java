@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 public final class LiveLine {
     private LiveLine() {}
 
-    /** @param multiplier the algorithm's share multiplier */
+    /**
+     * Returns the status line.
+     *
+     * @param multiplier the algorithm's share multiplier
+     */
     public static String text(PoolSnapshot pool, long multiplier, int blocks, long paid) {
         return String.format(
                 Locale.ROOT,
@@ -39,7 +43,7 @@ public final class LiveLine {
                 : Difficulty.ofTarget(job.networkTarget(), multiplier).toString();
     }
 
-    /** With the usual prefix: 1.23 MH/s. */
+    /** Formats a hashrate with an SI prefix, such as 1.23 MH/s. */
     public static String hashrate(double hashesPerSecond) {
         String prefixes = " kMGTPE";
         int step = 0;

@@ -24,16 +24,16 @@ import picocli.CommandLine.TypeConversionException;
  * from miners cannot forge another line.
  */
 public enum LogFormat {
-    /** For people; as {@link LogSetup} says. */
+    /** Human-readable lines in the pattern of {@link LogSetup}. */
     TEXT,
 
-    /** For collectors: one object a line, key-values as fields of their own. */
+    /** For log collectors: one JSON object per line, with key-value pairs as separate fields. */
     JSON;
 
-    /** Name of what {@link LogSetup} writes to. */
+    /** The name of the appender that {@link LogSetup} creates. */
     static final String APPENDER = "STDERR";
 
-    /** For the option; an empty text, as of a variable that is set to nothing, is the default. */
+    /** Parses the option's value. Blank text, as from an empty environment variable, selects the default. */
     public static LogFormat ofOption(String text) {
         String word = text.isBlank() ? TEXT.name() : text.strip();
         for (LogFormat format : values()) {
@@ -45,7 +45,10 @@ public enum LogFormat {
                 "'" + text + "' is not a log format. Set --log-format or OTEDAMA_LOG_FORMAT to text or json");
     }
 
-    /** Harmless when there is no appender of that name: the host has its own. */
+    /**
+     * Applies this format to the appender. Does nothing if the appender is missing because the application has its own
+     * logging configuration.
+     */
     public void apply(LoggerContext context) {
         Appender<ILoggingEvent> known =
                 context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER);

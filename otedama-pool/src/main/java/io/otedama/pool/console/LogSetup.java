@@ -17,14 +17,22 @@ import org.slf4j.LoggerFactory;
  * precedence.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
-    /** Where several pools run in one process, the message begins with the one that speaks. */
+    /**
+     * The start of the log pattern. If several pools run in one process, it ends with the name of the pool that logs.
+     */
     private static final String HEAD = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %replace(%X{"
             + PoolLogName.KEY + "}: ){'^: $', ''}";
 
-    /** One event is one line, whatever a miner sent: what could end a line or drive a terminal becomes '?'. */
+    /**
+     * The message pattern. Line breaks and terminal control characters become '?', so an event stays on one line
+     * whatever a miner sent.
+     */
     private static final String MESSAGE = "%replace(%replace(%fields){'[\\p{C}\\p{Zl}\\p{Zp}]', '?'}){' +$', ''}%n";
 
-    /** What an exception says is indented behind its class, so that it begins no line of its own. */
+    /**
+     * The exception pattern. An exception's message is indented after its class name, so that it cannot forge a log
+     * line.
+     */
     private static final String EXCEPTION =
             "%replace(%replace(%ex){'[\\p{C}\\p{Zl}\\p{Zp}&&[^\\n\\t]]', '?'}){'\\n(?=[^\\t])', '$0    '}%nopex";
 
@@ -39,7 +47,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** As the command line says, from now on. Harmless when there is another logging back end. */
+    /** Applies the log level and format from the command line. Does nothing if the logging back end is not Logback. */
     public static void adjust(String level, LogFormat format) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.toLevel(level));
@@ -50,17 +58,19 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     static void apply(LoggerContext context) {
         context.getStatusManager().add(new NopStatusListener());
-        context.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR); // the store says why its server cannot be reached
+        // The store itself reports why its server is unreachable.
+        context.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR);
         context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("org.apache.hc").setLevel(Level.WARN);
-        context.getLogger("org.apache.ratis").setLevel(Level.ERROR); // a member that is away would fill the log
-        context.getLogger("org.sqlite.SQLiteJDBCLoader").setLevel(Level.OFF); // the store says why it cannot be loaded
+        context.getLogger("org.apache.ratis").setLevel(Level.ERROR); // An unreachable cluster node would flood the log.
+        context.getLogger("org.sqlite.SQLiteJDBCLoader")
+                .setLevel(Level.OFF); // The store itself reports why the library cannot be loaded.
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
         root.addAppender(standardError(context));
     }
 
-    /** Standard output belongs to scripts. */
+    /** Creates the appender for standard error; standard output is reserved for scripts. */
     private static ConsoleAppender<ILoggingEvent> standardError(LoggerContext context) {
         PatternLayout layout = new PatternLayout();
         layout.setContext(context);

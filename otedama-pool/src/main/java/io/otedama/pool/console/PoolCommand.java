@@ -13,17 +13,17 @@ public abstract class PoolCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable PoolCommand parent;
 
-    /** Where results and messages go. */
+    /** Returns the output for results and messages. */
     protected CommandOutput output() {
         return Objects.requireNonNull(parent).output();
     }
 
-    /** Asks the command to end. */
+    /** Returns the signal that asks the command to stop. */
     protected StopSignal stop() {
         return Objects.requireNonNull(parent).stop();
     }
 
-    /** Says why the command ends without its work done, and returns that exit code. */
+    /** Prints why the command failed, and returns the given exit code. */
     protected final int fail(int exitCode, @Nullable String why) {
         output().tell(String.valueOf(why));
         return exitCode;

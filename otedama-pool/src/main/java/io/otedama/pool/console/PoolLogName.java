@@ -16,14 +16,17 @@ import org.slf4j.Marker;
  * the thread that created them.
  */
 public final class PoolLogName extends TurboFilter {
-    /** {@link LogSetup} puts it before the message; in JSON it is a field. */
+    /** The MDC key. {@link LogSetup} prints its value before the message; in JSON it is a field. */
     static final String KEY = "pool";
 
     private static final InheritableThreadLocal<@Nullable String> SPEAKER = new InheritableThreadLocal<>();
 
     private PoolLogName() {}
 
-    /** From now on lines have names. Harmless when there is another logging back end. */
+    /**
+     * Installs the filter, so that later log lines carry pool names. Does nothing if the logging back end is not
+     * Logback.
+     */
     public static void begin() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && context.getTurboFilterList().stream().noneMatch(PoolLogName.class::isInstance)) {
@@ -31,7 +34,7 @@ public final class PoolLogName extends TurboFilter {
         }
     }
 
-    /** Does something, and whatever it begins, in the name of a pool. */
+    /** Runs an action so that its log lines, and those of the threads it starts, are tagged with a pool's name. */
     public static <T> T as(String pool, Supplier<T> work) {
         String before = SPEAKER.get();
         SPEAKER.set(pool);

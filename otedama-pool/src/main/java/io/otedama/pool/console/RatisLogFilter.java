@@ -13,12 +13,12 @@ import org.slf4j.Marker;
  * briefly rejects the leader's requests. The leader reports that node as unreachable anyway.
  */
 public final class RatisLogFilter extends TurboFilter {
-    /** By name, since most pools run without Ratis. */
+    /** The exception is matched by name, because most pools run without Ratis. */
     private static final String NOT_READY = "org.apache.ratis.protocol.exceptions.ServerNotReadyException";
 
     private RatisLogFilter() {}
 
-    /** From now on. */
+    /** Installs the filter, unless it is already installed. */
     public static void addTo(LoggerContext context) {
         if (context.getTurboFilterList().stream().noneMatch(RatisLogFilter.class::isInstance)) {
             context.addTurboFilter(new RatisLogFilter());

@@ -20,17 +20,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A second signal ends the process at once. A read-only command has nothing to drain, so the JVM exits with its usual code for the signal.
  */
 public final class StopSignal {
-    /** A little less than services give a pool before they kill it. */
+    /** The graceful shutdown timeout; slightly less than service managers wait before they kill a pool. */
     private static final long DRAIN_SECONDS = 55;
 
-    /** The signals that mean it, with the exit code that a shell expects of them. */
+    /** The signals that request a stop, each with the exit code that a shell expects for it. */
     private static final Map<String, Integer> SIGNALS = Map.of("INT", 130, "TERM", 143);
 
     private final CompletableFuture<Void> requested = new CompletableFuture<>();
     private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     private volatile boolean onlyReads;
 
-    /** One that listens to the signals of this process, and does something last: what waits for Java's own end is not done. */
+    /**
+     * Creates a stop signal that is triggered by this process's signals.
+     *
+     * @param last the cleanup to run just before the JVM is halted, which skips the JVM's own exit actions
+     */
     public static StopSignal ofProcess(Runnable last) {
         StopSignal signal = new StopSignal();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> signal.drainAndHalt(last), "otedama-stop"));
@@ -38,7 +42,10 @@ public final class StopSignal {
         return signal;
     }
 
-    /** Java by itself ignores every signal after the first. Its class for them is no part of the platform, and may be missing. */
+    /**
+     * Installs handlers that halt the process on a second signal, which the JVM would otherwise ignore. Uses reflection
+     * because {@code sun.misc.Signal} is not a standard API and may be missing.
+     */
     private static void endAtTheSecond() {
         AtomicBoolean asked = new AtomicBoolean();
         try {
@@ -57,11 +64,11 @@ public final class StopSignal {
                         .invoke(null, signal.getConstructor(String.class).newInstance(one.getKey()), ours);
             }
         } catch (ReflectiveOperationException e) {
-            return; // then it waits until the first has done its work
+            return; // Without the handlers, a second signal is ignored and the graceful shutdown continues.
         }
     }
 
-    /** Asks the command to end. */
+    /** Requests the command to stop. */
     public void request() {
         requested.complete(null);
     }
@@ -70,12 +77,12 @@ public final class StopSignal {
         return requested.isDone();
     }
 
-    /** Completes when somebody asks the command to end. */
+    /** Returns a future that completes when a stop is requested. */
     public CompletableFuture<Void> requested() {
         return requested.copy();
     }
 
-    /** True as soon as somebody asks the command to end, false when nobody has within this time. */
+    /** Waits for a stop request. Returns true as soon as there is one, or false after the timeout. */
     public boolean isRequestedWithin(Duration time) throws InterruptedException {
         try {
             requested.get(time.toMillis(), TimeUnit.MILLISECONDS);
@@ -85,7 +92,10 @@ public final class StopSignal {
         }
     }
 
-    /** As {@link #isRequestedWithin}, for a caller to which an interrupt means the same; it stays interrupted. */
+    /**
+     * Like {@link #isRequestedWithin}, but treats an interrupt as a stop request and keeps the thread's interrupt flag
+     * set.
+     */
     public boolean endsWithin(Duration time) {
         try {
             return isRequestedWithin(time);
@@ -95,17 +105,20 @@ public final class StopSignal {
         }
     }
 
-    /** The command that begins now needs no time to end. */
+    /** Marks the command that is starting as read-only, so that it needs no graceful shutdown. */
     public void onlyReads() {
         onlyReads = true;
     }
 
-    /** The command has ended. */
+    /** Records the exit code of the finished command. */
     public void finished(int code) {
         exitCode.complete(code);
     }
 
-    /** Java would report the signal as exit code 143; a pool that drained has ended well. */
+    /**
+     * Waits for the command to finish, then halts the JVM with its exit code. The JVM would report the signal as exit
+     * code 143, although a pool that drained has stopped cleanly.
+     */
     private void drainAndHalt(Runnable last) {
         request();
         if (onlyReads && !exitCode.isDone()) {

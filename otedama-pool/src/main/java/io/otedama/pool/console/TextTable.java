@@ -11,9 +11,7 @@ public final class TextTable {
     private final String sides;
     private final List<List<String>> rows = new ArrayList<>();
 
-    /**
-     * @param heads of the columns; one that begins with {@code >} is aligned to the right
-     */
+    /** @param heads the column headings; a leading {@code >} aligns the column to the right */
     public TextTable(String... heads) {
         sides = Stream.of(heads).map(head -> head.startsWith(">") ? "r" : "l").collect(Collectors.joining());
         rows.add(Stream.of(heads).map(head -> head.replaceFirst("^>", "")).toList());
@@ -23,7 +21,7 @@ public final class TextTable {
         rows.add(Stream.of(cells).map(String::valueOf).toList());
     }
 
-    /** Without trailing spaces. */
+    /** Returns the formatted lines, without trailing spaces. */
     public List<String> lines() {
         return Columns.align(rows, sides);
     }

@@ -37,7 +37,10 @@ import picocli.CommandLine.Parameters;
 public final class BackupCommand extends DataCommand implements ReadingCommand {
     private static final String TARGET = "TARGET";
 
-    /** By name, wherever it lies: what a start makes again, what belongs to a process, and a key that is handed over once. */
+    /**
+     * File names that are never backed up, in any directory: files that a start recreates, files that belong to a
+     * running process, and the admin key that is handed over only once.
+     */
     private static final Pattern LEFT_OUT = Pattern.compile(
             "store(-.*)?\\.db.*|reserve|LOCK|.*\\.(locks?|new|part)|" + Pattern.quote(DataDirectory.FIRST_ADMIN_KEY));
 
@@ -77,7 +80,8 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
 
     private BackupFolder folder(Path data) throws IOException {
         if (key.isToBeMade()) {
-            var unused = new BackupFolder(new NioDisk(target)).newest(); // one that has a key stays with it
+            // Fails if the existing backup is encrypted, so that no new key is created for it.
+            var unused = new BackupFolder(new NioDisk(target)).newest();
             key.make(data, target, output());
         }
         return new BackupFolder(key.disk(target));
@@ -93,12 +97,13 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 before == null ? null : BackupFolder.journal(before));
         FileTree files = new FileTree(pool, copy, before);
         LongConsumer progress = progress(journal);
-        records.copyClosed(progress); // takes long the first time
+        records.copyClosed(progress); // This takes a long time on the first run.
         files.copy(name -> isBesideJournal(name) && !isDemoChain(name));
         if (journal.firstSequence() > 1) {
-            files.copyStores(); // what they know of deleted records is nowhere else
+            files.copyStores(); // The stores hold the only copy of the data from deleted journal records.
         }
-        records.copyAll(progress); // after the blocks: one whose file was gone is in the journal by now
+        // Copy the journal after the block files: a block whose file was already deleted is in the journal by now.
+        records.copyAll(progress);
         files.copy(BackupCommand::isDemoChain);
         try (JournalReader copied = JournalReader.open(BackupFolder.journal(copy))) {
             if (copied.lastSequence() != records.lastSequence()) {
@@ -110,7 +115,10 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         report("backup", Copied.of(records, files));
     }
 
-    /** Another pool's backup would be lost, and one that is ahead of a restored pool. */
+    /**
+     * Requires the journal to continue the previous backup. Otherwise this would overwrite another pool's backup, or
+     * one that is ahead of a restored pool.
+     */
     private void requireSame(JournalReader journal, @Nullable NioDisk before) {
         if (before == null) {
             return;
@@ -140,12 +148,15 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
     private static boolean isBesideJournal(Path name) {
         Path none = Path.of("");
         return !name.startsWith(DataDirectory.JOURNAL.in(none))
-                && !name.startsWith(DataDirectory.REPLICA.in(none)) // an old vote, given again, could cost shares
+                && !name.startsWith(DataDirectory.REPLICA.in(none)) // Restoring an old Raft vote could lose shares.
                 && !name.startsWith(DataDirectory.REQUESTS.in(none))
                 && !LEFT_OUT.matcher(name.getFileName().toString()).matches();
     }
 
-    /** It may be ahead of the ledger, like any chain, but never behind it. */
+    /**
+     * Returns whether a file belongs to the demo's chain. Like any chain, its copy may be ahead of the ledger but never
+     * behind it.
+     */
     private static boolean isDemoChain(Path name) {
         Path none = Path.of("");
         return name.startsWith(DataDirectory.CHAIN.in(none)) || name.startsWith(DataDirectory.MERGED_CHAIN.in(none));

@@ -38,16 +38,16 @@ final class BackupFolder {
     }
 
     /**
-     * The newest whole backup.
+     * Returns the newest complete backup.
      *
-     * @throws ConfigurationException when it is encrypted, and not with the key of this folder
+     * @throws ConfigurationException if it is encrypted and this folder does not have its key
      */
     Optional<NioDisk> newest() throws IOException {
         List<String> whole = whole();
         return whole.isEmpty() ? Optional.empty() : Optional.of(opened(disk.below(whole.get(whole.size() - 1))));
     }
 
-    /** The newest is last. */
+    /** Returns the names of the complete backups, oldest first. */
     private List<String> whole() throws IOException {
         return disk.list().stream()
                 .filter(name -> number(name) > 0)
@@ -55,13 +55,13 @@ final class BackupFolder {
                 .toList();
     }
 
-    /** 0 of what is no whole backup. */
+    /** Returns the number of a backup, or 0 if the name is not that of a complete backup. */
     private static int number(String file) {
         Matcher name = NAME.matcher(file);
         return name.matches() ? Integer.parseInt(name.group(1)) : 0;
     }
 
-    /** As it lies there: one from before there was a key is not encrypted. */
+    /** Opens a backup as it is stored: one that was made before there was a key is not encrypted. */
     private static NioDisk opened(NioDisk backup) throws IOException {
         NioDisk journal = journal(backup);
         Optional<String> any = journal.list().stream().findAny();
@@ -92,7 +92,7 @@ final class BackupFolder {
                 : !EncryptedDisk.isEncrypted(disk, file);
     }
 
-    /** The directory in which the next one is made; of one that was broken off only the journal is kept. */
+    /** Returns the directory for the next backup. If an interrupted backup is there, only its journal is kept. */
     NioDisk begin() throws IOException {
         List<String> whole = whole();
         int next = whole.isEmpty() ? 1 : number(whole.get(whole.size() - 1)) + 1;
@@ -112,7 +112,7 @@ final class BackupFolder {
         return unfinished;
     }
 
-    /** From now on the newest one is this, and the others go. */
+    /** Makes this backup the newest one, and deletes the older ones. */
     void finish(NioDisk unfinished) throws IOException {
         List<String> old = whole();
         String name = unfinished.path().getFileName().toString();
@@ -124,9 +124,9 @@ final class BackupFolder {
     }
 
     /**
-     * What somebody means who names a backup: the folder, or one data directory.
+     * Resolves the path that a user gave for a backup, which may be the backup folder or one data directory.
      *
-     * @throws ConfigurationException when there is none, or the key is not its
+     * @throws ConfigurationException if there is no backup, or the key does not match
      */
     static NioDisk named(NioDisk typed) throws IOException {
         NioDisk found = Files.isDirectory(DataDirectory.JOURNAL.in(typed.path()))

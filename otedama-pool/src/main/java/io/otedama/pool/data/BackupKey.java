@@ -39,7 +39,7 @@ final class BackupKey {
                     + " is not encrypted.")
     private @Nullable Path file;
 
-    /** A directory as the key says: encrypted when there is one. */
+    /** Opens a directory, with encryption if a key is configured. */
     NioDisk disk(Path directory) throws IOException {
         String text = file == null ? variable(System.getenv()) : read(file);
         return text == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> Hex.decode(text));
@@ -67,7 +67,7 @@ final class BackupKey {
                         + " names a file that does not exist, backup generates a key there");
     }
 
-    /** The key in the environment; null when there is none. */
+    /** Returns the key from the environment, or null if there is none. */
     static @Nullable String variable(Map<String, String> environment) {
         Section backup = EnvironmentSettings.section("backup.", Map.of(), environment, Set.of(), key -> key);
         String text = backup.text("key");
@@ -82,7 +82,10 @@ final class BackupKey {
         return file != null && Files.notExists(file);
     }
 
-    /** Makes the file. Lost together with the pool or found together with the backup it would be worth nothing. */
+    /**
+     * Creates the key file. It must be outside the data and backup directories, or it would be lost with the pool or
+     * exposed with the backup.
+     */
     void make(Path data, Path backups, CommandOutput output) throws IOException {
         Path key = Objects.requireNonNull(file);
         Path place = key.toAbsolutePath().normalize();

@@ -26,9 +26,9 @@ public final class CoinOption {
     private @Nullable String name;
 
     /**
-     * The coin that is named; the pool's own when none is.
+     * Returns the selected coin, or the primary coin if the option is not set.
      *
-     * @throws ConfigurationException when the pool has no such coin, naming those that it has
+     * @throws ConfigurationException if the pool has no such coin; the message lists its coins
      */
     public OfflineCoin find(JournalSource journal, LedgerStore snapshots) {
         String typed = name;
@@ -39,7 +39,7 @@ public final class CoinOption {
         List<OfflineCoin> coins = OfflineCoin.ofPool(journal, snapshots, strange::add);
         for (OfflineCoin coin : coins) {
             Optional<Network> chain = coin.network(journal, snapshots);
-            // the pool's own has the name of its chain only
+            // The primary coin knows only its chain name, so take the ticker from the chain definition.
             boolean isMeant = chain.map(OfflineCoin::of).orElse(coin).isCalled(typed) || coin.isCalled(typed);
             if (isMeant && !typed.isEmpty()) {
                 return chain.map(known -> coin).orElseThrow(() -> undefined(coin.chain()));
@@ -59,7 +59,7 @@ public final class CoinOption {
                         : "Use one of " + String.join(", ", others) + ", or leave it out for the pool's own coin");
     }
 
-    /** Its chain, for a command that writes to its books. */
+    /** Returns the selected coin's chain, for a command that writes to its ledger. */
     public Network chain(JournalSource journal, LedgerStore snapshots) {
         return find(journal, snapshots).requireNetwork(journal, snapshots);
     }

@@ -17,9 +17,9 @@ abstract class DataCommand extends DirectoryCommand {
     }
 
     /**
-     * Does the work and returns the exit code.
+     * Runs the command on the opened journal and returns the exit code.
      *
-     * @throws JournalException when something cannot be read
+     * @throws JournalException if the journal cannot be read
      */
     protected abstract int read(JournalReader journal);
 }

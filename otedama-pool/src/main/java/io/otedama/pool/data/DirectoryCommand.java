@@ -36,31 +36,31 @@ public abstract class DirectoryCommand extends PoolCommand {
         }
     }
 
-    /** The data directory. */
+    /** Returns the data directory. */
     protected final Path data() {
         return location.data();
     }
 
-    /** The settings of the pool. */
+    /** Returns the options that locate the pool's settings and data directory. */
     protected final PoolLocation location() {
         return location;
     }
 
-    /** True when the result is for machines. */
+    /** Returns whether {@code --json} was given. */
     protected final boolean isJson() {
         return json;
     }
 
-    /** True while a pool runs in this data directory. */
+    /** Returns whether a pool is running in this data directory. */
     protected final boolean isInUse() {
         return FileJournal.isInUse(DataDirectory.JOURNAL.in(data()));
     }
 
     /**
-     * What a running pool writes, no command writes beside it.
+     * Requires the pool to be stopped, because a command must not write to files that a running pool is writing.
      *
-     * @param instead what to do about the running pool
-     * @throws JournalException when a pool runs there
+     * @param instead what the user should do about the running pool
+     * @throws JournalException if a pool is running in the data directory
      */
     protected final void requireStopped(String instead) {
         if (isInUse()) {
@@ -68,25 +68,25 @@ public abstract class DirectoryCommand extends PoolCommand {
         }
     }
 
-    /** The snapshots beside the journal; there may be none. */
+    /** Opens the ledger snapshots in the data directory; there may be none. */
     protected final LedgerStore snapshots() {
         return FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data()));
     }
 
-    /** Shows how far a reading of this journal is. */
+    /** Returns a progress bar for replaying this journal. */
     protected final LongConsumer progress(JournalReader journal) {
         return new ReplayProgress(output(), journal.lastSequence());
     }
 
-    /** One line {@code head: a=1 b=2} of a record or a map; for machines the object itself. */
+    /** Prints a record or map as one line, {@code head: a=1 b=2}, or as a JSON object with {@code --json}. */
     protected final void report(String head, Object fields) {
         output().contract(json ? Json.line(fields) : head + ": " + Json.pairs(fields));
     }
 
     /**
-     * Does the work and returns the exit code.
+     * Runs the command and returns the exit code.
      *
-     * @throws JournalException when something cannot be read, or a pool runs there that must not
+     * @throws JournalException if the journal cannot be read, or a pool is running that has to be stopped first
      */
     protected abstract int run();
 }

@@ -36,8 +36,8 @@ final class FileTree extends SimpleFileVisitor<Path> {
     private long bytes;
 
     /**
-     * @param to a directory that exists
-     * @param earlier null when there is none
+     * @param to the target directory, which must exist
+     * @param earlier a previous copy to hard-link from; null if there is none
      */
     FileTree(NioDisk from, NioDisk to, @Nullable NioDisk earlier) {
         this.from = from;
@@ -46,7 +46,9 @@ final class FileTree extends SimpleFileVisitor<Path> {
     }
 
     /**
-     * @param which of the files and directories, by their path below the first one
+     * Copies the selected files.
+     *
+     * @param which selects files and directories by their path relative to the source directory
      */
     void copy(Predicate<Path> which) throws IOException {
         wanted = which;
@@ -87,7 +89,7 @@ final class FileTree extends SimpleFileVisitor<Path> {
         try (JournalFile content = known.open(file, false)) {
             size = content.size();
         } catch (IOException e) {
-            return false; // it is damaged
+            return false; // The earlier copy is damaged, so copy the file again.
         }
         return size == attributes.size()
                 && micros(Files.getLastModifiedTime(known.path().resolve(file)))
@@ -100,7 +102,7 @@ final class FileTree extends SimpleFileVisitor<Path> {
         return parent == null ? root : root.below(parent.toString());
     }
 
-    /** Java copies no more of the time. */
+    /** Truncates a file time to microseconds, the precision that Java preserves when it copies a file. */
     private static long micros(FileTime time) {
         return time.to(TimeUnit.MICROSECONDS);
     }
@@ -122,7 +124,10 @@ final class FileTree extends SimpleFileVisitor<Path> {
         }
     }
 
-    /** Copies the query stores, which a pool may be writing to. What is to be encrypted never lies on the other disk as it is. */
+    /**
+     * Copies the query stores, which a pool may be writing to. For an encrypted target the temporary copy is made in
+     * the source directory, so that plaintext never reaches the target disk.
+     */
     void copyStores() throws IOException {
         try (DirectoryStream<Path> stores = Files.newDirectoryStream(from.path(), "store*.db")) {
             for (Path store : stores) {
@@ -151,12 +156,12 @@ final class FileTree extends SimpleFileVisitor<Path> {
         throw e;
     }
 
-    /** So many were copied, not linked. */
+    /** Returns the number of files that were copied rather than linked. */
     int files() {
         return files;
     }
 
-    /** Of the files that were copied. */
+    /** Returns the total size of the copied files. */
     long bytes() {
         return bytes;
     }

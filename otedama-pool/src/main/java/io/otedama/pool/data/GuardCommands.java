@@ -47,10 +47,13 @@ public final class GuardCommands extends CommandGroup {
             }
         }
 
-        /** Does the work and returns the exit code. */
+        /** Runs the command on the saved guard records and returns the exit code. */
         protected abstract int read(JournalReader journal, List<GuardRecord> records);
 
-        /** A worker, alone or behind its address, as the pool knows it, from any spelling that a login takes. */
+        /**
+         * Returns the canonical name of a worker, with or without its IP address in front, from any spelling that a
+         * login accepts.
+         */
         protected final String spelled(String subject, JournalReader journal) {
             return OfflineCoin.OWN
                     .network(journal, snapshots())
@@ -58,14 +61,14 @@ public final class GuardCommands extends CommandGroup {
                     .orElse(subject);
         }
 
-        /** What is on disk is up to some seconds older than what the running pool knows. */
+        /** Warns if a pool is running, because the saved records may be a few seconds behind it. */
         protected final void noteIfInUse() {
             if (isInUse()) {
                 output().note("a pool runs in this directory: this data may be a few seconds old");
             }
         }
 
-        /** The guard as it was when it wrote that. */
+        /** Restores a guard from its saved records. */
         static Guard guard(List<GuardRecord> records) {
             Guard guard = new Guard(GuardConfig.defaults(), PoolClock.system(), new InMemoryMetrics(), event -> {});
             guard.restore(records);

@@ -24,10 +24,10 @@ import picocli.CommandLine.Command;
         description = "Reads the whole journal and shows its segments, its records by type, and damage.",
         footer = {"", "Exit code 0 when everything can be read, 2 when something cannot."})
 public final class JournalInspectCommand extends DataCommand implements ReadingCommand {
-    /** Records by type. */
+    /** The number of records of each type. */
     private final Map<String, Long> counts = new TreeMap<>();
 
-    /** The first of each damaged segment; the records behind it in that segment are not counted. */
+    /** The first error in each damaged segment; the records after it in that segment are not counted. */
     private final List<JournalDamagedException> damage = new ArrayList<>();
 
     @Override
@@ -87,7 +87,7 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
         return DataDirectory.JOURNAL.in(data());
     }
 
-    /** Reads every record once. */
+    /** Reads every record once, counting records by type and collecting errors. */
     private void count(JournalReader journal, List<JournalSegment> segments) {
         boolean endIsKnown = true;
         try {

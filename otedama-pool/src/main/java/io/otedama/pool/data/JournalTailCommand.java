@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
                     + " only the last 8 digits of the hash may remain."
         })
 public final class JournalTailCommand extends DataCommand {
-    /** Records shown unless told where to begin. */
+    /** The number of records shown without {@code --from}. */
     private static final long DEFAULT_RECORDS = 10;
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -85,7 +85,7 @@ public final class JournalTailCommand extends DataCommand {
                         .collect(Collectors.joining(" "));
     }
 
-    /** A text that spaces do not tear apart. */
+    /** Quotes a value if it is empty or contains a space, a quote or a control character. */
     private static String plain(String value) {
         boolean simple = !value.isEmpty() && value.chars().noneMatch(c -> c == ' ' || c == '"' || c < ' ');
         return simple ? value : '"' + value.replace("\"", "\\\"") + '"';

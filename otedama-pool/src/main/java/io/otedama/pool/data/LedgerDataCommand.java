@@ -34,30 +34,30 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
         }
     }
 
-    /** The current ledger. */
+    /** Returns the current ledger of the selected coin. */
     protected final OfflineLedger books(JournalReader journal) {
         return OfflineLedger.latest(
                 coin.journal(journal), coin.snapshots(snapshots()), progress(journal), output()::note);
     }
 
-    /** Answers about {@link #coin}; returns the exit code. */
+    /** Runs the command for {@link #coin} and returns the exit code. */
     protected abstract int ask(JournalReader journal);
 
     /**
-     * The journal contradicts itself; returns the exit code.
+     * Reports that the journal is inconsistent, and returns the exit code.
      *
-     * @param difference the first one
+     * @param difference the first difference found
      */
     protected int differs(String difference) {
         return fail(ExitCode.DIFFERS, "the ledger differs: " + difference);
     }
 
-    /** Whose books they are. */
+    /** Returns the selected coin. */
     protected final OfflineCoin coin() {
         return coin;
     }
 
-    /** The account that somebody means, in any spelling that a login takes. */
+    /** Returns the canonical account name for any spelling that a login accepts. */
     protected final String account(OfflineLedger ledger, String typed) {
         return ledger.balance(typed).isPresent()
                 ? typed
@@ -71,9 +71,10 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
         return CoinUnit.of(coin.network(ledger));
     }
 
-    /** What amounts are counted in, in the words that scripts were promised. */
+    /** Returns the name of the base unit. Scripts rely on this exact wording. */
     protected final String unit(OfflineLedger ledger) {
-        if (!coin.isOwn()) { // promised: "unit" of --json has one form for the own coin, another with --coin
+        // For compatibility, the "unit" field of --json has one form for the primary coin and another with --coin.
+        if (!coin.isOwn()) {
 
             return "base unit of " + coin.chain();
         }

@@ -80,7 +80,7 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
         return ExitCode.OK;
     }
 
-    /** Returns false if the argument names no upstream payment. */
+    /** Explains an upstream payment. Returns false if the argument does not identify one. */
     private boolean explainReceipt(JournalReader journal, OfflineLedger ledger) {
         Hash256 txid = Calls.parsed(() -> Hash256.ofDisplay(block)).orElse(null);
         Network chain = coin().network(ledger).orElse(null);

@@ -97,7 +97,10 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         }
     }
 
-    /** The query store saves a replay of the whole journal, and still has the lines of deleted records. */
+    /**
+     * Reads the statement from the query store if possible. That avoids replaying the whole journal, and the store
+     * still has the lines of deleted records.
+     */
     private Optional<Statement> stored(JournalReader journal, long sequence, String account, long start, long end) {
         CoinStore copy = store.in(location()).ofCoin(coin());
         try {
@@ -113,7 +116,10 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         }
     }
 
-    /** The store of a running pool is always a moment behind or ahead of what this command has read. */
+    /**
+     * Returns whether the store is up to date. The store of a running pool is always slightly behind or ahead of what
+     * this command has read, which is tolerated.
+     */
     private boolean isCurrent(long stored, long read) {
         return stored == read || (isInUse() && read - stored < StoreProjector.MAX_BATCH_RECORDS);
     }

@@ -59,7 +59,10 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         return ExitCode.OK;
     }
 
-    /** The ledger's figures are useful without the wallet's, so a wallet that cannot be asked is only reported. */
+    /**
+     * Returns the wallet's funds, or null if they are unknown. An unreachable wallet only causes a message, because the
+     * ledger's figures are useful without it.
+     */
     private @Nullable Long funds(OfflineCoin coin, Network chain, JournalReader journal) {
         Wallet wallet = null;
         try {

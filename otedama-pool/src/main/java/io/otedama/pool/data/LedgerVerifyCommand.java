@@ -50,7 +50,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     private final Set<String> notes = new HashSet<>();
     private boolean isIncomplete;
 
-    /** Books of several coins have the same to say of their snapshots. */
+    /** Prints a message once; the ledgers of several coins produce the same messages about their snapshots. */
     private void note(String text) {
         if (notes.add(text)) {
             output().note(text);
@@ -64,7 +64,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         return CoinVerdict.of(done, store);
     }
 
-    /** Null without a store, or when it cannot be compared. */
+    /** Reads the coin's query store; null if there is none or it cannot be compared. */
     private @Nullable StoreAudit readStore(OfflineCoin coin, JournalReader journal) {
         try {
             CoinStore store = option.in(location()).ofCoin(coin);
@@ -93,7 +93,10 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         return difference == null ? show(first, journal) : differs(difference);
     }
 
-    /** Scripts were promised a line "ledger:" for the coin that is asked about, and "merged:" for each that its journal wraps. */
+    /**
+     * Prints the results. Scripts rely on one "ledger:" line for the selected coin, and one "merged:" line for each
+     * merge-mined coin in its journal.
+     */
     private int show(CoinVerdict first, JournalReader journal) {
         Map<String, CoinVerdict> merged = merged(journal);
         if (isJson()) {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The {@code ledger withdraw} command: books money that the operator took out of the pool's wallet. */
+/** The {@code ledger withdraw} command: records money that the operator took out of the pool's wallet. */
 @Command(
         name = "withdraw",
         description = "Records in the ledger that you took money out of the pool's wallet. It does not send a"

@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
                     + " interrupted, 2 if the backup cannot be read or the directory is in use."
         })
 public final class RestoreCommand extends PoolCommand implements ReadingCommand {
-    /** What the journal is called until it is whole; without it a start would begin new books. */
+    /**
+     * The name of the journal directory until the restore is complete. A pool started without a journal would create a
+     * new, empty ledger.
+     */
     private static final String UNFINISHED = "journal.new";
 
     @Parameters(index = "0", paramLabel = "BACKUP", description = "The target directory of the backup command.")

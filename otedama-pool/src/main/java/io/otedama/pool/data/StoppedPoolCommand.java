@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 
 /** The base of commands that append to the journal of a stopped pool, for one of its coins. */
 public abstract class StoppedPoolCommand extends DirectoryCommand {
-    /** Whose books are meant. */
+    /** Selects the coin whose ledger the command writes to. */
     @Mixin
     protected final CoinOption coin = new CoinOption();
 
@@ -26,11 +26,11 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
         }
     }
 
-    /** What to do while a pool runs there. */
+    /** Returns what the user should do if a pool is running in the data directory. */
     protected String instead() {
         return "stop that pool first";
     }
 
-    /** Does the work and returns the exit code. */
+    /** Runs the command on the writable journal and returns the exit code. */
     protected abstract int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress);
 }

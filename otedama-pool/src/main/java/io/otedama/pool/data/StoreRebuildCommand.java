@@ -39,7 +39,7 @@ public final class StoreRebuildCommand extends DataCommand {
         return ExitCode.OK;
     }
 
-    /** Returns the last record in it. */
+    /** Rebuilds one coin's store, and returns the sequence of the last record in it. */
     private long rebuild(JournalReader journal, OfflineCoin coin, CoinStore pool) {
         try (QueryStore store = pool.ofCoin(coin).open()) {
             StoreProjector.rebuild(coin.journal(journal), store, progress(journal));

@@ -31,19 +31,19 @@ import org.slf4j.LoggerFactory;
 final class Demo extends DemoRun {
     private static final Logger LOG = LoggerFactory.getLogger(Demo.class);
 
-    /** A block should be visible, and three of them should not bore. */
+    /** The target block interval: slow enough to watch each block, and fast enough that three do not take long. */
     private static final long MILLIS_PER_BLOCK = 1_200;
 
     private static final Duration SETTLE = Duration.ofSeconds(20);
 
-    /** The merge-mined chain: Namecoin's chain beside Bitcoin's, Dogecoin's beside Litecoin's. */
+    /** The merge-mined chains: Namecoin with Bitcoin, and Dogecoin with Litecoin. */
     private static final List<String> MERGED = List.of("namecoin-regtest", "dogecoin-regtest");
 
     Demo(DemoSettings settings, CommandOutput output, StopSignal stop) {
         super(settings, MILLIS_PER_BLOCK, output, stop);
     }
 
-    /** Returns the exit code. */
+    /** Runs the demo and returns the exit code. */
     int run() {
         DemoChainParameters terms = terms(settings.pool().data(), settings.miners());
         try (DemoChain chain = new DemoChain(settings, terms, gate);
@@ -79,7 +79,7 @@ final class Demo extends DemoRun {
         }
     }
 
-    /** A second chain, as hard as the first. */
+    /** Opens the merge-mined chain, with the same difficulty as the primary chain. */
     private DemoDaemon openMerged(DemoChainParameters terms) {
         Network coin = MERGED.stream()
                 .map(name -> Network.named(name).orElseThrow())
@@ -91,13 +91,13 @@ final class Demo extends DemoRun {
                 coin, settings.algorithm(), terms, settings.pool().data(), 0);
     }
 
-    /** As {@code pool.yaml} would say it. */
+    /** Returns the merged-mining settings that {@code pool.yaml} would contain for this chain. */
     private static MergedSettings settingsOf(DemoDaemon coin) {
         Network network = coin.server().chain().network();
         return new MergedSettings("merged", network, List.of(coin.endpoint()), coin.newAddress(), coin.wallet());
     }
 
-    /** Mines to the end and returns the pool's last numbers, or null when the pool failed. */
+    /** Mines until the demo ends, and returns the pool's final snapshot, or null if the pool failed. */
     private @Nullable PoolSnapshot mine(PoolRun run, DemoChain chain, String ticker) {
         try (DemoMiners miners = new DemoMiners(gate, settings, ticker, run.server())) {
             miners.start();
@@ -118,7 +118,10 @@ final class Demo extends DemoRun {
         }
     }
 
-    /** The pool hears of its last block a moment after the chain has taken it. */
+    /**
+     * Waits until the pool has recorded its last block, which happens shortly after the chain accepts it, and returns a
+     * snapshot.
+     */
     private @Nullable PoolSnapshot settle(Pool pool, DemoChain chain) {
         if (pool.state() != PoolState.RUNNING) {
             return null;
@@ -132,7 +135,7 @@ final class Demo extends DemoRun {
         return pool.snapshot();
     }
 
-    /** For a person. */
+    /** Prints the summary table for the user. */
     private void table(PoolSnapshot pool, DemoChain chain) {
         TextTable table = new TextTable("worker", ">accepted", ">rejected", ">hashrate");
         for (WorkerSnapshot worker : pool.workers()) {

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 public final class DemoChain implements AutoCloseable {
     public static final String BITCOIN_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    /** Accounts of the miners where user names are addresses; good on every regtest chain. */
+    /** The miners' accounts when user names are addresses; valid on every regtest chain. */
     public static final List<String> ACCOUNTS =
             List.of("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn", "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r");
 
@@ -28,10 +28,10 @@ public final class DemoChain implements AutoCloseable {
     final DemoDaemon daemon;
     final RegtestChain chain;
 
-    /** The pool's. */
+    /** The pool's address. */
     final String address;
 
-    /** Completes when the chain has taken as many blocks as it should. */
+    /** Completes when the chain has accepted the requested number of blocks. */
     final CompletableFuture<Void> reached = new CompletableFuture<>();
 
     private final int goal;
@@ -43,9 +43,9 @@ public final class DemoChain implements AutoCloseable {
     private long paid;
 
     /**
-     * A new chain, or the one in the data directory. The gate closes after as many blocks as the settings say.
+     * Creates a chain, or opens the one in the data directory. The gate closes after the configured number of blocks.
      *
-     * @throws ConfigurationException when the directory holds another chain, is in use, or cannot be used
+     * @throws ConfigurationException if the directory holds another chain, is in use, or cannot be used
      */
     DemoChain(DemoSettings settings, DemoChainParameters terms, MiningGate gate) {
         Network network = network(settings.algorithm());
@@ -60,7 +60,7 @@ public final class DemoChain implements AutoCloseable {
         this.address = settings.pool().payout() == null ? foreign : SafeClose.onFailure(daemon, daemon::newAddress);
     }
 
-    /** Any other algorithm than Litecoin's mines a chain like Bitcoin's. */
+    /** Returns Litecoin's regtest network for its algorithm, and a Bitcoin-like one for any other. */
     private static Network network(ProofOfWork algorithm) {
         Network like = Network.BITCOIN_REGTEST;
         return algorithm.name().equals(Network.LITECOIN_REGTEST.algorithm())
@@ -83,22 +83,25 @@ public final class DemoChain implements AutoCloseable {
         }
     }
 
-    /** Blocks of the pool that the chain took since it was opened. */
+    /** Returns the number of the pool's blocks that the chain has accepted since it was opened. */
     synchronized int blocks() {
         return blocks;
     }
 
-    /** What they pay, to the pool or to miners themselves; base units. */
+    /** Returns the total reward of those blocks in base units, whether paid to the pool or directly to miners. */
     synchronized long paid() {
         return paid;
     }
 
-    /** The same for all blocks of the chain, earlier runs included. */
+    /** Returns the total reward of all blocks in the chain, including earlier runs. */
     synchronized long paidEver() {
         return paidBefore + paid;
     }
 
-    /** What the blocks of the best chain pay, above one height up to another. */
+    /**
+     * Returns the total reward of the best chain's blocks from height {@code afterHeight} (exclusive) to
+     * {@code lastHeight} (inclusive).
+     */
     long paidBetween(int below, int last) {
         return IntStream.rangeClosed(below + 1, last)
                 .mapToObj(height -> chain.blockAt(height).orElseThrow())

@@ -28,12 +28,12 @@ public record DemoChainParameters(int bits, int maturity) {
     private static final String MATURITY = "maturity";
 
     /**
-     * Those of the chain in a data directory, else new ones, which are kept there.
+     * Loads the parameters of the chain in a data directory, or creates new ones and saves them there.
      *
-     * @param data null: nothing is kept
-     * @param maturity as the user wants it; null: as it is, else as on a real chain
-     * @param newBits how hard blocks of a new chain are; asked only for such
-     * @throws ConfigurationException when the directory cannot be used
+     * @param data null to save nothing
+     * @param maturity the user's choice; null for the saved value or, for a new chain, that of a real chain
+     * @param newBits supplies the target of a new chain; not called for an existing one
+     * @throws ConfigurationException if the directory cannot be used
      */
     public static DemoChainParameters of(@Nullable Path data, @Nullable Integer maturity, IntSupplier newBits) {
         int wanted = maturity == null ? Network.COINBASE_MATURITY : maturity;

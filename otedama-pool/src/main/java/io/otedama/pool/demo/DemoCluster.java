@@ -39,16 +39,14 @@ final class DemoCluster extends DemoRun {
     private long accepted;
     private long rejected;
 
-    /**
-     * @param payout as the user wrote it
-     */
+    /** @param payout the payout scheme as the user wrote it */
     DemoCluster(DemoSettings settings, int count, @Nullable String payout, CommandOutput output, StopSignal stop) {
         super(settings, MILLIS_PER_BLOCK, output, stop);
         this.count = count;
         this.payout = payout;
     }
 
-    /** Returns the exit code. */
+    /** Runs the demo and returns the exit code. */
     int run() {
         return inTemporaryDirectory(this::run);
     }
@@ -103,7 +101,7 @@ final class DemoCluster extends DemoRun {
         output.contract("member " + member.name() + ": process=" + process);
     }
 
-    /** Threads of the members. */
+    /** Handles a line of a node's standard output. Called on that node's reader thread. */
     private void onLine(DemoClusterNode member, String line) {
         if (line.startsWith(DemoClusterNode.STRATUM)) {
             leader = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM.length()));

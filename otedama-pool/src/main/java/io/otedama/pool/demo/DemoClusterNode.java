@@ -24,14 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /** One cluster node of a demo or drill, running as a child process. One thread starts and stops it. */
 public final class DemoClusterNode {
-    /** How the lines begin by which a member says where it listens. */
+    /** The prefixes of the lines in which a node reports its listen addresses. */
     public static final String STRATUM = "stratum: listening on ";
 
     public static final String HTTP = "http: listening on ";
 
     private static final long END_S = 20;
 
-    /** So often a member may fail without having served miners in between. */
+    /**
+     * The number of failures after which a node is no longer restarted. The count is reset whenever it starts serving
+     * miners.
+     */
     private static final int MAX_FAILURES = 3;
 
     private static final int LAST_LINES = 5;
@@ -52,12 +55,13 @@ public final class DemoClusterNode {
     }
 
     /**
-     * Makes the machines of a new pool. None runs yet.
+     * Creates the nodes of a new cluster without starting them.
      *
-     * @param home gets a directory, a settings file and a log of each
-     * @param hosts by name: where the others reach it
-     * @param settings by place, from 0: what its {@code pool.yaml} says beside {@code data} and {@code replica}
-     * @param listener told each line of a member's standard output, on a thread of the member
+     * @param home the directory for each node's data directory, settings file and log
+     * @param hosts maps a node's name to the host at which the others reach it
+     * @param settings maps a node's index, from 0, to the text of its {@code pool.yaml} apart from {@code data} and
+     *     {@code replica}
+     * @param listener receives each line of a node's standard output, on that node's reader thread
      */
     public static List<DemoClusterNode> group(
             Path home,
@@ -90,24 +94,26 @@ public final class DemoClusterNode {
         return name;
     }
 
-    /** At which the other members reach it. */
+    /** Returns the port at which the other nodes reach this one. */
     public int port() {
         return port;
     }
 
-    /** Its data directory. */
+    /** Returns the node's data directory. */
     public Path data() {
         return settings.resolveSibling(name);
     }
 
     /**
-     * @param options of its Java
-     * @return the number of its process
+     * Starts the node's process.
+     *
+     * @param options JVM options
+     * @return the process ID
      */
     public long start(String... options) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", // several members start on the processors of one machine
+                "-XX:TieredStopAtLevel=1", // Several nodes start at once and share the CPUs of one host.
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
                 "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
         command.addAll(List.of(options));
@@ -133,9 +139,9 @@ public final class DemoClusterNode {
     }
 
     /**
-     * Starts one whose process has ended. One that was killed or stopped always comes back.
+     * Restarts a node whose process has exited. A node that was killed or stopped is always restarted.
      *
-     * @throws PoolException with the end of its log, when it refuses its settings or fails again and again
+     * @throws PoolException with the end of its log, if it rejects its settings or fails repeatedly
      */
     long restart() throws IOException {
         int code = Objects.requireNonNull(process).exitValue();
@@ -164,7 +170,7 @@ public final class DemoClusterNode {
                 listener.accept(this, line);
             }
         } catch (IOException e) {
-            return; // it has ended
+            return; // The process has exited.
         }
     }
 
@@ -172,20 +178,21 @@ public final class DemoClusterNode {
         return process != null && process.isAlive();
     }
 
-    /** Returns when its process is gone, and all that it has said was told. */
+    /** Kills the process, and returns once it has exited and all its output has reached the listener. */
     public void kill() {
         if (process != null && reader != null) {
-            process.toHandle().destroyForcibly(); // the process itself would close what is being read
+            // Process.destroyForcibly would also close the stream that is being read.
+            process.toHandle().destroyForcibly();
             process.onExit().join();
             Threads.awaitEnd(reader);
         }
     }
 
     /**
-     * Sends its process a signal.
+     * Sends a signal to the process.
      *
-     * @param signal such as {@code STOP}, which Java itself cannot send
-     * @throws PoolException when this system has no signals
+     * @param signal a signal name such as {@code STOP}, which Java itself cannot send
+     * @throws PoolException if the signal cannot be sent, as on a system without signals
      */
     public void signal(String signal) {
         try {
@@ -203,7 +210,7 @@ public final class DemoClusterNode {
         }
     }
 
-    /** Asks it to end; {@link #awaitEnd} waits. */
+    /** Requests the process to stop; {@link #awaitEnd} waits for it. */
     void end() {
         if (process != null) {
             process.toHandle().destroy();

@@ -139,7 +139,9 @@ public final class DemoCommand extends PoolCommand {
         return new DemoSettings(pool, miners, maturity, merged, blocks == null ? 0 : blocks, 0);
     }
 
-    /** As a settings file would say it. The chain that it names is made later. */
+    /**
+     * Returns the options as a settings document. The node URL is a placeholder, because the chain is created later.
+     */
     private Map<String, Object> document() {
         Map<String, Object> document = options.options();
         document.put("nodes", "http://demo:demo@127.0.0.1:1");

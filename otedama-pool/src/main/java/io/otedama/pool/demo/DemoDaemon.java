@@ -37,12 +37,12 @@ public final class DemoDaemon implements AutoCloseable {
     }
 
     /**
-     * A new chain, or the one in the data directory. A network with an id for merged mining is the one that is
-     * merge-mined.
+     * Creates a chain, or opens the one in the data directory. A network with a merged-mining chain ID is opened as the
+     * merge-mined chain.
      *
-     * @param data null: nothing is kept
-     * @param number of the pool, from 0; each has a wallet of its own
-     * @throws ConfigurationException when the directory holds another chain, is in use, or cannot be used
+     * @param data null to save nothing
+     * @param number the pool's index, from 0; each pool has its own wallet
+     * @throws ConfigurationException if the directory holds another chain, is in use, or cannot be used
      */
     static DemoDaemon open(
             Network network, ProofOfWork algorithm, DemoChainParameters terms, @Nullable Path data, int number) {
@@ -65,16 +65,16 @@ public final class DemoDaemon implements AutoCloseable {
         }
     }
 
-    /** True when the directory is a demo's. */
+    /** Returns whether the data directory belongs to a demo. */
     public static boolean isIn(Path data) {
         return Files.exists(DataDirectory.CHAIN_TERMS.in(data)) && Files.isDirectory(DataDirectory.CHAIN.in(data));
     }
 
     /**
-     * The chain of a demo that does not run, served once more so that its wallet can be used.
+     * Serves the chain of a stopped demo again, so that its wallet can be used.
      *
-     * @param network of the demo's own chain, or of the one that it mines along
-     * @throws ConfigurationException when the chain is in use or cannot be used
+     * @param network the demo's primary chain or its merge-mined chain
+     * @throws ConfigurationException if the chain is in use or cannot be used
      */
     public static DemoDaemon ofStopped(Path data, Network network) {
         DemoChainParameters terms = DemoChainParameters.of(data, null, () -> {
@@ -83,7 +83,7 @@ public final class DemoDaemon implements AutoCloseable {
         return open(network, ProofOfWorks.byName(network.algorithm()), terms, data, 0);
     }
 
-    /** Real chains let nobody wait for a demo. */
+    /** Returns the network with another coinbase maturity, because a real chain's is too long for a demo. */
     public static Network withMaturity(Network coin, int maturity) {
         return like(
                 coin,
@@ -92,7 +92,7 @@ public final class DemoDaemon implements AutoCloseable {
                 coin.rules().withMaturity(maturity));
     }
 
-    /** A network with the name, block 0 and addresses of another. */
+    /** Returns a network with the name, genesis block and address formats of another. */
     public static Network like(Network other, String algorithm, int halvingInterval, ChainRules rules) {
         return new Network(
                 other.name(),
@@ -106,7 +106,7 @@ public final class DemoDaemon implements AutoCloseable {
                 rules);
     }
 
-    /** The demo pays soon and often: a person watches. */
+    /** Returns the policy with short intervals and one confirmation, so that the user sees payouts quickly. */
     public static PaymentPolicy soon(PaymentPolicy usual) {
         return usual.withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1)).withConfirmations(1);
     }
@@ -115,12 +115,12 @@ public final class DemoDaemon implements AutoCloseable {
         return NodeEndpoint.parse(server.url());
     }
 
-    /** Out of which the demo pays its miners. */
+    /** Returns the wallet from which the demo pays its miners. */
     PayingWallet wallet() {
         return new PayingWallet(endpoint(), soon(PaymentPolicy.defaults()));
     }
 
-    /** Of that wallet. */
+    /** Returns a new address of the demo's wallet. */
     public String newAddress() {
         try (JsonRpcClient wallet = new JsonRpcClient(endpoint(), RpcLimits.DEFAULT)) {
             return wallet.call("getnewaddress").textValue();

@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
  * </pre>
  */
 final class DemoFederation extends DemoRun {
-    /** Each has a page, a chain and threads of its own. */
+    /** The maximum number of pools. Each has its own dashboard, chain and threads. */
     static final int MAX_POOLS = 8;
 
-    /** Twice as long as with one pool: chains should be equal most of the time. */
+    /** Twice the block interval of a single pool, so that the chains are in sync most of the time. */
     private static final long MILLIS_PER_BLOCK = 2_400;
 
     private static final Duration SETTLE = Duration.ofSeconds(3);
@@ -49,7 +49,7 @@ final class DemoFederation extends DemoRun {
         this.count = count;
     }
 
-    /** Returns the exit code. */
+    /** Runs the demo and returns the exit code. */
     int run() {
         PoolLogName.begin();
         Path data = settings.pool().data();
@@ -74,7 +74,10 @@ final class DemoFederation extends DemoRun {
         return pools.stream().mapToInt(pool -> pool.run().exitCode()).max().orElse(ExitCode.OK);
     }
 
-    /** Blocks of one chain are good on another when both have the same terms. */
+    /**
+     * Returns a pool's chain parameters. They must match the other pools', or its blocks would be invalid on their
+     * chains.
+     */
     private DemoChainParameters termsOf(int place, DemoChainParameters common) {
         DemoChainParameters terms =
                 DemoChainParameters.of(settings.forPool(place).pool().data(), settings.maturity(), common::bits);
@@ -111,7 +114,10 @@ final class DemoFederation extends DemoRun {
                 && pools.stream().allMatch(pool -> pool.chain.height() >= first + settings.blocks());
     }
 
-    /** Two blocks that were found at once leave chains that differ until the next one: then it goes on. */
+    /**
+     * Pauses mining and returns whether the chains converge. Two blocks found at the same time leave them different
+     * until the next block, so in that case mining resumes.
+     */
     private boolean isSettled() {
         gate.close();
         boolean settled =

@@ -28,7 +28,7 @@ final class DemoMiners implements AutoCloseable {
     private final List<ReconnectingClient<?, ?>> clients = new ArrayList<>();
     private final List<CpuMiner> miners = new ArrayList<>();
 
-    /** Miners of a pool in this process. */
+    /** Creates miners for a pool in this process. */
     DemoMiners(ProofOfWork algorithm, DemoSettings settings, String ticker, StratumServer server) {
         this(
                 algorithm,
@@ -39,8 +39,8 @@ final class DemoMiners implements AutoCloseable {
     }
 
     /**
-     * @param ticker of a merge-mined coin, on which they have the same addresses; empty: none is
-     * @param v2 null: all speak Stratum V1
+     * @param ticker a merge-mined coin on which the miners use the same addresses; empty if there is none
+     * @param v2 the server for Stratum V2 miners; null if all use Stratum V1
      */
     DemoMiners(
             ProofOfWork algorithm,
@@ -69,12 +69,15 @@ final class DemoMiners implements AutoCloseable {
         clients.forEach(client -> miners.add(CpuMiner.builder(client, algorithm).build()));
     }
 
-    /** A server that listens on every address of the machine is found on this one. */
+    /** Returns an address to connect to: loopback if the server listens on all interfaces. */
     private static InetSocketAddress reachable(InetSocketAddress bound) {
         return bound.getAddress().isAnyLocalAddress() ? new InetSocketAddress("127.0.0.1", bound.getPort()) : bound;
     }
 
-    /** All begin together: else the first to connect may have found every block before the others are there. */
+    /**
+     * Connects all miners, then starts them together. Otherwise the first to connect could find every block before the
+     * others join.
+     */
     void start() {
         List<CompletableFuture<?>> connected = new ArrayList<>();
         clients.forEach(client -> connected.add(client.start()));
@@ -82,13 +85,13 @@ final class DemoMiners implements AutoCloseable {
         miners.forEach(CpuMiner::start);
     }
 
-    /** Stops hashing and waits for the answers to what was sent. */
+    /** Stops hashing and waits for the responses to the submitted shares. */
     void finish() {
         miners.forEach(CpuMiner::close);
         DemoWaiting.await(ANSWERS, this::isAnswered);
     }
 
-    /** Whether the pool has judged everything that was sent. */
+    /** Returns whether the pool has responded to every submitted share. */
     boolean isAnswered() {
         return sum(MinerCounts::outstanding) == 0;
     }

@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
  * forking. Not thread-safe.
  */
 final class DemoPace {
-    /** Blocks that should have come between two looks: fewer say little. */
+    /** The number of blocks expected per measurement window; fewer would make the estimate unreliable. */
     private static final int BLOCKS = 4;
 
-    /** Chance alone makes as many now and then. */
+    /** The speed ratio above which miners are throttled. Chance alone occasionally produces up to this ratio. */
     private static final double TOO_FAST = 2;
 
     private static final double SLOWEST = 1_000;
@@ -24,16 +24,14 @@ final class DemoPace {
     private long sinceNs;
     private int height = -1;
 
-    /**
-     * @param clock monotonic nanoseconds
-     */
+    /** @param clock a monotonic clock in nanoseconds */
     DemoPace(MiningGate gate, long millisPerBlock, LongSupplier clock) {
         this.gate = gate;
         this.lookNs = TimeUnit.MILLISECONDS.toNanos(BLOCKS * millisPerBlock);
         this.clock = clock;
     }
 
-    /** Now and then, with the height of the chain. */
+    /** Adjusts the throttle to the observed block rate. Call periodically with the chain's height. */
     void look(int now) {
         long nowNs = clock.getAsLong();
         if (height < 0) {
@@ -42,7 +40,8 @@ final class DemoPace {
             return;
         }
         double speed = (double) (now - height) / BLOCKS * lookNs / Math.max(1, nowNs - sinceNs);
-        boolean early = now - height >= 2 * TOO_FAST * BLOCKS; // no need to wait for more
+        // This many blocks are conclusive before the window ends.
+        boolean early = now - height >= 2 * TOO_FAST * BLOCKS;
         if (nowNs - sinceNs < lookNs && !early) {
             return;
         }

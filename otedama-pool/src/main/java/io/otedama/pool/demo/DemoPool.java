@@ -31,13 +31,11 @@ final class DemoPool implements AutoCloseable {
     private final StopSignal stop;
     final DemoChain chain;
     private @Nullable PoolRun run;
-    /** Null while the pool does not run. */
+    /** Null while the pool is not running. */
     @Nullable
     Federation federation;
 
-    /**
-     * @param home where the pool's key is kept
-     */
+    /** @param home the directory that holds the pool's federation key */
     DemoPool(
             DemoSettings settings,
             DemoChainParameters terms,
@@ -54,9 +52,10 @@ final class DemoPool implements AutoCloseable {
     }
 
     /**
-     * Starts the pool and says where it is. It dials those that run; the others will dial it.
+     * Starts the pool and prints its addresses. It connects to the peers that are running; the others connect to it
+     * when they start.
      *
-     * @return false when a stop signal broke it off
+     * @return false if a stop signal interrupted the start
      */
     boolean start(List<DemoPool> all) {
         return PoolLogName.as(name(), () -> startNamed(all));
@@ -94,7 +93,7 @@ final class DemoPool implements AutoCloseable {
                         + federation.address().orElseThrow().getPort();
     }
 
-    /** What runs now. */
+    /** Returns the current run of the pool. */
     PoolRun run() {
         return Objects.requireNonNull(run, "the pool is not running");
     }
@@ -107,7 +106,7 @@ final class DemoPool implements AutoCloseable {
         return chain.chain.tip().hash();
     }
 
-    /** Ends the pool; its chain lives on. */
+    /** Stops the pool but leaves its chain running. */
     void stop() {
         PoolRun ending = run;
         if (ending != null) {

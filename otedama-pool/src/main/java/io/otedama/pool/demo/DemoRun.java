@@ -42,7 +42,8 @@ abstract class DemoRun {
     }
 
     /**
-     * Those of the chain in a data directory; else blocks are as hard as they must be for so many miners on this host.
+     * Returns the parameters of the chain in a data directory or, for a new chain, a difficulty calibrated to this many
+     * miners on this host.
      */
     final DemoChainParameters terms(@Nullable Path data, int miners) {
         return DemoChainParameters.of(data, settings.maturity(), () -> {
@@ -58,7 +59,7 @@ abstract class DemoRun {
         int run(Path home) throws IOException;
     }
 
-    /** In a directory that is gone afterwards. */
+    /** Runs a demo in a temporary directory, which is deleted afterwards. */
     static int inTemporaryDirectory(InDirectory demo) {
         try {
             Path home = Files.createTempDirectory("otedama-demo");
@@ -72,7 +73,7 @@ abstract class DemoRun {
         }
     }
 
-    /** For scripts. */
+    /** Prints the final summary line for scripts. */
     final void lastLine(int blocks, long accepted, long rejected, long paid) {
         output.contract("demo: blocks=" + blocks + " accepted=" + accepted + " rejected=" + rejected + " paid=" + paid);
     }

@@ -29,14 +29,20 @@ import org.jspecify.annotations.Nullable;
  * @param number the index of this pool among the demo's pools, starting at 0; each pool has its own wallet
  */
 record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int number) {
-    /** So many shares of the first difficulty are in a block on average, or up to twice as many. */
+    /**
+     * The average number of shares per block at the starting difficulty. Rounding the difficulty can make it up to
+     * twice as many.
+     */
     private static final BigDecimal SHARES_PER_BLOCK = BigDecimal.valueOf(16);
 
     ProofOfWork algorithm() {
         return Objects.requireNonNull(pool.engine().algorithm());
     }
 
-    /** Of one of several pools: ports and directories beside each other, on a chain that ends when all do. */
+    /**
+     * Returns the settings for one of several pools: ports offset by its index, its own directory, and no block limit,
+     * because all pools stop together.
+     */
     DemoSettings forPool(int place) {
         PoolSettingsBuilder own = pool.toBuilder().listen(beside(pool.listen(), place));
         Sv2Port sv2 = pool.sv2();

@@ -7,11 +7,15 @@ import java.util.function.BooleanSupplier;
 
 /** Polls for a condition that has no event to wait on. */
 public final class DemoWaiting {
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50); // to ask may take a millisecond or two
+    // Evaluating a condition may take a millisecond or two.
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private DemoWaiting() {}
 
-    /** Returns when the condition holds, the time is over, or the thread was interrupted; true in the first case. */
+    /**
+     * Waits until the condition holds, the time limit expires or the thread is interrupted. Returns true only in the
+     * first case.
+     */
     public static boolean await(Duration limit, BooleanSupplier condition) {
         return Threads.poll(condition, limit, PAUSE_NS);
     }

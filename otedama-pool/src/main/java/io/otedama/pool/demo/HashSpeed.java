@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** Measures this host's current CPU hashrate, so that the demo and {@code mine} can choose a suitable difficulty. */
 public final class HashSpeed {
-    /** Until the compiler has optimised the algorithm. */
+    /** Time for the JIT compiler to optimise the algorithm. */
     private static final Duration WARM_UP = Duration.ofMillis(600);
 
     private static final Duration MEASURE = Duration.ofMillis(400);
@@ -22,7 +22,7 @@ public final class HashSpeed {
 
     private HashSpeed() {}
 
-    /** Hashes per second of so many threads together. */
+    /** Returns the combined hashrate of this many threads, in hashes per second. */
     public static long measure(ProofOfWork algorithm, int threads) {
         AtomicLong hashes = new AtomicLong();
         Runnable work = () -> {
@@ -53,7 +53,7 @@ public final class HashSpeed {
         return hashes;
     }
 
-    /** Compact bits of the target that needs about so many hashes; never easier than regtest allows. */
+    /** Returns the compact target that takes about this many hashes to meet, but never easier than regtest allows. */
     public static int bitsFor(long hashes) {
         BigInteger target = BigInteger.ONE.shiftLeft(256).divide(BigInteger.valueOf(Math.max(2, hashes)));
         BigInteger easiest = BigInteger.valueOf(0x7fffff).shiftLeft(232);

@@ -15,7 +15,7 @@ final class MiningGate implements ProofOfWork {
     private static final int HASH_BYTES = 32;
     private static final int HASHES_AT_A_TIME = 16;
 
-    /** What is longer was no work. */
+    /** The cap on measured hashing time; a longer interval means that the miner was idle. */
     private static final long LONGEST_WORK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ProofOfWork algorithm;
@@ -26,20 +26,20 @@ final class MiningGate implements ProofOfWork {
         this.algorithm = algorithm;
     }
 
-    /** From now on every hash is the greatest there is, which meets no target. */
+    /** Pauses mining: every hash becomes the maximum value, which meets no target. */
     void close() {
         closed = true;
     }
 
-    /** From now on it is what it was. */
+    /** Resumes normal hashing. */
     void open() {
         closed = false;
     }
 
     /**
-     * From now on a search takes so many times as long.
+     * Slows hashing down by a factor.
      *
-     * @param times at least 1
+     * @param times the factor, at least 1
      */
     void slow(double times) {
         slowness = times;

@@ -37,28 +37,26 @@ public final class AckMiner {
 
     private record Order(Supplier<Hash256> tip, Runnable justBefore, CompletableFuture<Hash256> block) {}
 
-    /**
-     * @param rest after each share
-     */
+    /** @param rest the pause after each share */
     public AckMiner(Duration rest) {
         this.restNs = rest.toNanos();
     }
 
-    /** Headers that a positive reply came for. */
+    /** Returns the header hashes of the shares that the pool accepted. */
     public Set<Hash256> acknowledged() {
         return acknowledged;
     }
 
-    /** Headers that it has sent and that solve a block, whatever the answer was. */
+    /** Returns the header hashes of the submitted shares that solve a block, whatever the pool responded. */
     Set<Hash256> blocks() {
         return blocks;
     }
 
     /**
-     * The next share on the chain's tip solves a block. Thread-safe.
+     * Makes the next share on the chain's tip solve a block. Thread-safe.
      *
-     * @param justBefore is run before that one is sent
-     * @return its hash
+     * @param justBefore runs just before that share is submitted
+     * @return a future for the block's hash
      */
     CompletableFuture<Hash256> findBlock(Supplier<Hash256> tip, Runnable justBefore) {
         Order wanted = new Order(tip, justBefore, new CompletableFuture<>());
@@ -66,7 +64,7 @@ public final class AckMiner {
         return wanted.block;
     }
 
-    /** Mines until told to end; up to {@value #OUTSTANDING} shares may be on their way then. */
+    /** Mines until {@code shouldStop} returns true. Up to {@value #OUTSTANDING} shares may still be in flight then. */
     public void mine(int port, String account, BooleanSupplier end) throws InterruptedException {
         Semaphore room = new Semaphore(OUTSTANDING);
         StratumClient client = StratumClient.builder()

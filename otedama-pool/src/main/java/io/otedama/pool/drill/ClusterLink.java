@@ -26,8 +26,8 @@ final class ClusterLink implements AutoCloseable {
     private boolean isCut;
 
     /**
-     * @param near address of this host at which one cluster node reaches the others
-     * @param port of the member at its end, and of the line itself
+     * @param near the local address at which one cluster node reaches the others
+     * @param port the port of the target node, which the proxy also listens on
      */
     ClusterLink(InetAddress near, int port) throws IOException {
         this.door = new ServerSocket(port, BACKLOG, near);
@@ -46,7 +46,7 @@ final class ClusterLink implements AutoCloseable {
                 open.add(caller);
                 start(() -> connect(caller));
             } catch (IOException e) {
-                return; // closed
+                return; // The server socket was closed.
             }
         }
     }
@@ -76,7 +76,7 @@ final class ClusterLink implements AutoCloseable {
                 out.write(buffer, 0, length);
             }
         } catch (IOException e) {
-            // the other side is told the same way
+            // Closing both sockets below propagates the failure to the other side.
         }
         end(from, to);
     }

@@ -28,8 +28,8 @@ final class ClusterNetwork implements AutoCloseable {
     private record Link(String from, String to, ClusterLink line) {}
 
     /**
-     * @param home gets a file of addresses for each
-     * @throws PoolException when this host has one loopback address only
+     * @param home the directory for each node's hosts file
+     * @throws PoolException if this host has only one loopback address
      */
     ClusterNetwork(Path home, List<DemoClusterNode> members) throws IOException {
         this.home = home;
@@ -63,18 +63,20 @@ final class ClusterNetwork implements AutoCloseable {
         return home.resolve(member + ".hosts");
     }
 
-    /** By which the members know each other. */
+    /** Returns the host name by which the other nodes reach a node. */
     static String host(String member) {
         return member + DOMAIN;
     }
 
-    /** What the Java of a member is told to find the others. */
+    /** Returns the JVM option that makes a node use its hosts file. */
     String option(String member) {
         return "-Djdk.net.hosts.file=" + hosts(member);
     }
 
     /**
-     * @param cut false: heals it
+     * Partitions a node from the others, or reconnects it.
+     *
+     * @param cut false to heal the partition
      */
     void cut(String member, boolean cut) {
         links.stream()

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class Drill implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Between two faults, at least. */
+    /** The minimum number of accepted shares between two faults. */
     private static final int SHARES = 50;
 
-    /** Within that time after rewards can be paid. */
+    /** The fault is injected at a random time up to this long after the rewards have matured. */
     private static final int MOST_DELAY_MS = 2_000;
 
     private final DrillPool pool;
@@ -32,7 +32,7 @@ final class Drill implements AutoCloseable {
     private final CommandOutput output;
     private final StopSignal stop;
 
-    /** By shift, also those that have ended. */
+    /** The miners of all shifts, in order, including those that have stopped. */
     private final List<LeaderMiner> miners = new ArrayList<>();
 
     Drill(DrillPool pool, Random random, CommandOutput output, StopSignal stop) {
@@ -42,7 +42,7 @@ final class Drill implements AutoCloseable {
         this.stop = stop;
     }
 
-    /** Returns those that were over before somebody asked to stop. */
+    /** Runs the rounds, and returns those that completed before a stop was requested. */
     List<Round> rounds(int count, List<Fault> faults) {
         List<Round> rounds = new ArrayList<>();
         while (rounds.size() < count) {
@@ -68,7 +68,7 @@ final class Drill implements AutoCloseable {
         DemoWaiting.await(Duration.ofMillis(random.nextInt(MOST_DELAY_MS)), stop::isRequested);
         Leader struck = newest().leader;
         if (!struck.equals(pool.leader())) {
-            return round(fault); // it has lost the others by itself
+            return round(fault); // The leadership changed before the fault was injected, so repeat the round.
         }
         if (fault == Fault.BLOCK && !findLastBlock(struck)) {
             return stop.isRequested() ? null : round(fault);
@@ -85,7 +85,7 @@ final class Drill implements AutoCloseable {
                 fault, struck.member(), next.member(), millis(next.electedNs() - start), millis(accepted - start));
     }
 
-    /** So that each round has something to add up. False when somebody asked to stop. */
+    /** Finds a block, so that each round has a reward to audit. Returns false if a stop was requested. */
     private boolean findBlock() {
         int shift = newest().shift;
         CompletableFuture<Hash256> block = newest().miner.findBlock(pool::tip, () -> {});
@@ -93,7 +93,7 @@ final class Drill implements AutoCloseable {
                 "a block is found", () -> (block.isDone() && pool.hasSeen(block.join())) || newest().shift != shift);
     }
 
-    /** What a fault needs before the leader is struck. False when somebody asked to stop. */
+    /** Sets up what a fault needs before it is injected. Returns false if a stop was requested. */
     private boolean prepare(Fault fault) {
         if (fault == Fault.SETTINGS) {
             return await("the leader warns that its followers have different settings", pool::warnsOfOthers);
@@ -109,7 +109,10 @@ final class Drill implements AutoCloseable {
         return await("the restored node has caught up", pool::isWhole);
     }
 
-    /** Cuts the leader off in the moment in which it gets a block. False when it has ended before the chain had that. */
+    /**
+     * Partitions the leader just as it receives a block. Returns false if it lost the leadership, or a stop was
+     * requested, before the chain had the block.
+     */
     private boolean findLastBlock(Leader struck) {
         CompletableFuture<Hash256> block = newest().miner.findBlock(pool::tip, () -> pool.cut(struck.member(), true));
         BooleanSupplier isFound = () -> block.isDone() && pool.hasClaimed(struck.member(), block.join());
@@ -140,11 +143,11 @@ final class Drill implements AutoCloseable {
     }
 
     /**
-     * Waits, and meanwhile sees to it that somebody mines at whoever leads.
+     * Waits for a condition, meanwhile restarting exited nodes and keeping a miner on the current leader.
      *
-     * @param what is waited for
-     * @return false when somebody asked to stop
-     * @throws PoolException when it takes too long
+     * @param what describes the condition
+     * @return false if a stop was requested
+     * @throws PoolException on timeout
      */
     private boolean await(String what, BooleanSupplier condition) {
         boolean isDone = DemoWaiting.await(PATIENCE, () -> {
@@ -165,7 +168,7 @@ final class Drill implements AutoCloseable {
         return !stop.isRequested();
     }
 
-    /** Ends the mining, waits until everything is paid, and compares. */
+    /** Stops mining, waits until everything is paid, and audits the result. */
     Outcome settle() {
         boolean isWhole = await("all cluster nodes are up", pool::isWhole);
         close();

@@ -160,7 +160,9 @@ public final class DrillCommand extends PoolCommand {
         private static final double MOST = 0.9;
 
         /**
-         * @param rounds at least one
+         * Computes the distribution.
+         *
+         * @param rounds at least one round
          */
         static Distribution of(List<Round> rounds) {
             List<Long> elected = rounds.stream().map(Round::electedMs).sorted().toList();

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * The cluster under test in a drill: three nodes in child processes, and a regtest chain in this one. Not thread-safe.
  */
 final class DrillPool implements AutoCloseable {
-    /** Base units. */
+    /** The minimum payout in base units. */
     static final long THRESHOLD = 100_000;
 
     private static final int MEMBERS = 3;
@@ -50,12 +50,12 @@ final class DrillPool implements AutoCloseable {
 
     private static final int FEE_BASIS_POINTS = 100;
 
-    /** A block in 950 shares, a share in 4 hashes. */
+    /** The network target: one block per 950 shares, at 4 hashes per share. */
     private static final int BITS = 0x1f0fffff;
 
     private static final String SHARE_DIFFICULTY = "0.000000001";
 
-    /** As test chains are, but rewards are worth a payment to the end. */
+    /** Regtest with Bitcoin's halving interval, so that rewards stay large enough to pay out throughout the drill. */
     private static final Network NETWORK = DemoDaemon.like(
             Network.BITCOIN_REGTEST,
             Network.BITCOIN.algorithm(),
@@ -78,8 +78,8 @@ final class DrillPool implements AutoCloseable {
     private long agreed;
 
     /**
-     * @param home empty directory
-     * @param faults that are to come
+     * @param home an empty directory
+     * @param faults the faults that the drill will inject
      */
     DrillPool(Path home, Set<Fault> faults, CommandOutput output) throws IOException {
         this.output = output;
@@ -101,7 +101,7 @@ final class DrillPool implements AutoCloseable {
         return FEE_BASIS_POINTS * (faults.contains(Fault.SETTINGS) ? place + 1 : 1);
     }
 
-    /** Threads of the members. */
+    /** Handles a line of a node's standard output. Called on that node's reader thread. */
     private void onLine(DemoClusterNode member, String line) {
         String name = member.name();
         Leader last = leader;
@@ -122,7 +122,10 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    /** Starts members that do not run; but for the one that was struck, they should. The first one founds the group. */
+    /**
+     * Starts every node that is not running, except the one under a fault. Until the first node has created the
+     * cluster, only that one is started.
+     */
     void startEnded() {
         for (DemoClusterNode member : members.values()) {
             if (!member.isAlive() && !member.name().equals(struck)) {
@@ -141,13 +144,16 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    /** Null while no member takes shares. */
+    /** Returns the leader, or null while no node accepts shares. */
     @Nullable
     Leader leader() {
         return leader;
     }
 
-    /** Whether one leads, and all others follow and have what was agreed on before the last fault was over. */
+    /**
+     * Returns whether there is a leader and all other nodes are followers that have the records committed before the
+     * last fault ended.
+     */
     boolean isWhole() {
         return leader != null
                 && followers.size() == MEMBERS - 1
@@ -163,7 +169,7 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    /** From now on the member that was struck has to come back by itself. */
+    /** Ends a fault. The affected node then has to recover by itself. */
     void mend(Fault fault, String name, Leader next) {
         struck = null;
         agreed = lastRecord(next.member());
@@ -175,22 +181,22 @@ final class DrillPool implements AutoCloseable {
         startEnded();
     }
 
-    /** Thread-safe. */
+    /** Partitions a node, or heals the partition. Thread-safe. */
     void cut(String name, boolean cut) {
         Objects.requireNonNull(network).cut(name, cut);
     }
 
-    /** Thread-safe. */
+    /** Returns the chain's tip. Thread-safe. */
     Hash256 tip() {
         return chain.tip().hash();
     }
 
-    /** Whether the chain has seen a block. */
+    /** Returns whether the chain has received a block. */
     boolean hasSeen(Hash256 block) {
         return chain.block(block).isPresent();
     }
 
-    /** Whether the chain has seen a block, and the member that sent it has it on its disk. */
+    /** Returns whether the chain has received a block and the node that submitted it has saved it on disk. */
     boolean hasClaimed(String name, Hash256 block) {
         return hasSeen(block)
                 && BlockNotes.left(member(name).data()).stream().anyMatch(claim -> claim.contains(block.toString()));
@@ -208,14 +214,14 @@ final class DrillPool implements AutoCloseable {
         return now != null && copy.isLeftBehindBy(member(now.member()));
     }
 
-    /** From now on that member has to catch up by itself. */
+    /** Restores a node from an older copy. The node then has to catch up by itself. */
     void restore(OlderCopy copy, Leader now) {
         agreed = lastRecord(now.member());
         copy.restore();
         startEnded();
     }
 
-    /** Whether the metrics of the leader show each other member as one that runs, and is not as it should be. */
+    /** Returns whether the leader's metrics show every follower as degraded. */
     boolean warnsOfOthers() {
         Leader now = leader;
         if (now == null) {
@@ -229,7 +235,7 @@ final class DrillPool implements AutoCloseable {
                     .allMatch(name ->
                             metrics.contains("otedama_component_status{component=\"replica/" + name + "\"} 0.5"));
         } catch (IOException e) {
-            return false; // its page has not opened yet
+            return false; // The leader's HTTP server is not up yet.
         }
     }
 
@@ -237,12 +243,15 @@ final class DrillPool implements AutoCloseable {
         return Objects.requireNonNull(members.get(name));
     }
 
-    /** Rewards can be spent from now on, so the pool pays. */
+    /** Mines enough blocks for the rewards to mature, so that the pool starts paying. */
     void mature() {
         var unused = chain.mineBlocks(MATURITY);
     }
 
-    /** Whether every block is booked and everything is paid, and all members know it. Asked again, the chain has gone on. */
+    /**
+     * Returns whether every block is mature in the ledger, everything is paid, and all nodes have the same records.
+     * While blocks or payments are outstanding, each call also advances the chain.
+     */
     boolean isSettled(List<LeaderMiner> finders) {
         Leader now = leader;
         if (now == null) {
@@ -267,7 +276,7 @@ final class DrillPool implements AutoCloseable {
         return members.keySet().stream().map(this::lastRecord).distinct().count() == 1;
     }
 
-    /** Those of their blocks that the chain has kept. */
+    /** Returns the miners' blocks that are in the active chain. */
     private List<PlainSum.Block> found(List<LeaderMiner> finders) {
         List<PlainSum.Block> found = new ArrayList<>();
         long work = Work.of(Target.ofCompact(BITS)).lo();
@@ -290,7 +299,10 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    /** 0 as long as there is no journal that can be read, as before the member has joined. */
+    /**
+     * Returns the sequence of a node's last journal record; 0 while it has no readable journal, as before it has
+     * joined.
+     */
     private long lastRecord(String name) {
         try (JournalReader journal = journal(name)) {
             return journal.lastSequence();
@@ -304,9 +316,9 @@ final class DrillPool implements AutoCloseable {
     }
 
     /**
-     * Compares the newest journal with what the miners were told, and with the chain.
+     * Compares the longest journal with the shares that the miners saw acknowledged, and with the chain.
      *
-     * @param isSettled whether all is paid, and all members should have the same by now
+     * @param isSettled whether everything is paid, so that all nodes should have the same ledger
      */
     Outcome audit(List<LeaderMiner> miners, boolean isSettled) {
         Set<Hash256> acknowledged = new HashSet<>();
@@ -332,7 +344,7 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    /** Ends the members by force: nobody needs what they have. */
+    /** Kills the nodes without a graceful shutdown, since their state is no longer needed. */
     @Override
     public void close() throws IOException {
         members.values().forEach(DemoClusterNode::kill);

@@ -2,25 +2,28 @@ package io.otedama.pool.drill;
 
 /** A fault that a drill injects into the cluster's leader. */
 enum Fault {
-    /** Its process ends at once. */
+    /** The leader's process is killed. */
     KILL("killed"),
 
-    /** Its process stops, and goes on later as if nothing had happened. */
+    /** The leader's process is suspended, and later resumed. */
     PAUSE("paused"),
 
-    /** Nothing comes through between it and the others. */
+    /** The leader is partitioned from the other nodes. */
     CUT("cut off"),
 
-    /** It is killed after another member was restored from an older copy, without which nobody leads then. */
+    /**
+     * The leader is killed after a follower was restored from an older copy, so the next election depends on the
+     * restored node.
+     */
     RESTORE("killed after another node was restored"),
 
-    /** It is killed after it has warned of the others, which have each another fee. */
+    /** The leader is killed after it has warned that its followers each have a different fee. */
     SETTINGS("killed while the nodes had different fees"),
 
-    /** It is killed with a block that the chain has, and no other member. */
+    /** The leader is killed after finding a block that the chain has but no other node knows. */
     BLOCK("killed as it found a block");
 
-    /** What was done to the member, in a sentence. */
+    /** What happened to the node, as a phrase for the report. */
     final String done;
 
     Fault(String done) {

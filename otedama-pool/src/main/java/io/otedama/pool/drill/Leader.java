@@ -3,6 +3,6 @@ package io.otedama.pool.drill;
 /**
  * The cluster node that currently leads and accepts miners.
  *
- * @param electedNs since when it leads, by {@link System#nanoTime}
+ * @param electedNs when it was elected, by {@link System#nanoTime}
  */
 record Leader(String member, int port, long electedNs) {}

@@ -16,7 +16,7 @@ final class LeaderMiner implements AutoCloseable {
                     Stream.of(DemoChain.BITCOIN_ADDRESS), DemoChain.ACCOUNTS.stream())
             .toList();
 
-    /** Hundred shares a second leave the processor to the members. */
+    /** The pause after each share. A hundred shares per second leave enough CPU time for the cluster nodes. */
     private static final Duration REST = Duration.ofMillis(10);
 
     final Leader leader;
@@ -35,7 +35,7 @@ final class LeaderMiner implements AutoCloseable {
         return ACCOUNTS.get(shift % ACCOUNTS.size());
     }
 
-    /** Of a worker {@code ACCOUNT.SHIFT.rig}. */
+    /** Returns the shift number in a worker name of the form {@code ACCOUNT.SHIFT.rig}. */
     static int shiftOf(String worker) {
         return Integer.parseInt(worker.substring(worker.indexOf('.') + 1, worker.lastIndexOf('.')));
     }

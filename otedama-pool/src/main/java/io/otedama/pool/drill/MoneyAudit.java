@@ -18,11 +18,13 @@ import java.util.TreeMap;
  * @param differences the mismatches that were found, each described in one sentence
  */
 record MoneyAudit(int blocks, List<String> differences) {
-    /** Of a drill that was broken off. */
+    /** The empty result for a drill that was interrupted. */
     static final MoneyAudit NONE = new MoneyAudit(0, List.of());
 
     /**
-     * @param found as the drill's miners and the chain know them
+     * Runs the audit.
+     *
+     * @param found the blocks according to the drill's miners and the chain
      */
     static MoneyAudit of(JournalSource journal, OfflineLedger books, RegtestChain chain, List<PlainSum.Block> found) {
         PlainSum sum = new PlainSum(shares(journal));

@@ -21,16 +21,16 @@ import java.util.stream.Stream;
  * restores the node from it.
  */
 final class OlderCopy {
-    /** With these a leader drops old entries after seconds, and not after a quarter of an hour. */
+    /** JVM options that make a leader compact its log after seconds instead of a quarter of an hour. */
     static final List<String> SHORT_LOG = List.of("-Dotedama.replicaSegment=16KB", "-Dotedama.replicaEntries=100");
 
-    /** A file of the members' log, with the number of its first entry. */
+    /** Matches a Raft log segment file, capturing the index of its first entry. */
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
 
     private final DemoClusterNode member;
     private final Path copy;
 
-    /** The copy lacks this entry, and all behind it. */
+    /** A log index that the copy lacks, along with all later ones. */
     private long lacked = Long.MAX_VALUE;
 
     OlderCopy(DemoClusterNode member) {
@@ -51,7 +51,7 @@ final class OlderCopy {
         }
     }
 
-    /** Whether the leader has dropped entries that the copy lacks. */
+    /** Returns whether the leader has compacted entries that the copy lacks. */
     boolean isLeftBehindBy(DemoClusterNode leader) {
         long newestHere = segments(copy).max().orElse(0);
         lacked = Math.min(
@@ -71,11 +71,11 @@ final class OlderCopy {
                             .mapToLong(segment -> Long.parseLong(segment.group(1)))
                             .toArray());
         } catch (IOException | UncheckedIOException e) {
-            return LongStream.empty(); // one was renamed meanwhile
+            return LongStream.empty(); // A file was renamed during the walk.
         }
     }
 
-    /** Kills the member, and puts the copy in the place of its directory. */
+    /** Kills the node and replaces its data directory with the copy. */
     void restore() {
         member.kill();
         try {

@@ -15,12 +15,14 @@ public final class PaymentAudit {
     private PaymentAudit() {}
 
     /**
-     * What the chain has paid but the ledger has not recorded, as when somebody is paid twice. Negative: what is marked
-     * paid, and the chain has not paid. What is under way may be in either.
+     * Returns the amount that the chain has paid but the ledger has not recorded, as after a double payment. It is
+     * negative for amounts marked as paid that the chain has not paid. Pending payments may or may not be on the chain.
      */
     public static long unbooked(OfflineLedger books, RegtestChain chain, String account) {
         Balance balance = books.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
-        long beyond = books.payments().stream() // forgotten payments that were more than a restored directory owed
+        long beyond = books
+                .payments()
+                .stream() // Payments recovered after a restore may have sent more than the restored ledger owed.
                 .flatMap(payment -> payment.outputs().stream())
                 .mapToLong(output -> output.sent() - output.debited())
                 .sum();
@@ -29,7 +31,7 @@ public final class PaymentAudit {
         return received > most ? received - most : Math.min(0, received - balance.paid());
     }
 
-    /** What the coinbases of mature blocks pay. */
+    /** Returns what the coinbases of mature blocks pay to the account. */
     public static long receivedDirectly(OfflineLedger books, RegtestChain chain, String account) {
         return paid(
                 chain,
@@ -39,7 +41,7 @@ public final class PaymentAudit {
                         .map(block -> chain.block(block.hash()).orElseThrow().coinbase()));
     }
 
-    /** What transactions of the chain pay, coinbases aside. */
+    /** Returns what the chain's transactions, other than coinbases, pay to the account. */
     public static long received(RegtestChain chain, String account) {
         return paid(
                 chain,

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * accounting code that it checks. Amounts are in base units.
  */
 final class PlainSum {
-    /** Terms that this adds up by, without the fee. */
+    /** The payout scheme that this class calculates, without the fee. */
     static final String TERMS = "pplns:window=0.5,underfull=scale";
 
     private static final BigInteger ALL_BASIS_POINTS = BigInteger.valueOf(10_000);
@@ -41,15 +41,17 @@ final class PlainSum {
      */
     record Block(Hash256 hash, int shift, String finder, long value, long work, int feeBasisPoints) {}
 
-    /**
-     * @param shares all that the journal has, in its order
-     */
+    /** @param shares all shares in the journal, in order */
     PlainSum(List<Share> shares) {
         this.shares = shares;
         IntStream.range(0, shares.size()).forEach(i -> places.put(shares.get(i).header, i));
     }
 
-    /** @param booked what the ledger gives each miner of it */
+    /**
+     * Compares a block's split with the expected one.
+     *
+     * @param booked what the ledger credits to each miner for the block
+     */
     void compareSplit(Block block, Map<String, Long> booked) {
         List<Map<String, Long>> possible =
                 ends(block).mapToObj(end -> split(block, end)).toList();
@@ -62,8 +64,8 @@ final class PlainSum {
     }
 
     /**
-     * How many shares there may have been when it was found. When its own share is in no journal, its leader died then, and any of the shares
-     * that were on their way may have been the last one on its disk.
+     * Returns the possible numbers of shares at the time that the block was found. If its own share is not in the
+     * journal, its leader died then, and any of the shares in flight may have been the last one on its disk.
      */
     private IntStream ends(Block block) {
         Integer own = places.get(block.hash);
@@ -92,7 +94,10 @@ final class PlainSum {
         return work.isEmpty() ? Map.of(block.finder, reward) : work;
     }
 
-    /** The units that are left when each part is rounded down go to miners, one to each at most. */
+    /**
+     * Returns whether the credits match the expected parts. The units left over from rounding each part down go to
+     * miners, at most one each.
+     */
     private static boolean fits(Map<String, Long> booked, Map<String, Long> parts, long reward) {
         return booked.keySet().equals(parts.keySet())
                 && booked.values().stream().mapToLong(Long::longValue).sum() == reward
@@ -113,11 +118,11 @@ final class PlainSum {
     }
 
     /**
-     * After all blocks.
+     * Compares a miner's totals; call after all blocks were compared.
      *
-     * @param credited all that the ledger has credited to the miner, paid or not
-     * @param received what the chain has paid it
-     * @param threshold less than this may be left
+     * @param credited everything that the ledger has credited to the miner, paid or not
+     * @param received what the chain has paid to the miner
+     * @param threshold the minimum payout; less than this may remain unpaid
      */
     void compareMiner(String account, long credited, long received, long threshold) {
         long right = earned.getOrDefault(account, 0L);
@@ -129,7 +134,7 @@ final class PlainSum {
         }
     }
 
-    /** One sentence each. */
+    /** Returns the mismatches, one sentence each. */
     List<String> differences() {
         return List.copyOf(differences);
     }

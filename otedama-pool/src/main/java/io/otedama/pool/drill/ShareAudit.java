@@ -22,7 +22,9 @@ import java.util.function.BiConsumer;
  */
 public record ShareAudit(Set<Hash256> lost, List<Long> again) {
     /**
-     * @param acknowledged headers of shares that miners were told are accepted
+     * Audits a journal.
+     *
+     * @param acknowledged the header hashes of the shares that the pool reported to miners as accepted
      */
     public static ShareAudit of(JournalSource journal, Set<Hash256> acknowledged) {
         Set<Hash256> credited = new HashSet<>();
@@ -37,7 +39,9 @@ public record ShareAudit(Set<Hash256> lost, List<Long> again) {
         return new ShareAudit(lost, again);
     }
 
-    /** In the journal's order, each with the name of its worker; empty when the journal has none. */
+    /**
+     * Passes each share to the action in journal order, with its worker's name, which is empty if the journal has none.
+     */
     static void forEachShare(JournalSource journal, BiConsumer<ShareRecord, String> action) {
         Map<Integer, String> names = new HashMap<>();
         WorkerRecord worker = new WorkerRecord();

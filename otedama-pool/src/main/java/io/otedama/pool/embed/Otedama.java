@@ -174,7 +174,10 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         begun.completeExceptionally(reason);
     }
 
-    /** The names of scheme objects are released first, so that whoever awaits the end can reuse them at once. */
+    /**
+     * Completes the termination future. The names of the payout scheme objects are released first, so that a caller
+     * waiting for termination can reuse them immediately.
+     */
     private void terminate(PoolState end) {
         schemes.close();
         termination.complete(end);
@@ -262,7 +265,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     }
 
     /**
-     * Returns the engine, for what this class has no method: bans, corrections, merge-mined coins and further
+     * Returns the engine, for what this class does not offer: bans, corrections, merge-mined coins and further
      * listeners. A cluster node has a new one each time it becomes the leader. Close this object, not the engine.
      */
     @Override
@@ -302,7 +305,8 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         PoolState end = termination.getNow(null);
         PoolHealth health = run == null ? null : run.pool().health();
         if (end == null && member != null && (health == null || !health.live())) {
-            return member.health(); // it lives on when its pool has ended with its lead
+            // The cluster node keeps running after its pool has stopped on losing the leadership.
+            return member.health();
         }
         if (health != null && (end == null || end == health.state())) {
             return health;

@@ -277,7 +277,7 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     /**
      * Sets the authenticator that decides who may mine; it cannot be combined with {@link #login}. By default any name
-     * is admitted, or any address if there is a payout scheme.
+     * is accepted, or any address if there is a payout scheme.
      */
     public OtedamaBuilder authenticator(MinerAuthenticator custom) {
         authenticator = Objects.requireNonNull(custom, "authenticator");
@@ -320,15 +320,16 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     /**
      * Sets the payout scheme, such as {@code PayoutTerms.of("pplns").withFee(100)}. If the settings file names the same
-     * scheme, its parameters, donation and fee apply unless you set them. Parsed terms set them all.
+     * scheme, its parameters, donation and fee apply unless you set them. Terms that were parsed from text set all of
+     * them.
      */
     public OtedamaBuilder payout(PayoutTerms terms) {
         return set("payout", CodeSettings.overlay("payout", terms));
     }
 
     /**
-     * Shares rewards by your own scheme, without a fee or parameters unless the settings file has some for it. To set
-     * those, call {@link #payoutScheme} and then {@code payout("NAME:fee=1%")}.
+     * Divides rewards with your own scheme, without a fee or parameters unless the settings file has some for it. To
+     * set those, call {@link #payoutScheme} and then {@code payout("NAME:fee=1%")}.
      */
     public OtedamaBuilder payout(PayoutScheme scheme) {
         return payoutScheme(scheme).payout(PayoutTerms.of(scheme.name()));
@@ -384,7 +385,7 @@ public final class OtedamaBuilder implements PoolLauncher {
         return set("data", directory);
     }
 
-    /** Sets when shares are fsynced. By default each batch is, before its miners get their responses. */
+    /** Sets when shares are fsynced. By default each batch is fsynced before its miners get their responses. */
     public OtedamaBuilder durability(Durability durability) {
         return set("durability", CodeSettings.typed("durability", durability));
     }
@@ -434,7 +435,7 @@ public final class OtedamaBuilder implements PoolLauncher {
         return set("http", hostAndPort);
     }
 
-    /** Sets what can be read without a credential. By default, pool and miner statistics can. */
+    /** Sets what can be read without a credential. By default, pool and miner statistics are public. */
     public OtedamaBuilder httpAccess(PublicAccess access) {
         return set("httpAccess", access);
     }

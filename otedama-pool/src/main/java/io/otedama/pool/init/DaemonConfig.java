@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class DaemonConfig {
     private static final String TOP_LEVEL = "";
 
-    /** At the top level, these apply to the main network only. */
+    /** Options that apply only to the main network when they are set at the top level. */
     private static final Set<String> NETWORK_ONLY = Set.of("rpcport", "rpcbind");
 
     /** The options that select a network, with that network's section. */
@@ -59,7 +59,7 @@ final class DaemonConfig {
         } else if (Files.exists(savedAsText)) {
             config.warnings.add("The daemon does not read " + savedAsText + ". Rename it to " + file.getFileName());
         }
-        // a snapshot, because included files cannot include further ones
+        // The list is a snapshot, because included files cannot include further ones.
         for (String included : config.values(config.network(), "includeconf")) {
             resolve(daemon.directory(), included).ifPresent(config::add);
         }
@@ -104,7 +104,10 @@ final class DaemonConfig {
         return value(network, option).flatMap(text -> resolve(base, text));
     }
 
-    /** Returns what may explain why the daemon does not behave as its owner intends. Never contains a value. */
+    /**
+     * Returns warnings that may explain why the daemon does not behave as its owner intends. They never contain an
+     * option's value.
+     */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -113,7 +116,7 @@ final class DaemonConfig {
         try {
             return Optional.of(base.resolve(text));
         } catch (InvalidPathException e) {
-            return Optional.empty(); // the daemon cannot open it either
+            return Optional.empty(); // The daemon cannot open this path either.
         }
     }
 
@@ -121,7 +124,7 @@ final class DaemonConfig {
         return options.getOrDefault(option, List.of()).stream().reduce((earlier, later) -> later);
     }
 
-    /** The daemon reads a boolean as a number, so {@code true} and {@code yes} are false. */
+    /** Parses a boolean as the daemon does: as a number, so {@code true} and {@code yes} are false. */
     private static boolean isTrue(String value) {
         return value.isEmpty() || value.matches("[+-]?0*[1-9].*");
     }

@@ -15,7 +15,7 @@ import java.util.Locale;
 record DaemonKind(String directory, String configFile, boolean hasSections, List<Net> networks) {
     static final String MAIN = "main";
 
-    /** The port of a network whose default is not known here, so that the configuration must give {@code rpcport}. */
+    /** Stands for a default port that is not known here, so that the configuration must set {@code rpcport}. */
     static final int UNKNOWN_PORT = 0;
 
     static final DaemonKind BITCOIN = new DaemonKind(

@@ -74,7 +74,7 @@ final class Dialogue {
                         "Give it, and add --yes to accept the defaults without a terminal"));
     }
 
-    /** Asks the user until the answer is valid; empty if nobody can be asked or the input ends. */
+    /** Asks the user until the answer is valid; empty if the dialogue is not interactive or the input ends. */
     <T> Optional<T> askUser(Question question, Function<String, T> parser) {
         String fallback = question.defaultAnswer();
         String prompt = question.text() + (fallback == null ? "" : " [" + fallback + "]");
@@ -92,7 +92,7 @@ final class Dialogue {
         }
     }
 
-    /** Asks for a password; empty if nobody can be asked or nothing was entered. */
+    /** Asks for a password; empty if the dialogue is not interactive or nothing was entered. */
     Optional<String> askSecret(String prompt) {
         if (input == null) {
             return Optional.empty();
@@ -109,7 +109,7 @@ final class Dialogue {
         try {
             String line = reader.readLine();
             if (line == null || !output.isTerminal()) {
-                output.err().println(); // no terminal has echoed the end of the line
+                output.err().println(); // No terminal has echoed the newline, so print one.
             }
             return Optional.ofNullable(line);
         } catch (IOException e) {

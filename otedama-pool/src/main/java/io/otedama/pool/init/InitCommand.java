@@ -61,7 +61,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     private static final int STRATUM_PORT = 3333;
     private static final int HTTP_PORT = 8080;
 
-    /** How many ports from the usual one upwards are tried for a free one. */
+    /** The number of ports, from the default upwards, that are tried to find a free one. */
     private static final int PORTS_TRIED = 20;
 
     @Option(
@@ -165,7 +165,8 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         }
         rejectContradictions();
         Path directory = file.toAbsolutePath().resolveSibling("");
-        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) { // before a wallet is created for nothing
+        // Fail early, before a wallet is created for nothing.
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw cannotCreate("no writable directory");
         }
         InetSocketAddress stratum = port("--listen", listen, STRATUM_PORT);
@@ -346,7 +347,10 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 });
     }
 
-    /** Returns the address given in an option, or else the first free port on all interfaces from the usual one on. */
+    /**
+     * Returns the address given in an option, or else the first free port on all interfaces, starting at the default
+     * port.
+     */
     private static InetSocketAddress port(String option, @Nullable String given, int usual) {
         if (given != null) {
             InetSocketAddress chosen = asOption(option, () -> ListenAddress.parse(given));
@@ -371,7 +375,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         }
     }
 
-    /** Reports the mistakes that a settings parser finds under the name of an option. */
+    /** Runs a settings parser, and reports its errors under the name of a command-line option. */
     static <T> T asOption(String option, Supplier<T> parser) {
         Problems problems = new Problems(key -> option);
         T value = problems.attempt(key -> option, parser);
@@ -379,7 +383,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         return Objects.requireNonNull(value);
     }
 
-    /** Creates the file for its owner only, because it may hold passwords. */
+    /** Writes the settings file, accessible only to its owner because it may hold passwords. */
     private void write(String yaml) {
         try {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -405,7 +409,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         text.lines().forEach(output()::note);
     }
 
-    /** Returns the command line that runs a command on the new file, the way this process was started. */
+    /** Returns the command line that runs a command on the new file, in the form in which this process was started. */
     private String command(String name) {
         return program() + " " + name
                 + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellWord(file.toString()));

@@ -57,7 +57,9 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
         return new Installation(kind, data.normalize(), file);
     }
 
-    /** Behind a directory that this user may not enter, a path looks as if it did not exist. */
+    /**
+     * Reports a parent directory that this user may not enter, which would make the path look as if it did not exist.
+     */
     private static void requireReachable(String option, Path path) {
         for (Path above = path.toAbsolutePath().getParent(); above != null; above = above.getParent()) {
             if (Files.isDirectory(above) && !Files.isExecutable(above)) {
@@ -106,7 +108,7 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
             List<Path> files = Directories.list(directory, "*.conf");
             return files.size() == 1 ? Optional.of(String.valueOf(files.get(0).getFileName())) : Optional.empty();
         } catch (IOException e) {
-            return Optional.empty(); // the search reports the unreadable directory
+            return Optional.empty(); // The node search reports the unreadable directory.
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Finds this host's addresses on the local network by listing its interfaces, without sending any packet. */
 final class LanAddresses {
-    /** The bridges of containers and virtual machines, and VPN tunnels: a miner on the LAN cannot reach them. */
+    /** Matches container and virtual machine bridges and VPN tunnels, which a miner on the LAN cannot reach. */
     private static final Pattern VIRTUAL = Pattern.compile(
             "(?i)^(?:docker|br-|veth|virbr|vbox|vmnet|lxc|lxd|cni|podman|bridge\\d|u?tun|tap|wg|tailscale|zt)"
                     + "|hyper-v|virtualbox|vmware|wireguard");
@@ -37,7 +37,7 @@ final class LanAddresses {
                 }
             }
         } catch (SocketException e) {
-            return List.of(); // the instructions then show a placeholder
+            return List.of(); // The instructions then show a placeholder.
         }
         return rank(all);
     }

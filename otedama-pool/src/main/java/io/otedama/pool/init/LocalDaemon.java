@@ -66,11 +66,11 @@ final class LocalDaemon {
         return config.warnings();
     }
 
-    /** The daemon removes its cookie and PID files when it stops. */
+    /** Returns whether the daemon's cookie or PID file exists; it removes both when it stops. */
     boolean seemsRunning() {
         Path pid = config.path(net.section(), "pid", directory)
                 .orElse(directory.resolve(installation.kind().pidFile()));
-        // some daemons have kept the name of Bitcoin's PID file
+        // Some daemons still use the name of Bitcoin's PID file.
         return Files.exists(cookie())
                 || Files.exists(pid)
                 || Files.exists(directory.resolve(DaemonKind.BITCOIN.pidFile()));
@@ -78,7 +78,7 @@ final class LocalDaemon {
 
     /** Returns the RPC URL; empty if neither the configuration nor {@link DaemonKind} gives a port. */
     Optional<String> url() {
-        // rpcbind has no effect without rpcallowip
+        // The daemon ignores rpcbind without rpcallowip.
         List<String> binds = options("rpcallowip").isEmpty() ? List.of() : options("rpcbind");
         String port = option("rpcport").orElse(String.valueOf(net.rpcPort()));
         String address = binds.stream()

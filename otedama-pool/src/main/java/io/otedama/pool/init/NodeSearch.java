@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * and the remedy. Blocks up to the RPC time-outs; not thread-safe.
  */
 final class NodeSearch {
-    /** Supplies a password that the daemon's files hold only as a hash. */
+    /** The environment variable that supplies a password which the daemon's files hold only as a hash. */
     static final String PASSWORD_VARIABLE = "OTEDAMA_RPC_PASSWORD";
 
     private static final int PASSWORD_ATTEMPTS = 3;
@@ -81,7 +81,7 @@ final class NodeSearch {
         }
     }
 
-    /** Returns why no login worked; empty if one did. */
+    /** Tries each login, and returns the reason why none worked; empty if one did. */
     private String tryLogins(LocalDaemon daemon, String url) {
         List<RpcLogin> logins = new ArrayList<>(daemon.logins(url));
         account.variable(PASSWORD_VARIABLE)
@@ -189,7 +189,7 @@ final class NodeSearch {
         }
     }
 
-    /** Returns where the node announces blocks; empty if it cannot list that, or was built without ZMQ. */
+    /** Returns the node's ZMQ hashblock endpoints; empty if it cannot list them, or was built without ZMQ. */
     private static Optional<List<String>> blockPublishers(JsonRpcClient client) {
         try {
             List<String> addresses = new ArrayList<>();

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * NodeException} if the node fails. Not thread-safe.
  */
 final class NodeWallets {
-    /** The name of the wallet of a daemon that can have no other, such as Dogecoin Core 1.14. */
+    /** The wallet name for a daemon that supports only one wallet, such as Dogecoin Core 1.14. */
     static final String ONLY_WALLET = "";
 
     private static final String USUAL_NAME = "otedama";
@@ -36,7 +36,10 @@ final class NodeWallets {
         this.node = node;
     }
 
-    /** Returns an unused name or else {@link #ONLY_WALLET}; empty if the node has no wallet that this user may call. */
+    /**
+     * Returns an unused wallet name, or {@link #ONLY_WALLET} for a single-wallet daemon; empty if the node has no
+     * wallet that this RPC user may use.
+     */
     Optional<String> proposeName() {
         return existing()
                 .map(taken -> IntStream.iterate(1, number -> number + 1)
@@ -51,7 +54,7 @@ final class NodeWallets {
         return name.equals(ONLY_WALLET) || existing().orElse(List.of()).contains(name);
     }
 
-    /** Creates or loads the wallet as needed, and has the daemon load it at every start. */
+    /** Creates or loads the wallet as needed, and asks the daemon to load it at every start. */
     void open(String name) {
         if (name.equals(ONLY_WALLET)) {
             advice.add("This daemon has a single wallet, so the pool pays from that. Keep your own coins elsewhere.");
@@ -72,7 +75,7 @@ final class NodeWallets {
             try {
                 JsonNode result = client.callOnceByName(
                         OPEN_TIMEOUT, method, Map.of(nameParameter, name, "load_on_startup", true));
-                // the warning of a daemon that cannot write its settings.json
+                // A daemon that cannot write its settings.json returns a warning with this text.
                 if (!result.toString().contains("load on startup")) {
                     return;
                 }
@@ -97,7 +100,7 @@ final class NodeWallets {
         }
     }
 
-    /** Returns whether the wallet can spend from the address; true if the daemon does not say. */
+    /** Returns whether the wallet can spend from the address; true if the daemon does not report it. */
     boolean owns(String name, String address) {
         return ask(endpoint(name), "getaddressinfo", address)
                 .or(() -> ask(endpoint(name), "validateaddress", address))
@@ -136,7 +139,7 @@ final class NodeWallets {
         return names;
     }
 
-    /** Returns the result; empty if the daemon lacks the method or does not let this user call it. */
+    /** Calls an RPC method; empty if the daemon lacks the method or does not let this user call it. */
     private static Optional<JsonNode> ask(NodeEndpoint endpoint, String method, Object... parameters) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             return Optional.of(client.call(method, parameters));

@@ -17,7 +17,7 @@ final class OtherFamilies {
     private OtherFamilies() {}
 
     /**
-     * Asks the daemon at a URL for its network in the protocol of each coin family.
+     * Rejects a URL that belongs to another coin family's daemon, by requesting its network in each family's protocol.
      *
      * @throws ConfigurationException if it responds to one of them
      */
@@ -29,7 +29,11 @@ final class OtherFamilies {
         }
     }
 
-    /** @throws ConfigurationException if the directory holds the block chain of {@code monerod} */
+    /**
+     * Rejects a Monero data directory.
+     *
+     * @throws ConfigurationException if the directory holds the block chain of {@code monerod}
+     */
     static void reject(Path directory) {
         if (Files.exists(directory.resolve("lmdb").resolve("data.mdb"))) {
             throw notSupported("--node-dir", "monero");
@@ -40,7 +44,7 @@ final class OtherFamilies {
         try (CoinNode node = family.node(List.of(URI.create(url)), "", new PluginParameters("family", Map.of()))) {
             return family.networks().contains(node.network());
         } catch (PoolException | IllegalArgumentException e) {
-            return false; // the caller reports why it is no Bitcoin-like node either
+            return false; // The caller reports why it is not a Bitcoin-like node either.
         }
     }
 

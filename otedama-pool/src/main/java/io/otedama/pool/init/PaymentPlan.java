@@ -23,7 +23,11 @@ record PaymentPlan(@Nullable String address, @Nullable String wallet, boolean is
         return new PaymentPlan(address, null, true, List.of());
     }
 
-    /** @param hasFee whether the pool earns anything from which it could pay transaction fees */
+    /**
+     * Returns the payment settings as lines of YAML.
+     *
+     * @param hasFee whether the pool earns a fee from which it could pay transaction fees
+     */
     List<String> yaml(boolean hasFee) {
         List<String> lines = new ArrayList<>();
         if (wallet != null) {

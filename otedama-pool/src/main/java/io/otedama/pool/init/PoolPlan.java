@@ -35,10 +35,13 @@ record PoolPlan(
 
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,2}(?:[.,]\\d{1,2})?|[.,]\\d{1,2}) ?(%?)");
 
-    /** A larger number without a percent sign was probably meant as basis points, as {@code payout} counts them. */
+    /**
+     * The largest fee accepted without a percent sign. A larger number was probably meant as basis points, the unit of
+     * {@code payout}.
+     */
     private static final BigDecimal MAX_BARE_FEE = BigDecimal.TEN;
 
-    /** Values that YAML reads literally without quotes. */
+    /** Matches values that YAML reads literally without quotes. */
     private static final Pattern PLAIN = Pattern.compile("[\\w/$][\\w/.:=%${}-]*(?<!:)");
 
     /** Parses a fee in percent, such as {@code 1}, {@code 0.5%} or {@code 0,5}. */

@@ -120,7 +120,10 @@ final class ServiceImport {
         }
     }
 
-    /** The service would otherwise fall back to the older definitions that are built in. */
+    /**
+     * Returns the chain definition files that the service lacks. Without them it would fall back to the older built-in
+     * definitions.
+     */
     private List<Path> chainFilesToCopy() throws IOException {
         List<Path> missing = new ArrayList<>();
         for (Path chainFile : NodeReader.chainFilesBeside(file)) {
@@ -152,7 +155,7 @@ final class ServiceImport {
         shareWithService(staged, service);
     }
 
-    /** The service's group may read the file, and nobody else, because settings hold passwords. */
+    /** Makes a file readable by the service's group but not by other users, because settings hold passwords. */
     private static void shareWithService(Path file, PosixFileAttributes service) throws IOException {
         attributes(file).setGroup(service.group());
         attributes(file).setPermissions(PosixFilePermissions.fromString("rw-r-----"));
@@ -180,7 +183,7 @@ final class ServiceImport {
         }
     }
 
-    /** Renames all of them, or none. */
+    /** Renames the originals with the {@code .imported} suffix: either all of them or none. */
     private static void retire(List<Path> originals) throws IOException {
         List<Path> renamed = new ArrayList<>();
         try {

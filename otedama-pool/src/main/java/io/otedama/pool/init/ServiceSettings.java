@@ -38,14 +38,14 @@ final class ServiceSettings {
     private static final String COOKIE = "cookie";
     private static final String RPC_USER = "otedama";
 
-    /** The other keys that name a file. */
+    /** The other keys whose value is a file. */
     private static final Set<String> FILES =
             Set.of("chains", "firmware", "authorityKey", "tls.certificate", "tls.key", "dashboard.logo");
 
-    /** The keys whose values may have the parameters of plug-ins. */
+    /** The keys whose values may contain plug-in parameters. */
     private static final List<String> PLUG_INS = List.of("login", "listeners", "metrics", "family", "payout");
 
-    /** What {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
+    /** The directories that {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
     private static final List<String> HIDDEN = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
 
     private static final Pattern PATH_START = Pattern.compile("(~|\\.\\.?)?/");
@@ -73,16 +73,17 @@ final class ServiceSettings {
         problems.throwIfAny();
     }
 
-    /** Returns whether a file describes a pool, unlike the one that the package installs. */
+    /** Returns whether a settings file configures a pool, unlike the placeholder that the package installs. */
     static boolean isConfigured(Path file) {
         Map<String, Object> settings = YamlFile.document(Files.exists(file) ? file : null);
         return List.of("address", "payout", "upstreams").stream().anyMatch(key -> settings.get(key) != null);
     }
 
     /**
-     * Returns the data directory of the original; empty if the pool has none or has never run.
+     * Returns the original data directory; empty if the pool has none or has never run.
      *
-     * @throws ConfigurationException if its place depends on who started the pool, or where, and it is not found
+     * @throws ConfigurationException if it is not found and its path depends on the working directory or on environment
+     *     variables
      */
     Optional<Path> data() {
         Object named = original.get(DATA);
@@ -146,7 +147,7 @@ final class ServiceSettings {
         try {
             return YamlFile.document(file).equals(translated);
         } catch (ConfigurationException e) {
-            return false; // the edit broke the layout
+            return false; // The line-based edit produced invalid YAML.
         }
     }
 
@@ -183,7 +184,10 @@ final class ServiceSettings {
         return value;
     }
 
-    /** Only the plug-in knows which parameters are files, so this goes by their form. A value may be a secret. */
+    /**
+     * Reports plug-in parameters that name files which the service cannot see. Only the plug-in knows which parameters
+     * are files, so this checks whether a value looks like a path. Values are not printed, because they may be secrets.
+     */
     private void checkPlugInFiles(String key, @Nullable Object value) {
         String text = value instanceof List<?> list
                 ? list.stream().map(String::valueOf).collect(Collectors.joining(","))

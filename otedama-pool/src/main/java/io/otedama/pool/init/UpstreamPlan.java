@@ -21,7 +21,7 @@ record UpstreamPlan(
         @Nullable StratumUpstream primary, @Nullable StratumUpstream backup, int extranonceBytes) {
     static final UpstreamPlan NONE = new UpstreamPlan(null, null, WorkSources.DEFAULT_EXTRANONCE_BYTES);
 
-    /** What a pool without a password expects. */
+    /** The conventional password for a pool that needs none. */
     private static final String NO_PASSWORD = "x";
 
     boolean isEmpty() {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 final class UpstreamQuestions {
     private static final String NONE = "none";
 
-    /** Lets a URL be validated before the user is known. */
+    /** A placeholder that lets a URL be validated before the user name is known. */
     private static final String ANY_USER = "nobody";
 
     @Option(
@@ -61,7 +61,7 @@ final class UpstreamQuestions {
     }
 
     /**
-     * Asks for whatever the options leave open, then logs in to each pool to learn its extranonce size.
+     * Asks for the values that the options do not give, then logs in to each pool to learn its extranonce size.
      *
      * @param address the address that the pool's own blocks pay; null without a node
      */
@@ -99,7 +99,10 @@ final class UpstreamQuestions {
                 .url();
     }
 
-    /** No option takes the password, because other users of the host can read a command line. */
+    /**
+     * Asks for the user name and password at an upstream pool. The password has no option, because other users of the
+     * host can read a command line.
+     */
     private static StratumUpstream askForLogin(
             Dialogue dialogue, String url, Question userQuestion, @Nullable String givenUser) {
         StratumUpstream login = dialogue.ask(

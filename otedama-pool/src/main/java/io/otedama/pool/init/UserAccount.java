@@ -35,7 +35,7 @@ record UserAccount(String system, Path javaHome, Map<String, String> variables) 
     List<Path> dataDirectories(DaemonKind kind) {
         String name = system.toLowerCase(Locale.ROOT);
         if (name.startsWith("windows")) {
-            // Bitcoin Core 28 moved to the local folder, but keeps using an existing roaming one
+            // Bitcoin Core 28 moved to the Local folder, but keeps using an existing Roaming one.
             Path appData = path("USERPROFILE").orElse(javaHome).resolve("AppData");
             return List.of(
                     path("APPDATA").orElse(appData.resolve("Roaming")).resolve(kind.directory()),

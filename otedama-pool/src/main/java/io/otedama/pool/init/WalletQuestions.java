@@ -19,7 +19,7 @@ final class WalletQuestions {
     private static final String MANUAL = "--manual-payments";
     private static final String ADDRESS = "--address";
 
-    /** A daemon takes a name with a slash as a path. */
+    /** Matches a valid wallet name. Slashes are excluded because a daemon would treat the name as a path. */
     private static final Pattern NAME = Pattern.compile("[^./\\\\\\p{Cntrl}][^/\\\\\\p{Cntrl}]*");
 
     private static final String WHY = """
@@ -42,7 +42,11 @@ final class WalletQuestions {
             description = "With --mode shared: use no wallet, and declare that you pay miners yourself.")
     private boolean manual;
 
-    /** @throws ConfigurationException if the options do not fit each other or the mode */
+    /**
+     * Validates the options.
+     *
+     * @throws ConfigurationException if they conflict with each other or with the mode
+     */
     void rejectContradictions(Mode mode) {
         if (mode != Mode.SHARED && (wallet != null || manual)) {
             throw new ConfigurationException(
@@ -60,7 +64,7 @@ final class WalletQuestions {
     }
 
     /**
-     * Asks for whatever the options leave open, and opens the wallet if one is chosen.
+     * Asks for the values that the options do not give, and opens the wallet if one is chosen.
      *
      * @param address the value of {@code --address}, if it was given
      */
@@ -103,8 +107,8 @@ final class WalletQuestions {
     }
 
     /**
-     * Has the operator accept the consequence of doing without a wallet. The question has no default, so that a script
-     * which knows nothing of it keeps its address.
+     * Asks the operator to accept the consequence of running without a wallet. The question has no default, so that a
+     * script that does not expect it keeps the address it gave.
      *
      * @param name the wallet to use instead; null if the node has none
      */

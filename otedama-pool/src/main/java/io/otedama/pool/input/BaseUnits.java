@@ -20,12 +20,18 @@ public final class BaseUnits implements ITypeConverter<Long> {
         return number;
     }
 
-    /** For a text that is not a whole number, such as {@code 0,5} or {@code 1 XMR}. */
+    /**
+     * Returns whether a text that is not a whole number looks like an amount in coins, such as {@code 0,5} or {@code 1
+     * XMR}.
+     */
     static boolean looksLikeCoins(String text) {
         return text.chars().anyMatch(Character::isDigit);
     }
 
-    /** Names every coin whose unit differs, because the pool's chain may be known only once a node has responded. */
+    /**
+     * Explains how many base units make one coin. It lists every coin whose unit differs from Bitcoin's, because the
+     * pool's chain may be known only once a node has responded.
+     */
     static String scale() {
         CoinFamilies.load();
         return "One coin is " + oneCoin(CoinUnit.BITCOIN) + " base units"

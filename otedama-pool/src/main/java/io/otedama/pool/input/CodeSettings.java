@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class CodeSettings {
     private static final Logger LOG = LoggerFactory.getLogger(CodeSettings.class);
 
-    /** In the order of the calls, so that the last one wins. A null value removes the key. */
+    /** The values in call order, so that the last call wins. A null value removes the key. */
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
     /** The lists whose entries inherit from the file's entries of the same name. */
@@ -39,7 +39,7 @@ public final class CodeSettings {
     /**
      * A settings object, such as a {@code GuardConfig}, that its reader merges with the other sources of its key.
      *
-     * @param beneath what the key holds apart from the object
+     * @param beneath the value of the key from those other sources
      */
     record Overlay(Object value, @Nullable Object beneath) {}
 
@@ -54,7 +54,10 @@ public final class CodeSettings {
         return new Typed(Objects.requireNonNull(value, key));
     }
 
-    /** Marks the value of a key as an object for {@link Section#overlay}, which hides no other source of that key. */
+    /**
+     * Marks the value of a key as an object for {@link Section#overlay}, which is merged with the other sources of that
+     * key instead of replacing them.
+     */
     public static Object overlay(String key, Object value) {
         return new Overlay(Objects.requireNonNull(value, key), null);
     }
@@ -72,7 +75,10 @@ public final class CodeSettings {
         add(list.key(), entry);
     }
 
-    /** Like {@link #add}, for a list whose loss would go unnoticed: a warning is logged if the settings have one too. */
+    /**
+     * Like {@link #add}, but logs a warning if this replaces a list from the settings, whose loss would otherwise go
+     * unnoticed.
+     */
     public void addAndWarnOfReplaced(String key, Object value) {
         warnIfReplaced.add(key);
         add(key, value);
@@ -161,7 +167,10 @@ public final class CodeSettings {
         section.compute(path[path.length - 1], (name, earlier) -> over(earlier, value));
     }
 
-    /** Returns what a key holds when a later value follows an earlier one: only an overlay keeps the earlier. */
+    /**
+     * Combines an earlier and a later value of a key. The later one wins, but an overlay keeps the earlier one as its
+     * underlying value.
+     */
     static @Nullable Object over(@Nullable Object earlier, @Nullable Object later) {
         if (later instanceof Overlay overlay && overlay.beneath() == null) {
             return new Overlay(overlay.value(), earlier instanceof Overlay replaced ? replaced.beneath() : earlier);

@@ -28,7 +28,10 @@ public final class EnvironmentSettings {
     private static final String PREFIX = "OTEDAMA_";
     private static final String FILE = "_FILE";
 
-    /** Begins what Kubernetes tells each container of a service, such as {@code OTEDAMA_PORT}. */
+    /**
+     * The value prefix of the variables, such as {@code OTEDAMA_PORT}, that Kubernetes injects into containers for a
+     * service.
+     */
     private static final String KUBERNETES = "tcp://";
 
     private final Map<String, String> variables = new TreeMap<>();
@@ -53,7 +56,8 @@ public final class EnvironmentSettings {
     }
 
     /**
-     * @param environment an empty variable counts as none, as composers of containers leave it
+     * @param environment the variables; an empty one counts as unset, because tools such as Docker Compose pass unset
+     *     variables that way
      * @param replaced keys that options or the application have set; no variable overrides them
      */
     public EnvironmentSettings(Map<String, String> environment, Set<String> replaced) {
@@ -66,10 +70,11 @@ public final class EnvironmentSettings {
     }
 
     /**
-     * A section whose keys may stand in variables as well. A mistake in such a variable is noted under its name.
+     * Creates a section whose keys can also be set by environment variables. An error in such a variable is reported
+     * under its name.
      *
-     * @param replaced keys at the root that no variable replaces
-     * @param names how the user wrote any other key
+     * @param replaced root keys that no variable overrides
+     * @param names maps any other key to the form in which the user wrote it
      */
     public static Section section(
             String path,
@@ -82,12 +87,18 @@ public final class EnvironmentSettings {
         return new Section(path, values, problems, new EnvironmentText(variables::get).with(settings));
     }
 
-    /** The variable for a key. Of a list of sections the first one has variables, for lists mostly have one. */
+    /**
+     * Returns the variable name for a key. In a list of sections only the first entry has variables, because most lists
+     * have just one.
+     */
     public static String name(String key) {
         return PREFIX + key.toUpperCase(Locale.ROOT).replace("[0].", "_").replace('.', '_');
     }
 
-    /** The same, or with an underscore between the words of the key when only that one is set. */
+    /**
+     * Like {@link #name}, but returns the spelling with underscores between the words of the key if only that variable
+     * is set.
+     */
     private String spelled(String key) {
         String apart = name(key.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_"));
         return isSet(apart) && !isSet(name(key)) ? apart : name(key);
@@ -105,13 +116,16 @@ public final class EnvironmentSettings {
         return key.equals(section) || key.startsWith(section + ".") || key.startsWith(section + "[");
     }
 
-    /** Whether a variable sets this key or a key below it. */
+    /** Returns whether a variable sets this key or a key below it. */
     public boolean has(String key) {
         String name = spelled(key);
         return !isReplaced(key) && variables.keySet().stream().anyMatch(one -> (one + "_").startsWith(name + "_"));
     }
 
-    /** Null when the variable is not set, or cannot be read, which is noted. */
+    /**
+     * Returns the value of a key's variable; null if it is not set or cannot be read. The latter is recorded as a
+     * problem.
+     */
     @Nullable
     Text value(String key, Problems problems) {
         String name = spelled(key);
@@ -144,7 +158,10 @@ public final class EnvironmentSettings {
         return value == null ? null : new Text(value, false);
     }
 
-    /** For a key that takes a list or a section: what stands in brackets is YAML there. Null after having noted a mistake. */
+    /**
+     * Parses the value of a key that takes a list or a section: a value in brackets or braces is YAML. Returns null
+     * after recording a problem.
+     */
     static @Nullable Object nested(String key, Text text, Problems problems) {
         String bare = EnvironmentText.unquoted(text.value().strip());
         if (!bare.startsWith("[") && !bare.startsWith("{")) {
@@ -156,7 +173,10 @@ public final class EnvironmentSettings {
                 () -> YamlFile.read(Path.of(name), "value: " + bare).get("value"));
     }
 
-    /** The variable that says what holds for a key, and the place in its value; empty when none does. */
+    /**
+     * Returns the name of the variable that sets a key, followed by the key's path within its value; empty if no
+     * variable does.
+     */
     public Optional<String> written(String key) {
         for (int end = key.length();
                 end > 0;
@@ -169,7 +189,7 @@ public final class EnvironmentSettings {
         return Optional.empty();
     }
 
-    /** Variables that nobody asked for and that look like one that is known. */
+    /** Returns a warning for each unused variable whose name resembles a known one. */
     public List<String> doubts() {
         List<String> doubts = new ArrayList<>();
         List<String> endings =

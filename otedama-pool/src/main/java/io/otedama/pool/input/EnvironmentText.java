@@ -17,15 +17,21 @@ public final class EnvironmentText {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}]*)}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
-    /** What a shell would replace and we do not: in any text, and in a path. */
+    /**
+     * Match {@code $NAME} references, which a shell would expand but this class does not: at the start of any value,
+     * and anywhere in a path.
+     */
     private static final Pattern BARE = Pattern.compile("^\\$([A-Za-z_][A-Za-z0-9_]*)(?=/|$)");
 
     private static final Pattern BARE_IN_PATH = Pattern.compile("\\$([A-Za-z_][A-Za-z0-9_]*)");
 
-    /** Of a variable that was read from a file with ends of lines, perhaps those of Windows. */
+    /** Matches the trailing line endings, Unix or Windows, of a value that was read from a file. */
     private static final Pattern LINE_END = Pattern.compile("(?<![\r\n])[\r\n]++$");
 
-    /** What Java has lost before anybody could read it: with {@code LC_ALL=C} arguments and variables keep their ASCII letters only. */
+    /**
+     * The replacement character for input that the JVM could not decode: with {@code LC_ALL=C}, arguments and variables
+     * keep only their ASCII characters.
+     */
     private static final char LOST = '\ufffd';
 
     static final String LOST_REMEDY =
@@ -35,9 +41,7 @@ public final class EnvironmentText {
     private final EnvironmentSettings settings;
     private final Set<String> quoted = new TreeSet<>();
 
-    /**
-     * @param variables value of a variable, or null when it is not set
-     */
+    /** @param variables returns the value of a variable, or null if it is not set */
     public EnvironmentText(Function<String, @Nullable String> variables) {
         this(variables, new EnvironmentSettings(Map.of(), Set.of()));
     }
@@ -47,7 +51,7 @@ public final class EnvironmentText {
         this.settings = settings;
     }
 
-    /** The same, with settings that stand in the environment themselves. */
+    /** Returns a copy that also takes settings from environment variables. */
     public EnvironmentText with(EnvironmentSettings own) {
         return new EnvironmentText(variables, own);
     }
@@ -56,7 +60,10 @@ public final class EnvironmentText {
         return settings;
     }
 
-    /** Names of the variables that were used and stand in quotes, which count: Docker, for one, leaves those of its files in place. */
+    /**
+     * Returns the names of the referenced variables whose values are in quotes. The quotes count as part of the value;
+     * Docker, for example, does not strip them from its environment files.
+     */
     public Set<String> quoted() {
         return quoted;
     }
@@ -79,18 +86,18 @@ public final class EnvironmentText {
         return text.indexOf(LOST) >= 0;
     }
 
-    /** Whether a quote that somebody may have meant for a shell stands on both sides. */
+    /** Returns whether the text is enclosed in matching quotes, which may have been meant for a shell. */
     static boolean isQuoted(String text) {
         char first = text.length() < 2 ? ' ' : text.charAt(0);
         return (first == '"' || first == '\'') && text.charAt(text.length() - 1) == first;
     }
 
-    /** The same without quotes around it. */
+    /** Returns the text without enclosing quotes. */
     public static String unquoted(String text) {
         return isQuoted(text) ? text.substring(1, text.length() - 1) : text;
     }
 
-    /** The text with its references replaced, or null after having noted what is wrong. */
+    /** Returns the text with its references expanded, or null after recording a problem. */
     @Nullable
     public String expand(String key, String text, Problems problems) {
         if (refuses(key, BARE.matcher(text), problems)) {
@@ -112,7 +119,10 @@ public final class EnvironmentText {
         return good ? out.toString() : null;
     }
 
-    /** True after having noted that a path has a variable as a shell would replace it. */
+    /**
+     * Records a problem and returns true if a path contains a shell-style {@code $NAME} reference to a variable that is
+     * set.
+     */
     boolean refusesPath(String key, String path, Problems problems) {
         return refuses(key, BARE_IN_PATH.matcher(path), problems);
     }
@@ -129,7 +139,7 @@ public final class EnvironmentText {
     }
 
     private @Nullable String value(String key, String name, Problems problems) {
-        if (!NAME.matcher(name).matches()) { // perhaps a piece of a password, so it is not shown
+        if (!NAME.matcher(name).matches()) { // The text may be part of a password, so it is not shown.
             problems.add(
                     key,
                     "contains ${ that is not followed by a variable name",

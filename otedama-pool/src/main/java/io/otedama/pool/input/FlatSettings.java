@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class FlatSettings {
-    /** The limit that YAML has for a key. It also bounds the nesting depth. */
+    /** YAML's limit for the length of a key. It also bounds the nesting depth. */
     private static final int MAX_KEY_CHARS = 1_024;
 
     private static final int SHOWN_KEY_CHARS = 40;
     private static final Pattern PART = Pattern.compile("\\[[^]]*]|[^.\\[]+");
 
-    /** Longer digits in brackets are a key, such as an address. */
+    /** Matches a list index. A longer number in brackets is treated as a key, such as an address. */
     private static final Pattern INDEX = Pattern.compile("\\[(0|[1-9]\\d{0,3})]");
 
     static final Comparator<String> RELAXED =
@@ -37,13 +37,17 @@ public final class FlatSettings {
 
     private FlatSettings() {}
 
-    /** @param settings whose keys may be paths, and whose values maps, collections, or what has a text */
+    /**
+     * Converts flat settings to a nested document.
+     *
+     * @param settings keys may be paths; values may be maps, collections or any object with a string form
+     */
     public static Map<String, Object> document(Map<?, ?> settings, Problems problems) {
         Map<String, Object> root = new TreeMap<>(RELAXED);
         settings.forEach((key, value) -> {
             String name = asSaved(String.valueOf(key));
             if (!name.startsWith("#")
-                    && !name.startsWith("!")) { // behind a byte order mark, Properties takes a comment for a key
+                    && !name.startsWith("!")) { // After a byte order mark, Properties mistakes a comment for a key.
                 add(root, name, value, problems);
             }
         });
@@ -51,14 +55,17 @@ public final class FlatSettings {
         return root;
     }
 
-    /** Java and Spring read a properties file as Latin-1, and editors save it as UTF-8, some with a byte order mark. */
+    /**
+     * Re-decodes text that was misread as Latin-1, and strips a byte order mark. Java and Spring read a properties file
+     * as Latin-1, but editors save it as UTF-8, some with a byte order mark.
+     */
     public static String asSaved(String text) {
         String utf8 = new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         boolean isMisread = new String(utf8.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).equals(text);
         return (isMisread ? utf8 : text).replaceFirst("^\ufeff", "");
     }
 
-    /** Whether a section was made here. */
+    /** Returns whether a section was created by this class, and so matches keys leniently. */
     static boolean isRelaxed(Map<?, ?> section) {
         return section instanceof SortedMap<?, ?> sorted && RELAXED.equals(sorted.comparator());
     }
@@ -89,7 +96,7 @@ public final class FlatSettings {
                 : asSaved(value.toString());
     }
 
-    @SuppressWarnings("unchecked") // every map in the tree is made here
+    @SuppressWarnings("unchecked") // Every map in the tree is created by this class.
     private static boolean put(Map<String, Object> root, String key, Object value) {
         List<String> parts = PART.matcher(key)
                 .results()

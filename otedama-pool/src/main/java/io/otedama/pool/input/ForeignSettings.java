@@ -49,7 +49,9 @@ final class ForeignSettings {
     }
 
     /**
-     * @throws io.otedama.error.ConfigurationException when the text is that of another program
+     * Rejects a configuration file of another program.
+     *
+     * @throws io.otedama.error.ConfigurationException if the text is recognised as one
      */
     static void refuse(Path file, String text) {
         for (Program program : PROGRAMS) {

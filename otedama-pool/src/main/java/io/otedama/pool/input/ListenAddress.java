@@ -11,10 +11,10 @@ public final class ListenAddress {
     private static final String KEY = "listen";
     private static final String FORM = "Write HOST:PORT, for example 0.0.0.0:3333; port 0 takes a free one";
 
-    /** What belongs to a URL: a protocol and a user before the address, a path behind it. */
+    /** Matches the parts of a URL around the address: the scheme and user before it, and a path after it. */
     private static final Pattern AROUND = Pattern.compile("^.*@|^[A-Za-z][A-Za-z0-9+.-]*://|(?<=:[0-9]{1,5})/.*$");
 
-    /** In a URL it may be a password. */
+    /** Matches the user part of a URL, which may contain a password. */
     private static final Pattern LOGIN = Pattern.compile("^.*@");
 
     private static final Pattern PORT_ALONE = Pattern.compile("[*:]{0,2}([0-9]{1,5})");
@@ -22,7 +22,9 @@ public final class ListenAddress {
     private ListenAddress() {}
 
     /**
-     * @throws ConfigurationException when it is not an address of this form, or the host is unknown
+     * Parses {@code HOST:PORT}.
+     *
+     * @throws ConfigurationException if the text has another form, or the host is unknown
      */
     public static InetSocketAddress parse(String text) {
         String bare = AROUND.matcher(text).replaceAll("");
@@ -61,12 +63,12 @@ public final class ListenAddress {
         return address;
     }
 
-    /** The host as it was written with its own port. */
+    /** Formats an address with its host as it was written, and its own port. */
     public static String show(InetSocketAddress written) {
         return show(written, written.getPort());
     }
 
-    /** The host as it was written with the port that is in use. */
+    /** Formats an address with its host as it was written, and the port that is actually in use. */
     public static String show(InetSocketAddress written, int port) {
         return HostPorts.text(written.getHostString(), port);
     }

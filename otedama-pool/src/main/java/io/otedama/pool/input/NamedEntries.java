@@ -22,16 +22,16 @@ public record NamedEntries(
         String key, String nameKey, UnaryOperator<String> canonical, Map<String, Set<String>> conflicts) {
     private static final Logger LOG = LoggerFactory.getLogger(NamedEntries.class);
 
-    /** A list whose names have only one spelling. */
+    /** Creates a list whose names have only one spelling. */
     public NamedEntries(String key, String nameKey, Map<String, Set<String>> conflicts) {
         this(key, nameKey, UnaryOperator.identity(), conflicts);
     }
 
     /**
-     * Completes each entry that the application has added with the other keys of its namesake in the settings, and
-     * warns of the entries in the settings that have none.
+     * Completes each entry that the application has added with the other keys of the settings entry of the same name,
+     * and warns about settings entries that match none.
      *
-     * @param written what the settings have under {@link #key}: a list, a single entry or nothing
+     * @param written the value under {@link #key} in the settings: a list, a single entry or null
      */
     List<Object> inherit(List<?> added, @Nullable Object written) {
         List<?> inSettings = written instanceof List<?> list

@@ -20,13 +20,13 @@ public final class Problems {
     private final UnaryOperator<String> keyNames;
 
     /**
-     * @param keyNames how the user wrote a key: {@code address} or {@code --address}
+     * @param keyNames maps a key to the form in which the user wrote it, such as {@code address} or {@code --address}
      */
     public Problems(UnaryOperator<String> keyNames) {
         this.keyNames = keyNames;
     }
 
-    /** A key as the user wrote it. */
+    /** Returns a key as the user wrote it. */
     public String written(String key) {
         return keyNames.apply(key);
     }
@@ -35,12 +35,15 @@ public final class Problems {
         found.add(new ConfigProblem(written(key), problem, remedy));
     }
 
-    /** Takes over another's mistakes under the keys of the settings. */
+    /** Adds the problems of an exception, with their keys mapped to settings keys. */
     public void addAll(ConfigurationException wrong, UnaryOperator<String> toKey) {
         wrong.problems().forEach(p -> add(toKey.apply(p.key()), p.problem(), p.remedy()));
     }
 
-    /** Takes over another's mistakes, but for keys that have one already: a value that could not be read is not missing as well. */
+    /**
+     * Adds problems, except for keys that already have one, so that an unreadable value is not also reported as
+     * missing.
+     */
     public void addFurther(List<ConfigProblem> others) {
         Set<String> told = found.stream().map(ConfigProblem::key).collect(Collectors.toSet());
         others.stream()
@@ -48,7 +51,7 @@ public final class Problems {
                 .forEach(p -> add(p.key(), p.problem(), p.remedy()));
     }
 
-    /** What {@code maker} makes, or null after having noted its mistakes. */
+    /** Returns the supplier's result, or null after recording its configuration problems. */
     public <T> @Nullable T attempt(UnaryOperator<String> toKey, Supplier<T> maker) {
         try {
             return maker.get();
@@ -58,7 +61,7 @@ public final class Problems {
         }
     }
 
-    /** Notes why a step fails that the pool will have to take. */
+    /** Runs a step that the pool will need later, and records its failure as a problem. */
     public void tryOut(String key, Runnable step, String remedy) {
         try {
             step.run();
@@ -76,7 +79,9 @@ public final class Problems {
     }
 
     /**
-     * @throws ConfigurationException listing every error, when there is any
+     * Throws if any problem was recorded.
+     *
+     * @throws ConfigurationException listing every error
      */
     public void throwIfAny() {
         if (!found.isEmpty()) {
@@ -84,7 +89,7 @@ public final class Problems {
         }
     }
 
-    /** The same mistakes under the keys that the user knows. */
+    /** Returns an exception with the same problems under the keys that the user knows. */
     public static ConfigurationException renamed(ConfigurationException wrong, UnaryOperator<String> names) {
         return new ConfigurationException(wrong.problems().stream()
                 .map(p -> new ConfigProblem(names.apply(p.key()), p.problem(), p.remedy()))

@@ -43,7 +43,8 @@ final class RecordReader {
     private final Map<String, String> names;
 
     /**
-     * @param names how the file calls a component or constant, if otherwise: {@code a.b} stands in a section of its own, and what has an empty name cannot be written
+     * @param names the key names of components or enum constants that differ from their Java names; {@code a.b} is a
+     *     key in a subsection, and an empty name means that it cannot be set
      */
     RecordReader(Section section, Map<String, String> names) {
         this.section = section;
@@ -53,7 +54,9 @@ final class RecordReader {
     /** The syntax of one value type in the settings. */
     private interface Form {
         /**
-         * @param unset when nothing is written, or there is a mistake, which was noted then
+         * Reads one value.
+         *
+         * @param unset returned if the key is absent, or if its value is invalid, which is recorded as a problem
          */
         @Nullable
         Object read(Section section, String name, @Nullable Object unset);
@@ -80,7 +83,9 @@ final class RecordReader {
     private static final Pattern NEXT_WORD = Pattern.compile("_(.)");
 
     /**
-     * @param unbound components that keep their value in {@code unset}
+     * Reads the section into a copy of a record of defaults.
+     *
+     * @param unbound components that keep their default value
      */
     <T extends Record> T read(T unset, Set<String> unbound) {
         Map<String, @Nullable Object> values = new HashMap<>();
@@ -182,7 +187,7 @@ final class RecordReader {
         };
     }
 
-    /** A token bucket's terms, or {@code unset} when there are none. */
+    /** Reads a token bucket's burst and rate; returns {@code defaultValue} if the key is absent or invalid. */
     private static RateLimit rate(Section section, String name, RateLimit unset) {
         String text = section.text(name);
         if (text == null) {
@@ -217,7 +222,7 @@ final class RecordReader {
                 constant.name(), constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
-    /** A number for each constant. */
+    /** Reads one number for each enum constant. */
     private static Map<Object, Object> numbers(Section from, Map<?, ?> unset) {
         Map<Object, Object> numbers = new HashMap<>(unset);
         numbers.replaceAll((constant, number) -> from.integer(camelCase(constant.toString()), (int) number));
@@ -225,7 +230,7 @@ final class RecordReader {
         return numbers;
     }
 
-    /** What the engine calls {@code guard.points.STALE_SHARE}, as the file has it. */
+    /** Converts an engine key such as {@code guard.points.STALE_SHARE} to its spelling in the settings file. */
     private String written(String engineKey) {
         String inner = section.withoutPath(engineKey);
         return section.key(Stream.of(inner.split("\\.", -1))

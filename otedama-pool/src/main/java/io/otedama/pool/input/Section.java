@@ -31,10 +31,10 @@ public final class Section {
     private static final Set<String> YES = Set.of("true", "yes", "on");
     private static final Set<String> NO = Set.of("false", "no", "off", "none");
 
-    /** What YAML calls nothing, and a shell the home directory. */
+    /** Null in YAML, but the home directory in a shell. */
     private static final String NOTHING = "~";
 
-    /** What people write as sections although it is one text. */
+    /** Examples for keys that take a single string but that users tend to write as sections. */
     private static final Map<String, String> EXAMPLES = Map.of(
             "payout", "pplns:fee=100",
             "wallet", "http://user:password@127.0.0.1:8332/wallet/NAME",
@@ -42,7 +42,7 @@ public final class Section {
             "sv2", "0.0.0.0:3336",
             "http", "127.0.0.1:8080");
 
-    /** The most entries in a list of sections, such as {@code notify}. Some keys have a lower limit. */
+    /** The maximum number of entries in a list of sections, such as {@code notify}. Some keys have a lower limit. */
     private static final int MAX_SECTIONS = 1_000;
 
     private static final long EXAMPLE_UNITS = 1_000_000;
@@ -55,9 +55,7 @@ public final class Section {
     private final Set<String> known = new LinkedHashSet<>();
     private final Set<String> sections = new HashSet<>();
 
-    /**
-     * @param path of the section with a dot at its end; empty for the root
-     */
+    /** @param path the section's key followed by a dot; empty for the root */
     public Section(String path, Map<?, ?> values, Problems problems, EnvironmentText environment) {
         this.path = path;
         this.values = values;
@@ -66,17 +64,17 @@ public final class Section {
         this.strings = new StringValues(problems, environment);
     }
 
-    /** Of all the settings. */
+    /** Returns the problem collector, which all sections of the settings share. */
     public Problems problems() {
         return problems;
     }
 
-    /** The whole key of this section. */
+    /** Returns the full key of this section. */
     public String key() {
         return path.replaceFirst("\\.$", "");
     }
 
-    /** The whole key, as the user knows it. */
+    /** Returns the full key of a name in this section, as the user knows it. */
     public String key(String name) {
         return path + name;
     }
@@ -97,7 +95,10 @@ public final class Section {
         return NOTHING.equals(value) ? null : value;
     }
 
-    /** The same of a key that takes a list or a section. */
+    /**
+     * Returns the raw value of a key that takes a list or a section, parsing inline YAML if it came as a single line of
+     * text.
+     */
     private @Nullable Object nested(String name) {
         Object value = raw(name);
         return value instanceof EnvironmentSettings.Text text
@@ -105,12 +106,12 @@ public final class Section {
                 : value;
     }
 
-    /** True when the words say that there shall be none. */
+    /** Returns whether the value is {@code false}, {@code no}, {@code off} or {@code none}. */
     public boolean isOff(String name) {
         return NO.contains(String.valueOf(raw(name)).strip().toLowerCase(Locale.ROOT));
     }
 
-    /** Yes or no; no when nothing is written. */
+    /** Reads a boolean; false if the key is absent. */
     public boolean flag(String name) {
         String text = strings.text(key(name), raw(name), "true or false");
         String word = text == null ? null : text.toLowerCase(Locale.ROOT);
@@ -121,8 +122,8 @@ public final class Section {
     }
 
     /**
-     * A text with references to the environment replaced. What surrounds it unseen, such as the spaces that web pages put there,
-     * is left out, and so are quotes that a shell or an environment file has left there.
+     * Reads a string, expanding references to environment variables. Strips surrounding invisible characters, such as
+     * the spaces that come with text copied from web pages, and quotes left over from a shell or an environment file.
      */
     @Nullable
     public String text(String name) {
@@ -134,7 +135,7 @@ public final class Section {
         return strings.label(key(name), raw(name), aText(name));
     }
 
-    /** A number greater than 0, or null when there is none. */
+    /** Reads a difficulty greater than 0; null if the key is absent or invalid. */
     public @Nullable Difficulty difficulty(String name) {
         String text = strings.text(key(name), raw(name), "a number");
         if (text == null) {
@@ -148,14 +149,14 @@ public final class Section {
         }
     }
 
-    /** One of a few words, in small letters. */
+    /** Reads a keyword in lower case. */
     @Nullable
     public String word(String name) {
         String text = text(name);
         return text == null ? null : text.toLowerCase(Locale.ROOT);
     }
 
-    /** A text to the letter, with references to the environment replaced: for secrets. */
+    /** Reads a string verbatim, apart from expanding references to environment variables. Use it for secrets. */
     @Nullable
     public String exact(String name) {
         return strings.exact(key(name), raw(name), aText(name));
@@ -166,7 +167,7 @@ public final class Section {
         return example == null ? "a text" : "a single string, such as " + example;
     }
 
-    /** A file or directory as people type it. */
+    /** Reads a file or directory path, as {@link TypedPath} parses it. */
     @Nullable
     public Path path(String name) {
         if (NOTHING.equals(values.get(name))) {
@@ -179,11 +180,12 @@ public final class Section {
             return null;
         }
         Path path = problems.attempt(k -> key(name), () -> TypedPath.parse(text));
-        boolean exists = path != null && Files.exists(path); // then it is called so
+        // If the path exists, a $ in it is really part of its name.
+        boolean exists = path != null && Files.exists(path);
         return exists || path == null || !environment.refusesPath(key(name), text, problems) ? path : null;
     }
 
-    /** Texts; one alone need not be a list. */
+    /** Reads a list of strings; a single string need not be written as a list. */
     public List<String> texts(String name) {
         List<?> list = elements(name);
         return IntStream.range(0, list.size())
@@ -192,7 +194,10 @@ public final class Section {
                 .toList();
     }
 
-    /** A text, or those of a list with commas between, to be taken apart before {@link #piece} replaces references; empty when none is set. */
+    /**
+     * Reads a string, or a list joined with commas, without expanding references, so that the caller can split it and
+     * pass each part to {@link #piece}. Empty if the key is absent.
+     */
     public String joined(String name, String expected) {
         Object value = nested(name);
         List<?> list = value instanceof List<?> several
@@ -214,24 +219,29 @@ public final class Section {
         return strings.isTooLong(key(name), all) ? "" : StringValues.withPlainSpaces(all);
     }
 
-    /** As {@link #exact}, of a piece of what stands under that name. */
+    /** Like {@link #exact}, for one part of the value under that name. */
     public @Nullable String piece(String name, String key, String piece) {
         return strings.exact(
                 key, nested(name) instanceof EnvironmentSettings.Text text ? text.piece(piece) : piece, "a text");
     }
 
-    /** A whole number, or {@code unset} when there is none. */
+    /** Reads an integer; {@code defaultValue} if the key is absent or invalid. */
     public int integer(String name, int unset) {
         return number(name, unset).asInt();
     }
 
-    /** Reads a number of seconds or a duration such as {@code 5m}; {@code unset} when there is none. */
+    /**
+     * Reads a number of seconds or a duration such as {@code 5m}; {@code defaultValue} if the key is absent or invalid.
+     */
     Duration seconds(String name, Duration unset) {
         long seconds = number(name, unset.toSeconds()).asSeconds();
         return seconds == unset.toSeconds() ? unset : Duration.ofSeconds(seconds);
     }
 
-    /** Reads a number of milliseconds or a duration such as {@code 30s}; {@code unset} when there is none. */
+    /**
+     * Reads a number of milliseconds or a duration such as {@code 30s}; {@code defaultValue} if the key is absent or
+     * invalid.
+     */
     int millis(String name, int unset) {
         return number(name, unset).asMillis();
     }
@@ -255,7 +265,7 @@ public final class Section {
         return values.get(name) instanceof CodeSettings.Overlay overlay ? type.cast(overlay.value()) : null;
     }
 
-    /** A whole number of base units, or {@code unset} when there is none. */
+    /** Reads an amount in base units; {@code defaultValue} if the key is absent or invalid. */
     public long baseUnits(String name, long unset) {
         return number(name, unset).asBaseUnits();
     }
@@ -265,7 +275,10 @@ public final class Section {
                 key(name), strings.text(key(name), raw(name), "a whole number, default " + unset), unset, problems);
     }
 
-    /** Which of these words is written; -1 for none, or another, which is noted. */
+    /**
+     * Returns the index of the value among the allowed words; -1 if the key is absent or has another value. The latter
+     * is recorded as a problem.
+     */
     public int choice(String name, List<String> words) {
         String text = word(name);
         int chosen = text == null ? -1 : words.indexOf(isOff(name) && words.contains("off") ? "off" : text);
@@ -277,7 +290,7 @@ public final class Section {
         return chosen;
     }
 
-    /** Networks, such as {@code 10.0.0.0/8}; one alone need not be a list. */
+    /** Reads a list of networks such as {@code 10.0.0.0/8}; a single one need not be written as a list. */
     public List<AddressRange> networks(String name) {
         List<AddressRange> networks = new ArrayList<>();
         for (String text : texts(name)) {
@@ -290,7 +303,7 @@ public final class Section {
         return networks;
     }
 
-    /** Base units by whatever names are written. */
+    /** Reads a subsection that maps arbitrary names to amounts in base units. */
     Map<String, Long> amounts(String name) {
         Section amounts = section(name);
         Map<String, Long> read = new HashMap<>();
@@ -301,13 +314,19 @@ public final class Section {
         return read;
     }
 
-    /** The same record with what is written here under the names of its components. Ends the section. */
+    /**
+     * Returns a copy of the record in which each component is replaced by this section's key of the same name, if set.
+     * Ends the section.
+     */
     public <T extends Record> T record(T unset) {
         return record(unset, Map.of());
     }
 
     /**
-     * @param names how the file calls a component or a constant, if otherwise; empty: it cannot be written
+     * Like {@link #record(Record)}, with custom key names.
+     *
+     * @param names the key names of components or enum constants that differ from their Java names; an empty name means
+     *     that it cannot be set
      */
     public <T extends Record> T record(T unset, Map<String, String> names) {
         T read = part(unset, names, Set.of());
@@ -328,46 +347,46 @@ public final class Section {
     /**
      * Like {@link #record(Record, Map)} without ending the section, which the record may share with another one.
      *
-     * @param unbound components that keep their value in {@code unset}, whatever the section says
+     * @param unbound components that keep their value in {@code defaultValue}, whatever the section contains
      */
     public <T extends Record> T part(T unset, Map<String, String> names, Set<String> unbound) {
         return new RecordReader(this, names).read(unset, unbound);
     }
 
-    /** Notes a mistake in what is written there. */
+    /** Records a problem with the value of a key. */
     public void wrong(String name, String problem, String remedy) {
         problems.add(key(name), problem, remedy);
     }
 
-    /** These are settings, though nobody reads them now. */
+    /** Marks keys as valid settings even though they are not read now. */
     public void skip(String... names) {
         known.addAll(List.of(names));
     }
 
-    /** Notes it when nothing is written there. */
+    /** Records a problem if the key is absent. */
     public void require(String name, String remedy) {
         if (!has(name)) {
             wrong(name, "is missing", remedy);
         }
     }
 
-    /** What {@code maker} makes of the text there, or null after having noted its mistakes. */
+    /** Returns the supplier's result, or null after recording its problems under this key. */
     public <T> @Nullable T attempt(String name, Supplier<T> maker) {
         return problems.attempt(wrong -> key(name), maker);
     }
 
-    /** What {@code parser} makes of the text there; null when there is none, or after having noted its mistakes. */
+    /** Reads a string and parses it. Returns null if the key is absent, or after recording the parser's problems. */
     public <T> @Nullable T parsed(String name, Function<String, T> parser) {
         String text = text(name);
         return text == null ? null : attempt(name, () -> parser.apply(text));
     }
 
-    /** Notes those of these keys that are written, though what they need is not there. */
+    /** Records a problem for each of these keys that is set although the setting it depends on is not. */
     public void refuseWithout(String needed, String remedy, String... names) {
         Stream.of(names).filter(this::has).forEach(name -> wrong(name, "has no effect without " + needed, remedy));
     }
 
-    /** A key in the engine's words: {@code stratum.limits.idleMillis} is {@code idleMillis} here. */
+    /** Strips this section's path from an engine key: {@code stratum.limits.idleMillis} becomes {@code idleMillis}. */
     String withoutPath(String engineKey) {
         String own = path.replaceAll("(\\[\\d+])?\\.$", "").replaceFirst("^.*\\.", "") + '.';
         int at = engineKey.indexOf(own);
@@ -379,7 +398,7 @@ public final class Section {
         return value instanceof Map || (value == null && has(name));
     }
 
-    /** A section of its own; empty when it is not set. */
+    /** Returns a subsection; empty if the key is absent. */
     public Section section(String name) {
         sections.add(name);
         Object value = nested(name);
@@ -389,16 +408,17 @@ public final class Section {
         return new Section(key(name) + '.', value instanceof Map<?, ?> map ? map : Map.of(), problems, environment);
     }
 
-    /** The elements of a list; a list of one need not be a list. */
+    /** Returns the elements of a list; a single element need not be written as a list. */
     public List<?> elements(String name) {
         Object value = nested(name);
         return value == null ? List.of() : listOf(value);
     }
 
     /**
-     * The same of a list of sections. One alone need not be written when the environment has its keys.
+     * Returns the elements of a list of sections. A single section may be absent from the file if environment variables
+     * set its keys.
      *
-     * @param needed the key that no section lacks
+     * @param needed a key that every section must have
      */
     public List<?> elements(String name, String needed) {
         sections.add(name);
@@ -410,7 +430,7 @@ public final class Section {
         return written.isEmpty() && element(name, 0, Map.of()).has(needed) ? List.of(Map.of()) : written;
     }
 
-    /** One alone need not be a list; a variable has them with commas between. */
+    /** Converts a value to a list. A single value becomes a list of one, and a variable's value is split at commas. */
     private static List<?> listOf(Object value) {
         if (value instanceof EnvironmentSettings.Text text) {
             return Stream.of(EnvironmentText.unquoted(text.value().strip()).split(","))
@@ -421,7 +441,7 @@ public final class Section {
         return value instanceof List<?> list ? list : List.of(value);
     }
 
-    /** The sections of a list; of whatever else stands there it is noted that it has no keys. */
+    /** Returns the sections of a list, and records a problem for each element that is not a section. */
     public List<Section> sections(String name, String needed, String remedy) {
         List<Section> found = new ArrayList<>();
         List<?> elements = elements(name, needed);
@@ -443,7 +463,7 @@ public final class Section {
         return key(name) + '[' + index + ']';
     }
 
-    /** Reports every key that was never asked for. */
+    /** Ends the section by reporting every key that was never read. */
     public void end() {
         String empty = null;
         Set<String> asked = FlatSettings.isRelaxed(values) ? new TreeSet<>(FlatSettings.RELAXED) : new HashSet<>();
@@ -458,7 +478,7 @@ public final class Section {
         }
     }
 
-    /** Says what was found without repeating it: it may be a secret in the wrong place. */
+    /** Describes the type of a value without showing it, because it may be a misplaced secret. */
     static String kind(Object value) {
         if (value instanceof Map) {
             return "a section";

@@ -16,7 +16,10 @@ public final class TypedPath {
     private TypedPath() {}
 
     /**
-     * @throws ConfigurationException when it names nothing, or not what one would think; its key is {@code path}
+     * Parses a path.
+     *
+     * @throws ConfigurationException with the key {@code path}, if the text is empty, invalid, a URL or relative to
+     *     another user's home directory
      */
     public static Path parse(String text) {
         if (text.isBlank()) {
@@ -39,7 +42,7 @@ public final class TypedPath {
         }
     }
 
-    /** As the shell knows it, which a service may set; else as the system does. */
+    /** Returns {@code $HOME}, which a service may set, or else the JVM's {@code user.home}. */
     private static String home() {
         String home = System.getenv("HOME");
         return home == null || home.isEmpty() ? System.getProperty("user.home") : home;
@@ -49,7 +52,7 @@ public final class TypedPath {
         return new ConfigurationException("path", problem, remedy);
     }
 
-    /** For options. */
+    /** Like {@link #parse}, as a picocli converter for options. */
     public static Path ofOption(String text) {
         try {
             return parse(text);

@@ -14,18 +14,18 @@ public final class WrittenNumber {
 
     private WrittenNumber() {}
 
-    /** The number, or null when it is none, or has more than 18 digits. */
+    /** Parses an integer; null if the text is not one, or has more than 18 digits. */
     public static @Nullable Long whole(String text) {
         String digits = plain(text.strip());
         return WHOLE.matcher(digits).matches() ? Long.valueOf(digits) : null;
     }
 
-    /** Without the lines that may part its digits. */
+    /** Removes the underscores that group digits. */
     public static String plain(String text) {
         return SEPARATOR.matcher(text).replaceAll("");
     }
 
-    /** For options. */
+    /** Parses an option's integer whose magnitude is at most {@code max}, as a picocli converter. */
     public static long upTo(long most, String text) {
         Long number = whole(text);
         if (number == null || Math.abs(number) > most) {

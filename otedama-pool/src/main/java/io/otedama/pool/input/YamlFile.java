@@ -43,31 +43,34 @@ public final class YamlFile {
     private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
     private static final int MAX_DEPTH = 10;
 
-    /** From the beginning of a line to its value. */
+    /** Matches from the start of a line to its value. */
     private static final Pattern BEFORE_VALUE =
             Pattern.compile("(?m)^[\\h\u200b\ufeff]*+(?:-\\h++)*+(?:[A-Za-z0-9]++:\\h++)?");
 
-    /** What YAML does not take: some kinds of blanks before the end of a line, and the fences of a text that was copied from a chat. */
+    /**
+     * Matches what YAML would reject: some kinds of trailing white space, and the Markdown code fences of text copied
+     * from a chat.
+     */
     private static final Pattern LINE_REST = Pattern.compile("(?m)(?<!\\h)\\h++$|^```[a-z]*$");
 
-    /** Blanks that editors and web pages put in the place of a space. */
+    /** Matches the characters that editors and web pages put in place of a space. */
     private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
 
     private static final Pattern ZERO_WIDTH = Pattern.compile("[\u200b\ufeff]");
 
     private static final Pattern COMMENT = Pattern.compile("(?:^|\\h)#");
 
-    /** A secret key, and the start of its unquoted value. */
+    /** Matches the key of a secret and the start of its unquoted value. */
     private static final Pattern UNQUOTED_SECRET =
             Pattern.compile("(?i)(?:password|passphrase|secret):\\h++(?!['\"]|\\$\\{)\\S");
 
     private static final Pattern UNQUOTED_URL = Pattern.compile(":\\h++\\w++://\\S");
     private static final Pattern REST_OF_LOGIN = Pattern.compile("#\\S*@");
 
-    /** Of a token that the scanner gave up: a text that stands where a key belongs, with all its quotes. */
+    /** Matches a token on which the scanner failed because it is a plain or fully quoted string where a key belongs. */
     private static final Pattern NO_KEY = Pattern.compile("[^*&!|>%\"']|\"[^\"\\\\]*\"|'[^']*'(?!')");
 
-    /** The same of a text in double quotes, up to a backslash that YAML does not understand. */
+    /** Matches a double-quoted token on which the scanner failed, up to an invalid backslash escape. */
     private static final Pattern ESCAPE = Pattern.compile("(?s)\".*\\\\[xuU]?");
 
     private static final Pattern OPEN_QUOTE = Pattern.compile("\"[^\"]*|'[^']*");
@@ -79,8 +82,11 @@ public final class YamlFile {
     private YamlFile() {}
 
     /**
-     * @return sections and lists of texts; null where nothing is written
-     * @throws ConfigurationException when it cannot be read, naming line and column, never showing the text there
+     * Reads a settings file.
+     *
+     * @return nested maps and lists of strings, with null for empty values
+     * @throws ConfigurationException if it cannot be read; the message gives the line and column but never the text
+     *     there
      */
     public static Map<?, ?> read(Path file) {
         String text = text(file);
@@ -95,13 +101,16 @@ public final class YamlFile {
         return read(file, text);
     }
 
-    /** Returns the numbers of the lines that fit, counted from 1. */
+    /** Returns the numbers of the matching lines, counted from 1. */
     private static IntStream lineNumbers(String text, Predicate<String> condition) {
         List<String> lines = text.lines().toList();
         return IntStream.rangeClosed(1, lines.size()).filter(number -> condition.test(lines.get(number - 1)));
     }
 
-    /** Whether an unquoted secret, under its key or in a URL, is followed by a comment that looks like the rest of it. */
+    /**
+     * Returns whether an unquoted secret, under its key or in a URL, is followed by a comment that looks like the rest
+     * of it.
+     */
     private static boolean cutsSecret(String line) {
         int hash = line.indexOf('#');
         if (hash < 1
@@ -118,14 +127,15 @@ public final class YamlFile {
                         && REST_OF_LOGIN.matcher(line.substring(hash)).lookingAt());
     }
 
-    /** Whether a line has bytes that could not be decoded, other than in its comment. */
+    /** Returns whether a line has bytes that could not be decoded, other than in its comment. */
     private static boolean isUndecodable(String line) {
         int lost = line.indexOf('\ufffd');
         return lost >= 0 && !COMMENT.matcher(line.substring(0, lost)).find();
     }
 
     /**
-     * The file's keys, to which options of a command line can be added; none without a file.
+     * Returns the file's settings as a mutable map to which command-line options can be added; empty if {@code file} is
+     * null.
      *
      * @throws ConfigurationException as {@link #read} does
      */
@@ -138,7 +148,9 @@ public final class YamlFile {
     }
 
     /**
-     * @param file how the text is called in messages
+     * Parses YAML text.
+     *
+     * @param file the name of the text in error messages
      */
     static Map<?, ?> read(Path file, String text) {
         LoaderOptions options = new LoaderOptions();
@@ -154,14 +166,15 @@ public final class YamlFile {
                     .load(text);
         } catch (MarkedYAMLException e) {
             throw notValid(file, text, e);
-        } catch (YAMLException e) { // a letter that YAML does not take, or one of the limits above
+        } catch (YAMLException e) { // The cause is a character that YAML does not allow, or one of the limits above.
             throw !(e instanceof ReaderException) && ALIAS.matcher(text).find()
                     ? problem(
                             file,
                             "uses a YAML alias (*) for a section or list",
                             "Repeat that section in full where it is needed")
                     : problem(file, "is not valid YAML", "Fix it: " + e.getMessage());
-        } catch (IllegalArgumentException | ClassCastException e) { // it may repeat the value
+        } catch (IllegalArgumentException
+                | ClassCastException e) { // The exception's message is not used, because it may contain the value.
             throw problem(file, "is not valid YAML", "Fix the value that does not match its !!tag. " + SECRET_SIGNS);
         }
         if (root == null) {
@@ -178,7 +191,7 @@ public final class YamlFile {
         int end = text.offsetByCodePoints(0, mark.getIndex());
         Mark begin = e instanceof ScannerException && e.getContextMark() != null ? e.getContextMark() : mark;
         String token = text.substring(text.offsetByCodePoints(0, begin.getIndex()), end);
-        // a missing colon or quote shows in a later line
+        // A missing colon or quote is only detected on a later line, so show where the token starts.
         Mark shown = begin.getLine() < mark.getLine() || NO_KEY.matcher(token).lookingAt() ? begin : mark;
         String advice = advice(e, token, end < text.length() ? text.charAt(end) : ' ');
         return problem(
@@ -188,10 +201,11 @@ public final class YamlFile {
     }
 
     /**
-     * What the parser says, but where it would repeat a value, which may be a password.
+     * Returns the advice for a syntax error. It uses the parser's message unless that would show a value, which may be
+     * a password.
      *
-     * @param token as far as it was read
-     * @param next at which the parser has stopped
+     * @param token the part of the token that was read
+     * @param next the character at which the parser stopped
      */
     private static String advice(MarkedYAMLException e, String token, char next) {
         if (e instanceof CurlyQuotes || e instanceof DuplicateKeyException) {

@@ -66,16 +66,16 @@ final class ClusterAuthority {
         secret = number.mod(order.subtract(BigInteger.ONE)).add(BigInteger.ONE);
     }
 
-    /** Where the certificate of the group is, by which a member knows the others. */
+    /** Returns the path of the cluster's CA certificate, against which a node verifies the others. */
     static Path certificate(Path directory) {
         return directory.resolve("group.crt");
     }
 
     /**
-     * Writes the certificate of the group, and one for a member with a new key.
+     * Writes the cluster's CA certificate, and a node certificate with a new key.
      *
-     * @param host by which the others reach it; an IPv6 address may stand in brackets
-     * @throws PoolException when the files cannot be written
+     * @param host the address at which the other nodes reach this one; an IPv6 address may be in brackets
+     * @throws PoolException if the files cannot be written
      */
     TlsFiles issue(Path directory, String member, String host) {
         TlsFiles files = new TlsFiles(directory.resolve("member.crt"), directory.resolve("member.key"));
@@ -108,7 +108,9 @@ final class ClusterAuthority {
     }
 
     /**
-     * @param any key of the same curve
+     * Returns the authority's private key.
+     *
+     * @param any any key pair on the same curve, which supplies the curve parameters
      */
     private PrivateKey signer(KeyPair any) throws GeneralSecurityException {
         return KeyFactory.getInstance("EC")

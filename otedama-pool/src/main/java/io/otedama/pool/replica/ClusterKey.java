@@ -36,15 +36,17 @@ public final class ClusterKey {
         this.text = text;
     }
 
-    /** Of a new group. */
+    /** Generates a random key for a new cluster. */
     public static ClusterKey create() {
         byte[] secret = ByteArrays.random(new SecureRandom(), BYTES);
         return new ClusterKey(Hex.encode(secret));
     }
 
     /**
-     * @param text the key, or the line that ends with it, as a file or a terminal gives it
-     * @throws ConfigurationException when it is none
+     * Parses a cluster key.
+     *
+     * @param text the key, or a line that ends with it, as read from a file or a terminal
+     * @throws ConfigurationException if the text does not end with a key
      */
     static ClusterKey parse(String text) {
         Matcher key = FORM.matcher(text);
@@ -56,10 +58,10 @@ public final class ClusterKey {
     }
 
     /**
-     * The key that a machine was given.
+     * Reads the key that is stored on this host.
      *
-     * @param data its data directory
-     * @throws ConfigurationException when there is none, or others can read it
+     * @param data the host's data directory
+     * @throws ConfigurationException if there is no key, or other users can read it
      */
     public static ClusterKey of(Path data) {
         Path file = DataDirectory.GROUP_KEY.in(data);
@@ -77,9 +79,9 @@ public final class ClusterKey {
     }
 
     /**
-     * As {@link #of}, to run with it.
+     * Reads the key like {@link #of}, in order to run a cluster node with it.
      *
-     * @throws ConfigurationException also when the machine was removed from the group
+     * @throws ConfigurationException also if this node was removed from the cluster
      */
     public static ClusterKey ofMember(Path data) {
         if (Files.exists(DataDirectory.LEFT_GROUP.in(data))) {
@@ -88,7 +90,10 @@ public final class ClusterKey {
         return of(data);
     }
 
-    /** A machine that was removed does not join again by itself. Returns what its process ends with. */
+    /**
+     * Records that this node was removed, so that it does not rejoin automatically. Returns the exception with which
+     * the process should exit.
+     */
     public static ConfigurationException retire(Path data) {
         ConfigurationException removed = removed(data);
         try {
@@ -138,11 +143,12 @@ public final class ClusterKey {
     }
 
     /**
-     * What a member needs to talk to the others. Writes its certificate and that of the group.
+     * Returns the configuration that a node needs to communicate with the others. Writes the node's certificate and the
+     * cluster's CA certificate.
      *
-     * @param members among them the one of that name
-     * @param directory for what the members compare
-     * @param files for the certificates
+     * @param members the cluster nodes, including the one called {@code name}
+     * @param directory the directory for the node's Raft state
+     * @param files the directory for the certificates
      */
     public ReplicaConfig config(String name, List<Member> members, Path directory, Path files) {
         String host = members.stream()
@@ -151,17 +157,17 @@ public final class ClusterKey {
                 .orElseThrow()
                 .host();
         TlsFiles tls = new ClusterAuthority(Hex.decode(text)).issue(files, name, host);
-        // members of different groups do not talk to each other
+        // The group ID is derived from the key, so nodes of different clusters do not communicate.
         UUID group = UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
         return new ReplicaConfig(group, name, members, directory, tls, ClusterAuthority.certificate(files));
     }
 
-    /** As {@link #config(String, List, Path, Path)}, with the places that these have in a data directory. */
+    /** Like {@link #config(String, List, Path, Path)}, using the standard locations in a data directory. */
     public ReplicaConfig config(String name, List<Member> members, Path data) {
         return config(name, members, DataDirectory.REPLICA_MEMBERS.in(data), DataDirectory.REPLICA.in(data));
     }
 
-    /** As the next machine needs it. */
+    /** Returns the key in the form that {@code replica join} accepts. */
     String text() {
         return text;
     }

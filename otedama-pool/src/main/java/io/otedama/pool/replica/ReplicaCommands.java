@@ -139,7 +139,7 @@ public final class ReplicaCommands extends CommandGroup {
             description = "Stores a cluster's key on this host, so that its first run joins the cluster. `replica "
                     + "found` prints the complete command.")
     static final class Join extends PoolCommand {
-        /** The printed line has a path in it. */
+        /** Generous, because the printed join command contains a path. */
         private static final int MAX_INPUT_BYTES = 16_384;
 
         @Mixin
@@ -170,7 +170,10 @@ public final class ReplicaCommands extends CommandGroup {
             return Objects.requireNonNull(text);
         }
 
-        /** Without what else an editor saves: a byte order mark, and the zeros of UTF-16. */
+        /**
+         * Reads the first non-blank line of standard input, dropping what an editor may have added: a byte order mark
+         * and the zero bytes of UTF-16.
+         */
         private static String firstLine() {
             StringBuilder line = new StringBuilder();
             try {
@@ -244,7 +247,7 @@ public final class ReplicaCommands extends CommandGroup {
             }
         }
 
-        /** Waits for the others; null when somebody stops this before. */
+        /** Waits until the cluster admits this witness. Returns null if a stop signal arrives first. */
         private @Nullable Witness join(ReplicaConfig config) {
             output().contract("replica: " + config.self() + " joins");
             output().tell("Waiting to be admitted to the cluster by " + String.join(", ", others));
@@ -284,12 +287,15 @@ public final class ReplicaCommands extends CommandGroup {
             }
             ClusterKey key = ClusterKey.of(data);
             try {
-                Path own = Files.createTempDirectory("otedama-replica"); // those of the running member stay as they are
+                // A temporary directory leaves the running node's certificates untouched.
+                Path own = Files.createTempDirectory("otedama-replica");
                 own.toFile().deleteOnExit();
                 try {
                     ReplicaConfig member = key.config(group.name(), group.roster(), own, own);
                     List.of(member.tls().key(), member.tls().certificates(), ClusterAuthority.certificate(own))
-                            .forEach(file -> file.toFile().deleteOnExit()); // a signal leaves no key behind
+                            .forEach(file -> file.toFile()
+                                    .deleteOnExit()); // Do not leave the private key behind if a signal ends the
+                                                      // process.
                     return run(new Membership(member));
                 } finally {
                     Directories.delete(own);

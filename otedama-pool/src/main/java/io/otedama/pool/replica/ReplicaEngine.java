@@ -12,13 +12,18 @@ import java.util.logging.Logger;
 public final class ReplicaEngine {
     private static final String SERVER = "org.apache.ratis.server.RaftServer";
 
-    /** Some of it does not write to our log; kept here, since Java forgets the level of a logger that nobody holds. */
+    /**
+     * Parts of Ratis log through {@code java.util.logging} instead of our log. The reference is held because Java
+     * discards the level of an unreferenced logger.
+     */
     private static final Logger LOG = Logger.getLogger("org.apache.ratis");
 
     private ReplicaEngine() {}
 
     /**
-     * @throws ConfigurationException when they are missing
+     * Checks that the Ratis jars are present.
+     *
+     * @throws ConfigurationException if they are missing
      */
     public static void require() {
         if (!Libraries.has(ReplicaEngine.class, SERVER)) {

@@ -39,7 +39,10 @@ public final class BlockNotes {
 
     private BlockNotes() {}
 
-    /** Of blocks that nodes or journal did not get. */
+    /**
+     * Returns one message for each claim that is still on disk because its block did not reach the coin's nodes or the
+     * journal.
+     */
     public static List<String> left(Path data) {
         List<String> notes = new ArrayList<>();
         for (Path file : list(DataDirectory.BLOCKS.in(data), CLAIMS)) {
@@ -48,7 +51,8 @@ public final class BlockNotes {
         for (Path file : list(DataDirectory.MERGED.in(data), "[0-9]*")) {
             String chainId = file.getFileName().toString().split("-", 2)[0];
             list(file, CLAIMS).forEach(each -> add(notes, each, claim -> merged(chainId, claim)));
-            if (file.toString().endsWith(".auxpow")) { // older versions kept the claim behind its proof
+            // Older versions stored the claim after its AuxPoW proof in the same file.
+            if (file.toString().endsWith(".auxpow")) {
                 add(
                         notes,
                         file,
@@ -62,7 +66,7 @@ public final class BlockNotes {
         return "merged " + chainId + " " + Base64.getEncoder().encodeToString(claim);
     }
 
-    /** One that cannot be read hides no other. */
+    /** Adds the message for one claim file. An unreadable file is skipped, so that it does not hold back the others. */
     private static void add(List<String> notes, Path file, Function<byte[], String> note) {
         try {
             notes.add(note.apply(BoundedFile.read(file, BoundedFile.MIB)));
@@ -79,10 +83,11 @@ public final class BlockNotes {
         }
     }
 
-    /** Completes when the journal has the block. */
+    /** Recovers the block in a message. The future completes when the block is in the journal. */
     static CompletableFuture<?> recover(Pool pool, String note) {
-        Matcher merged =
-                MERGED.matcher(note); // released members of a group tell a block of the own chain as its bare claim
+        Matcher merged = MERGED.matcher(
+                note); // For compatibility with released versions, a block of the primary chain is sent as the bare
+                       // claim.
         if (!merged.matches()) {
             return recover(pool.coins().stream(), note);
         }

@@ -69,13 +69,13 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Starts as a follower. A host that is not a cluster node yet joins first, which takes as long as the copy of their
-     * journal; while they do not respond, it tries again.
+     * Starts as a follower. A host that is not a cluster node yet joins first, which takes as long as copying the
+     * cluster's journal; it retries while the other nodes do not respond.
      *
-     * @return null when a stop signal came before this host had joined
-     * @throws io.otedama.error.ConfigurationException when this machine has no key of the group, or the program lacks
-     *     what replicas need
-     * @throws PoolException when journal, port or files cannot be used
+     * @return null if a stop signal arrived before this host had joined
+     * @throws io.otedama.error.ConfigurationException if this host has no cluster key, or the replication libraries are
+     *     missing
+     * @throws PoolException if the journal, the port or a file cannot be used
      */
     public static @Nullable ClusterNode open(PoolSettings settings, CommandOutput output, StopSignal stop)
             throws InterruptedException {
@@ -96,7 +96,8 @@ public final class ClusterNode implements AutoCloseable {
                 Replica.copyJournal(config, DataDirectory.JOURNAL.in(data), sequence -> {});
                 return new ClusterNode(settings, data, config, output, stop);
             } catch (PoolException e) {
-                boolean hasBegun = Files.exists(config.directory()); // then only the others can be the reason
+                // Once the directory exists, a failure can only be caused by the other nodes, so it is retried.
+                boolean hasBegun = Files.exists(config.directory());
                 if (!hasBegun && !stop.isRequested()) {
                     throw e;
                 }
@@ -111,16 +112,17 @@ public final class ClusterNode implements AutoCloseable {
     /**
      * Waits until this node is the leader.
      *
-     * @param startCheck throws a {@link PoolException} when no pool could start here; asked while another node is the
-     *     leader
-     * @return a pool that has not started; null when a stop signal came before
+     * @param startCheck throws a {@link PoolException} if a pool could not start on this host; run while another node
+     *     is the leader
+     * @return a pool that has not been started; null if a stop signal arrived first
      */
     public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
         output.contract("replica: " + name + " follows");
         ReplicatedJournal leading;
         try (FollowerWork meanwhile = new FollowerWork(settings, data, journal, replica, startCheck)) {
             meanwhile.start(output);
-            try (ThreadBreak breakOff = new ThreadBreak()) { // only the wait: page and store open and close in order
+            // Interrupt only the wait, so that the HTTP server and the store open and close cleanly.
+            try (ThreadBreak breakOff = new ThreadBreak()) {
                 var unused = stop.requested().thenRun(breakOff);
                 leading = replica.awaitLeadership();
             }
@@ -147,7 +149,7 @@ public final class ClusterNode implements AutoCloseable {
         return replica.role() == Role.LEADS;
     }
 
-    /** The others go on. */
+    /** Stops this node. The other cluster nodes keep running. */
     @Override
     public void close() {
         try {

@@ -17,7 +17,11 @@ public final class EventLog implements PoolListener {
 
     private final Supplier<CoinUnit> unit;
 
-    /** @param unit gives the unit of the pool's own coin, once a block has been found */
+    /**
+     * Creates the log.
+     *
+     * @param unit supplies the unit of the primary coin; called only after a block has been found
+     */
     public EventLog(Supplier<CoinUnit> unit) {
         this.unit = unit;
     }

@@ -45,7 +45,9 @@ public final class FederationNotes implements AutoCloseable {
         write(true);
     }
 
-    /** Of a pool without a federation: what an earlier one wrote does not hold for it. */
+    /**
+     * Deletes the file for a pool without a federation, because the state that an earlier run wrote no longer applies.
+     */
     public static void forget(Path file) {
         try {
             Files.deleteIfExists(file);
@@ -58,13 +60,16 @@ public final class FederationNotes implements AutoCloseable {
         return federation;
     }
 
-    /** Once the pool has started. */
+    /** Starts updating the file periodically. Call after the pool has started. */
     void start() {
         var unused = thread.scheduleWithFixedDelay(() -> write(false), 0, EVERY_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
-     * @param starting before miners can connect: the state before the last end shall not be taken for the present one
+     * Writes the file if its content has changed.
+     *
+     * @param starting true before miners can connect, so that the state of the previous run is not mistaken for the
+     *     current one
      */
     private void write(boolean starting) {
         Map<String, Object> all = new LinkedHashMap<>();
@@ -86,7 +91,7 @@ public final class FederationNotes implements AutoCloseable {
         written = now;
     }
 
-    /** What is written stays, and nothing more is written afterwards. */
+    /** Stops updating the file, and leaves it in place. */
     @Override
     public void close() {
         Threads.finish(thread, CLOSE_WAIT_MS);

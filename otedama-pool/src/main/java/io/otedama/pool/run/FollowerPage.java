@@ -37,7 +37,10 @@ final class FollowerPage implements PoolSource {
         return PoolState.NEW;
     }
 
-    /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
+    /**
+     * Reports not ready, so that load balancers send miners to the leader, but does not treat being a follower as a
+     * problem.
+     */
     @Override
     public PoolHealth health() {
         ComponentHealth own = member.health();

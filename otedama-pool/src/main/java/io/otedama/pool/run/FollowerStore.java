@@ -47,7 +47,7 @@ final class FollowerStore implements AutoCloseable {
         try {
             return store.position().sequence() > journal.durableSequence();
         } catch (StoreException e) {
-            return false; // the projector reports the failure and retries
+            return false; // The projector reports the failure and retries.
         }
     }
 

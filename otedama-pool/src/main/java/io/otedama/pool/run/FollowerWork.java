@@ -44,8 +44,10 @@ final class FollowerWork implements AutoCloseable {
     private boolean couldStart;
 
     /**
-     * @param journal of this host
-     * @param startCheck throws a {@link PoolException} when no pool could start here
+     * Creates the services without starting them.
+     *
+     * @param journal this host's journal
+     * @param startCheck throws a {@link PoolException} if a pool could not start on this host
      */
     FollowerWork(PoolSettings settings, Path data, ShareJournal journal, Replica member, Runnable startCheck) {
         this.data = data;
@@ -65,7 +67,9 @@ final class FollowerWork implements AutoCloseable {
     }
 
     /**
-     * @throws PoolException when the page cannot be opened
+     * Starts the services.
+     *
+     * @throws PoolException if the HTTP server cannot be opened
      */
     void start(CommandOutput output) {
         advanceStore();
@@ -77,7 +81,10 @@ final class FollowerWork implements AutoCloseable {
         Threads.of("otedama-follower", this::getReady).start();
     }
 
-    /** Never interrupted: that would close the files of a journal that is in use. */
+    /**
+     * Keeps this follower ready to take over, until it is closed. The thread is never interrupted, because that would
+     * close the files of a journal that is in use.
+     */
     private void getReady() {
         FollowedSnapshots snapshots =
                 new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
@@ -85,8 +92,10 @@ final class FollowerWork implements AutoCloseable {
         while (!awaitEnd(wait)) {
             wait = LOOK_S;
             advanceStore();
-            var unusedHealth = page.health(); // notes when a trouble begins
-            if (page.follows()) { // before that, this one may have to begin at once
+            var unusedHealth = page.health(); // Polling the health records when each issue first appears.
+            if (page
+                    .follows()) { // Skip this while there is no leader, because this node may have to take over at
+                                  // once.
                 try {
                     var unused = snapshots.take();
                     checkStart();
@@ -100,7 +109,7 @@ final class FollowerWork implements AutoCloseable {
         }
     }
 
-    /** Returns whether this follower was closed within the time. */
+    /** Returns whether this follower was closed within the given time. */
     private boolean awaitEnd(long seconds) {
         try {
             return Timeline.current()

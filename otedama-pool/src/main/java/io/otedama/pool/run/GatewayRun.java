@@ -58,13 +58,13 @@ public final class GatewayRun implements AutoCloseable {
     private final PrometheusExposition exposition =
             new PrometheusExposition(PoolCard.of("").version());
 
-    /** Where miners connect; none before the ports are open. */
+    /** The addresses that miners connect to; empty until the Stratum ports are open. */
     private final List<String> addresses = new CopyOnWriteArrayList<>();
 
     private final List<StratumEndpoint> endpoints = new CopyOnWriteArrayList<>();
     private final boolean hasPassword;
 
-    /** The ports close while there is no work. */
+    /** Whether the Stratum ports accept connections. They close while there is no work. */
     private volatile BooleanSupplier accepting = () -> false;
 
     private volatile @Nullable Gateway gateway;
@@ -79,7 +79,7 @@ public final class GatewayRun implements AutoCloseable {
                 settings.plugins().minerPassword() != null);
     }
 
-    /** Of a pool that runs elsewhere. */
+    /** Creates a gateway for a pool that runs on another host. */
     public GatewayRun(HttpPort port) {
         this(port, null, null, GuardConfig.defaults(), false);
     }
@@ -97,16 +97,16 @@ public final class GatewayRun implements AutoCloseable {
         this.payout = payout;
     }
 
-    /** Where the pool's numbers go; null when HTTP is off, and nobody could read them. */
+    /** Returns the sink for the pool's metrics, or null if HTTP is off and nothing could scrape them. */
     @Nullable
     MetricsSink metrics() {
         return port == null ? null : exposition.metrics();
     }
 
     /**
-     * Before miners are told that they can connect, which they are before {@link #open}.
+     * Checks that the HTTP port is free. Call before announcing the Stratum ports, which happens before {@link #open}.
      *
-     * @throws ConfigurationException when somebody else has the port that was asked for
+     * @throws ConfigurationException if the configured port is already in use
      */
     void requirePort() {
         if (port != null && port.chosen()) {
@@ -115,10 +115,10 @@ public final class GatewayRun implements AutoCloseable {
     }
 
     /**
-     * Listens, unless HTTP is off or this was done before. Any thread.
+     * Starts listening, unless HTTP is off or the gateway was already opened or closed. Thread-safe.
      *
-     * @param output told the first admin key, once, when there is none yet
-     * @throws ConfigurationException when the address that was asked for cannot be used, key {@code http.listen}
+     * @param output receives the first admin key, once, if none exists yet
+     * @throws ConfigurationException with the key {@code http.listen} if the configured address cannot be used
      */
     public synchronized void open(PoolSource pool, CommandOutput output) {
         HttpPort wanted = port;
@@ -160,7 +160,10 @@ public final class GatewayRun implements AutoCloseable {
         return made;
     }
 
-    /** The gateway's own limit per address follows {@code guard.exempt} and {@code guard.address.requests}. */
+    /**
+     * Returns the gateway's per-address rate limit, which follows {@code guard.exempt} and
+     * {@code guard.address.requests}.
+     */
     private RequestLimit requestLimit() {
         RateLimit rate = guard.address().requests();
         RequestLimit perAddress = ApiContext.perAddress(
@@ -183,7 +186,10 @@ public final class GatewayRun implements AutoCloseable {
         return (int) Math.min(rate, Integer.MAX_VALUE);
     }
 
-    /** An application has no terminal, and its log is read by many. */
+    /**
+     * Delivers the first admin key. An embedding application has no terminal and its log has many readers, so there the
+     * key is written to a file.
+     */
     private void handOver(String key, CommandOutput output) {
         if (!output.equals(CommandOutput.NONE)) {
             output.note("http: admin key, shown this once: " + key);
@@ -214,7 +220,7 @@ public final class GatewayRun implements AutoCloseable {
         return payout == null ? card : card.withPayout(words(payout));
     }
 
-    /** Tells people where miners connect, as the ports of this start are. */
+    /** Publishes the Stratum ports that were bound in this run on the dashboard and in the API. */
     void showPorts(PoolSettings settings, StratumServer server) {
         accepting = server::isAccepting;
         endpoints.addAll(new PublicPorts(settings).of(server));
@@ -224,7 +230,7 @@ public final class GatewayRun implements AutoCloseable {
                 .toList());
     }
 
-    /** What a list has as long as the condition is true, and nothing else; any thread. */
+    /** Returns a view of a list that is empty while the condition is false. Thread-safe. */
     static <T> List<T> only(BooleanSupplier condition, List<T> all) {
         return new AbstractList<>() {
             private List<T> now() {
@@ -243,12 +249,12 @@ public final class GatewayRun implements AutoCloseable {
 
             @Override
             public Iterator<T> iterator() {
-                return now().iterator(); // one look: the ports may close meanwhile
+                return now().iterator(); // Check the condition only once, because the ports may close during iteration.
             }
         };
     }
 
-    /** Scheme, its parameters and what is taken before miners share, as people read them. */
+    /** Describes the payout scheme, its parameters, the fee and the donation in human-readable form. */
     public static String words(PayoutTerms terms) {
         StringBuilder words = new StringBuilder(terms.scheme().toUpperCase(Locale.ROOT));
         new TreeMap<>(terms.parameters())
@@ -261,36 +267,39 @@ public final class GatewayRun implements AutoCloseable {
         return words.toString();
     }
 
-    /** With its sign, such as {@code 1.5 %}. */
+    /** Formats basis points as a percentage, such as {@code 1.5 %}. */
     public static String percent(int basisPoints) {
         return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
     }
 
-    /** Null without a certificate: nothing else of a gateway fails while it runs. */
+    /**
+     * Returns the gateway's health, or null without TLS: the certificate is the only part of a running gateway that can
+     * fail.
+     */
     @Nullable
     ComponentHealth health() {
         Gateway open = gateway;
         return open == null || !open.isTls() ? null : open.health();
     }
 
-    /** What gateways on other machines are told. */
+    /** Returns the pool description that is published to gateways on other hosts. */
     PoolSource.About about() {
         Gateway open = gateway;
         return open == null ? new PoolSource.About(card(), startedAt, "", null) : open.about();
     }
 
-    /** The dashboard; empty when HTTP is off. */
+    /** Returns the dashboard's URL; empty if HTTP is off. */
     Optional<String> url() {
         return Optional.ofNullable(gateway).map(open -> (open.isTls() ? "https://" : "http://") + address(open) + "/");
     }
 
-    /** The host as it was written with the port in use. */
+    /** Returns the host as it was configured, with the port that was actually bound. */
     private String address(Gateway open) {
         return ListenAddress.show(
                 Objects.requireNonNull(port).listen(), open.localAddress().getPort());
     }
 
-    /** Tells scripts where it listens; says nothing when HTTP is off. */
+    /** Prints the listen address for scripts; prints nothing if HTTP is off. */
     public void announce(CommandOutput output) {
         Gateway open = gateway;
         if (open != null) {

@@ -22,14 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class MoneySettings {
     private MoneySettings() {}
 
-    /** By key; empty for one that is not set. */
+    /** Returns the values by settings key. A setting that is not set has an empty value. */
     static Map<String, String> of(PoolSettings settings) {
         Map<String, String> all = new HashMap<>();
         all.put("address", address(Objects.toString(settings.address(), "")));
         addPayout(all, settings.payout());
         addWallet(all, "", settings.wallet());
         all.putAll(settings.coin().selectingKeys());
-        all.put("login", Objects.toString(settings.plugins().login(), "")); // its parameters may be secrets
+        // Leave out the login's parameters, which may be secrets.
+        all.put("login", Objects.toString(settings.plugins().login(), ""));
         all.put(
                 "merged",
                 settings.merged().stream()
@@ -44,7 +45,7 @@ final class MoneySettings {
         return all;
     }
 
-    /** One in capitals alone is Bech32, where they mean the same. */
+    /** Normalizes an address. An all-uppercase address is Bech32, which is case-insensitive. */
     private static String address(String text) {
         return text.equals(text.toUpperCase(Locale.ROOT)) ? text.toLowerCase(Locale.ROOT) : text;
     }
@@ -69,7 +70,7 @@ final class MoneySettings {
         all.put(payments + "interval", policy.interval().toSeconds() + " s");
         all.put(payments + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
         all.put(payments + "maxFee", String.valueOf(policy.maxFee()));
-        // Only when set, so that a cluster node of an older version still has equal settings
+        // Added only when set, so that the settings still match those of a cluster node that runs an older version.
         FeeRate rate = policy.feeRate();
         if (!rate.isEstimated()) {
             all.put(payments + "feeRate", String.valueOf(rate.unitsPerKilobyte()));
@@ -83,7 +84,7 @@ final class MoneySettings {
         all.put(payments + "approval", policy.approval().name().toLowerCase(Locale.ROOT));
     }
 
-    /** There may be thousands. */
+    /** Summarizes the per-account thresholds as a count and a hash, because there may be thousands. */
     private static String thresholds(PaymentPolicy policy) {
         Map<String, Long> own = new TreeMap<>();
         policy.thresholds().forEach((account, units) -> own.put(address(account), units));

@@ -59,10 +59,10 @@ public final class OpenPlugins implements AutoCloseable {
     }
 
     /**
-     * Opens and closes each.
+     * Checks each plug-in by opening and closing it.
      *
-     * @param chain null when no daemon has told it: then the login stays closed
-     * @param hints for a port that is taken, perhaps by the pool that this one is to follow
+     * @param chain null if no daemon has reported the chain, in which case the login plug-in is not opened
+     * @param hints receives port-in-use failures, since the port may be held by the pool that this one will replace
      */
     public static void check(PoolSettings all, @Nullable Network chain, Problems problems, Problems hints) {
         PluginSettings settings = all.plugins();
@@ -93,10 +93,10 @@ public final class OpenPlugins implements AutoCloseable {
     }
 
     /**
-     * Opens listeners and metrics now, and the login when the pool knows its chain.
+     * Adds the plug-ins to the builder. Opens listeners and metrics now, and the login once the pool knows its chain.
      *
-     * @param own of {@code /metrics}; null without HTTP
-     * @throws PoolException when one cannot be opened
+     * @param own the sink behind {@code /metrics}; null if HTTP is off
+     * @throws PoolException if a plug-in cannot be opened
      */
     void addTo(PoolBuilder builder, @Nullable MetricsSink own) {
         PluginChoice<LoginPlugin.Opener> login = settings.login();
@@ -119,14 +119,17 @@ public final class OpenPlugins implements AutoCloseable {
         sinks.stream().reduce(TeeMetrics::new).ifPresent(builder::metrics);
     }
 
-    /** Shows their health in this pool's, and closes them when it has ended. */
+    /** Adds the plug-ins' health to that of the pool, and closes them when the pool terminates. */
     synchronized void belongTo(Pool owner) {
         pool = owner;
         health.forEach(owner::addHealth);
         var unused = owner.termination().thenRun(this::close);
     }
 
-    /** A failure here is not a configuration error: an unreachable database may be back at the next start. */
+    /**
+     * Opens a plug-in. A failure here is not a configuration error: an unreachable database may be back at the next
+     * start.
+     */
     private <T> T open(PluginChoice<?> choice, Class<T> kind, Callable<T> opener) {
         try {
             T part = keep(choice, opener);
@@ -139,10 +142,11 @@ public final class OpenPlugins implements AutoCloseable {
     }
 
     /**
-     * Opens it on another thread, which is given up after {@code startTimeout} or when this one is interrupted: a driver that waits for its
+     * Opens a plug-in and registers it for closing and health checks. It is opened on another thread, which is
+     * abandoned after {@code startTimeout} or if the caller is interrupted, because a driver that waits for its
      * database notices neither.
      *
-     * @throws CompletionException with the reason
+     * @throws CompletionException with the failure as its cause
      */
     private synchronized <T> T keep(PluginChoice<?> choice, Callable<T> opener) {
         CompletableFuture<T> opened = new CompletableFuture<>();
@@ -168,7 +172,7 @@ public final class OpenPlugins implements AutoCloseable {
         return part;
     }
 
-    /** Closes a part that does not start, or that nobody waits for any more. */
+    /** Opens and starts a plug-in. Closes it again if it fails to start or the caller has stopped waiting. */
     private static <T> void start(PluginChoice<?> choice, Callable<T> opener, CompletableFuture<T> opened) {
         Object part = null;
         try {
@@ -198,7 +202,10 @@ public final class OpenPlugins implements AutoCloseable {
         }
     }
 
-    /** Counters and recorders that a sink returns are not wrapped: a call of this allocates. */
+    /**
+     * Wraps a plug-in in a proxy that names it in any exception. The counters and recorders that a sink returns are not
+     * wrapped, because each proxy call allocates.
+     */
     private static <T> T named(PluginChoice<?> choice, Class<T> kind, T part) {
         return kind.cast(Proxy.newProxyInstance(
                 OpenPlugins.class.getClassLoader(), new Class<?>[] {kind}, (proxy, method, arguments) -> {

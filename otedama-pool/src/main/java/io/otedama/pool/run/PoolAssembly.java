@@ -67,8 +67,10 @@ public record PoolAssembly(
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
     /**
-     * @throws io.otedama.error.ConfigurationException with every mistake; nothing is left open
-     * @throws io.otedama.error.JournalException when the journal is in use, damaged, or its disk fails
+     * Assembles a pool that is not part of a cluster.
+     *
+     * @throws io.otedama.error.ConfigurationException listing every configuration problem; nothing is left open
+     * @throws io.otedama.error.JournalException if the journal is in use or damaged, or its disk fails
      */
     public static PoolAssembly of(PoolSettings settings) {
         if (settings.data() != null) {
@@ -78,13 +80,16 @@ public record PoolAssembly(
         return of(settings, null);
     }
 
-    /** Completes when another machine runs the pool from now on. */
+    /** Returns a future that completes when this cluster node loses the leadership. */
     CompletableFuture<String> leadershipEnd() {
         return journal instanceof ReplicatedJournal shared ? shared.ended() : new CompletableFuture<>();
     }
 
     /**
-     * @param shared with the other machines, for as long as this one leads them; null: the pool opens a journal of its own
+     * Assembles a pool.
+     *
+     * @param shared the replicated journal, valid while this node is the cluster leader; if null, the pool opens its
+     *     own journal
      */
     static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal shared) {
         try (Opened opened = new Opened()) {
@@ -98,7 +103,8 @@ public record PoolAssembly(
     private static PoolAssembly assemble(PoolSettings settings, @Nullable ReplicatedJournal shared, Opened opened) {
         SessionStores.requireAvailable(settings.sessionStore());
         if (settings.http() != null) {
-            VertxLibraries.require(PoolAssembly.class); // now, because HTTP starts after miners have connected
+            // Checked now, because HTTP starts only after miners have connected.
+            VertxLibraries.require(PoolAssembly.class);
         }
         WorkFetchErrors errors = new WorkFetchErrors();
         OpenPlugins plugins = opened.add(new OpenPlugins(settings));
@@ -127,8 +133,8 @@ public record PoolAssembly(
     }
 
     /**
-     * Lets the node say its chain while this thread opens the journal: the first call of a process takes as long as that. The node remembers
-     * it; whoever asks it next hears what went wrong.
+     * Queries the node's chain in the background while this thread opens the journal, because the first RPC call of a
+     * process takes about as long. The node caches the result; on failure, the next caller gets the error.
      */
     private static void askAhead(CoinNode source) {
         Runnable ask = () -> {
@@ -141,7 +147,10 @@ public record PoolAssembly(
         Threads.of("otedama-ask-ahead", ask).start();
     }
 
-    /** Asked only after a block was found, when the node knows its chain and the call does not block. */
+    /**
+     * Returns a supplier of the coin's unit. It is called only after a block was found, when the node knows its chain
+     * and the call does not block.
+     */
     private static Supplier<CoinUnit> unitOf(CoinNode source) {
         return () -> CoinUnit.of(source.network());
     }
@@ -181,7 +190,7 @@ public record PoolAssembly(
                 DataDirectory.FEDERATION_NOTES.in(federation.keyFile().resolveSibling("")));
     }
 
-    /** One that tells people what happens; null when nobody asked for it. */
+    /** Creates the notifier; returns null without notification targets or a data directory. */
     @Nullable
     Notifier newNotifier() {
         return journal == null
@@ -199,7 +208,7 @@ public record PoolAssembly(
         return new StratumServer(config.build());
     }
 
-    /** Everything but Stratum V2, which may make a key. */
+    /** Returns the Stratum configuration without Stratum V2, whose setup may generate a key. */
     public static StratumConfig.Builder stratum(PoolSettings settings) {
         StratumConfig.Builder config = StratumConfig.builder()
                 .ports(settings.stratumPorts())
@@ -291,7 +300,7 @@ public record PoolAssembly(
             }
         }
 
-        /** Completes when there is too little memory, and that does not pass. */
+        /** Returns a future that completes when out-of-memory errors persist. */
         CompletableFuture<Void> spent() {
             return spent;
         }

@@ -59,18 +59,18 @@ public final class PoolRun implements AutoCloseable {
         this.inbox = data == null ? null : new RequestInbox(data, assembly.pool());
     }
 
-    /** The other pools, if there are any. */
+    /** Returns the federation with peer pools, or null if there is none. */
     @Nullable
     public Federation federation() {
         return assembly.federation() == null ? null : assembly.federation().federation();
     }
 
     /**
-     * Returns when miners can get work; a stop signal breaks it off.
+     * Starts the pool and returns when miners can get work. A stop signal aborts the start.
      *
-     * @return false when it was broken off
-     * @throws ConfigurationException when a setting does not fit the node's chain
-     * @throws PoolException when it failed otherwise
+     * @return false if the start was aborted
+     * @throws ConfigurationException if a setting does not match the node's chain
+     * @throws PoolException if the start failed for another reason
      */
     public boolean start() {
         ThreadBreak breakOff = new ThreadBreak();
@@ -84,7 +84,7 @@ public final class PoolRun implements AutoCloseable {
             if (inbox != null) {
                 inbox.start();
             }
-            sayWhereMinersConnect(); // before people and their tools can: to set that up takes a second
+            sayWhereMinersConnect(); // Announce the Stratum ports before opening HTTP, which takes a second to set up.
             assembly.http().open(PoolSource.of(pool()), output);
             assembly.http().showPorts(assembly.settings(), assembly.server());
             assembly.http().announce(output);
@@ -105,7 +105,10 @@ public final class PoolRun implements AutoCloseable {
         }
     }
 
-    /** Miners that wait for a restart come first. A pool that waits itself, for its node, shows and tells its health meanwhile. */
+    /**
+     * Schedules HTTP and the notifier to start after a delay. Miners that wait for a restart have priority, but a pool
+     * that is itself waiting for its node should report its health in the meantime.
+     */
     private void openHttpSoon(Runnable failed) {
         Runnable open = () -> {
             try {
@@ -151,19 +154,19 @@ public final class PoolRun implements AutoCloseable {
         }
     }
 
-    /** A port that somebody else has is no mistake in the settings. */
+    /** Converts a port-in-use failure to a plain {@link PoolException}, because it is not a mistake in the settings. */
     private static PoolException translate(ConfigurationException e) {
         boolean onlyPort = e.problems().stream().allMatch(p -> LISTEN.contains(p.key()));
         ConfigProblem first = e.problems().get(0);
         return onlyPort ? new PoolException(first.problem() + ". " + first.remedy()) : e;
     }
 
-    /** What miners connect to. */
+    /** Returns the Stratum server. */
     public StratumServer server() {
         return assembly.server();
     }
 
-    /** The dashboard; empty when HTTP is off. */
+    /** Returns the dashboard's URL; empty if HTTP is off. */
     public Optional<String> httpUrl() {
         return assembly.http().url();
     }
@@ -177,7 +180,7 @@ public final class PoolRun implements AutoCloseable {
         return assembly.pool();
     }
 
-    /** Completes when the pool shall end, or has ended by itself. */
+    /** Returns a future that completes when the pool should stop, or has stopped by itself. */
     public CompletableFuture<?> ending() {
         return CompletableFuture.anyOf(
                 stop.requested(), pool().termination(), assembly.feedErrors().spent(), assembly.leadershipEnd());
@@ -194,19 +197,23 @@ public final class PoolRun implements AutoCloseable {
         SafeClose.close(notifier);
         SafeClose.close(assembly.federation());
         pool().close();
-        assembly.plugins().close(); // waits for them where the pool has ended on another thread
+        // If the pool terminated on another thread, this waits until the plug-ins are closed.
+        assembly.plugins().close();
         if (reporter != null && reports != null) {
-            reporter.close(); // tells that the pool has ended
+            reporter.close(); // Closing the reporter records that the pool has stopped.
             reports.close();
         }
     }
 
-    /** After the pool was closed: whether that was because another machine leads, or none, and this one goes on without it. */
+    /**
+     * Returns whether the pool was closed because this node lost the leadership, to another node or to none; the node
+     * then keeps running without a pool. Call after closing.
+     */
     public boolean hasLostLeadership() {
         return lostLeadership;
     }
 
-    /** After the pool was closed. */
+    /** Returns the process exit code. Call after closing. */
     public int exitCode() {
         boolean failed = pool().state() == PoolState.FAILED
                 || assembly.feedErrors().spent().isDone();

@@ -39,8 +39,8 @@ public record CustomParts(
     }
 
     /**
-     * Returns the coin family of the node object, and makes its networks known. Asking the node may block, so it is
-     * asked only if the pool's address does not show the family.
+     * Returns the coin family of the supplied node, and registers its networks. Querying the node may block, so it is
+     * queried only if the pool's address does not identify the family.
      */
     Optional<CoinFamily> familyOfNode(@Nullable String address) {
         if (node == null || address == null) {
@@ -59,7 +59,7 @@ public record CustomParts(
             family.ifPresent(found -> Chains.add(found.networks()));
             return family;
         } catch (PoolException e) {
-            return Optional.empty(); // the start asks again, and reports it
+            return Optional.empty(); // Startup queries the node again and reports the failure.
         }
     }
 

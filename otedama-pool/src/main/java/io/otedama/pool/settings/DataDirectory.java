@@ -11,13 +11,13 @@ import java.nio.file.Path;
 
 /** The layout of the data directory: each constant is one file or subdirectory under {@code data}. */
 public enum DataDirectory {
-    /** The share journal: run, demo, journal, ledger. */
+    /** The share journal. Used by the {@code run}, {@code demo}, {@code journal} and {@code ledger} commands. */
     JOURNAL("journal"),
     /** Ledger snapshots, which shorten the replay at startup. */
     SNAPSHOTS("snapshots"),
-    /** Who is banned, and why: run, demo, guard. */
+    /** Bans and their reasons. Used by the {@code run}, {@code demo} and {@code guard} commands. */
     GUARD("guard"),
-    /** Difficulty and counts of each worker: run, demo. */
+    /** The difficulty and counters of each worker. Used by the {@code run} and {@code demo} commands. */
     SESSIONS("sessions.dat"),
 
     /** Replaces {@link #SESSIONS} with {@code sessionStore: chronicle}. */
@@ -28,7 +28,7 @@ public enum DataDirectory {
     STORE("store.db"),
     /** Found blocks as they were submitted. */
     BLOCKS("blocks"),
-    /** The same of merged chains, until daemon and journal have them. */
+    /** Found blocks of merge-mined chains, kept until both the daemon and the journal have them. */
     MERGED("merged"),
     /** Requests from commands to the running pool. Exists only while a pool is serving them. */
     REQUESTS("requests"),
@@ -53,10 +53,10 @@ public enum DataDirectory {
     /** The parameters of the demo's chain. */
     CHAIN_TERMS("demo.properties");
 
-    /** Of a pool that has payouts and no {@code --data}: below the directory that it was started in. */
+    /** The data directory of a pool that has payouts but no {@code --data}, relative to the working directory. */
     public static final Path UNNAMED = Path.of("otedama-data");
 
-    /** Where a pool in an application hands over its first admin key. */
+    /** The file to which an embedded pool writes its first admin key. */
     public static final String FIRST_ADMIN_KEY = "first-admin-key.txt";
 
     private final String place;
@@ -69,20 +69,23 @@ public enum DataDirectory {
         return data.resolve(place);
     }
 
-    /** Coins of a payment in the making: run, payout. */
+    /**
+     * Returns the file that lists the UTXOs locked for a payment in progress. Used by the {@code run} and
+     * {@code payout} commands.
+     */
     static Path lockNotes(Path data, Network network) {
         return data.resolve("wallet-" + network.name() + ".locks");
     }
 
-    /** The file that holds the change address reserved for the next payment on this chain. */
+    /** Returns the file that holds the change address reserved for the next payment on this chain. */
     static Path changeAddress(Path data, Network network) {
         return data.resolve("wallet-" + network.name() + ".change");
     }
 
     /**
-     * The journal of a pool that has run.
+     * Returns the journal directory of a pool that has already run.
      *
-     * @throws ConfigurationException when there is none
+     * @throws ConfigurationException if there is no journal
      */
     public static Path existingJournal(Path data) {
         Path journal = JOURNAL.in(data);
@@ -92,7 +95,7 @@ public enum DataDirectory {
                     data + (Files.exists(data) ? " is not a directory" : " does not exist"),
                     "Give the data directory of the pool");
         }
-        if (!Files.isExecutable(data)) { // else it would seem to be empty
+        if (!Files.isExecutable(data)) { // Without this check, an inaccessible directory would appear to be empty.
             throw new ConfigurationException(
                     "--data",
                     data + " is not accessible to user " + System.getProperty("user.name"),
@@ -111,7 +114,11 @@ public enum DataDirectory {
         return journal;
     }
 
-    /** @throws ConfigurationException if a file is in the way of the data directory or its journal */
+    /**
+     * Checks that the data directory and its journal can be directories.
+     *
+     * @throws ConfigurationException if a file exists at either path or at one of its parents
+     */
     public static void requireNoFileInTheWay(Path data) {
         for (Path path = JOURNAL.in(data).toAbsolutePath(); path != null; path = path.getParent()) {
             if (Files.exists(path) && !Files.isDirectory(path)) {
@@ -120,7 +127,7 @@ public enum DataDirectory {
         }
     }
 
-    /** Whether there are blocks that nodes or journal did not get before the pool ended. */
+    /** Returns whether there are found blocks that did not reach the nodes or the journal before the pool stopped. */
     public static boolean hasOpenBlocks(Path data) {
         try {
             return !Directories.list(BLOCKS.in(data), "*.{block,claim}").isEmpty();
@@ -132,7 +139,7 @@ public enum DataDirectory {
     /**
      * Prevents a standalone write to a journal that a cluster replicates.
      *
-     * @throws JournalException when this one is shared, and the caller would write to it alone
+     * @throws JournalException if the journal in this directory is replicated
      */
     public static void requireAlone(Path data) {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
@@ -144,7 +151,7 @@ public enum DataDirectory {
         }
     }
 
-    /** Has all this for one of several pools of a demo, from 0. */
+    /** Returns the data directory of one of a demo's pools, by zero-based index. */
     public static Path demoPool(Path data, int place) {
         return data.resolve("pool-" + (place + 1));
     }

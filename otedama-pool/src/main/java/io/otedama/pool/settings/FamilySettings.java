@@ -146,7 +146,7 @@ public record FamilySettings(
         return daemons;
     }
 
-    /** Reports the parameters that the family rejects. It creates the adapters for that, but connects to nothing. */
+    /** Reports the parameters that the family rejects. Creates the adapters to find out, but does not connect. */
     @Override
     public void validate(Section root, @Nullable String poolAddress) {
         if (daemons.isEmpty()) {

@@ -39,7 +39,7 @@ final class FamilyUrl {
         return parse(node, "url", url, user + ":" + password);
     }
 
-    /** Returns null if the text is null, or after noting that it is invalid. */
+    /** Parses a URL. Returns null if the text is null, or after recording that it is invalid. */
     static @Nullable URI read(Section section, String key, @Nullable String text) {
         return parse(section, key, text, null);
     }
@@ -59,14 +59,16 @@ final class FamilyUrl {
                         parts.group("host"),
                         Integer.parseInt(parts.group("port")));
             } catch (URISyntaxException invalidHost) {
-                // reported below, without the exception's message, which repeats the credentials
+                // Reported below without the exception's message, which repeats the credentials.
             }
         }
         section.wrong(key, "is not a URL with a host and a port", "Write it as " + FORM);
         return null;
     }
 
-    /** URI's constructor rejects underscores in a host name, but its parser keeps them in the authority. */
+    /**
+     * Builds the URI. URI's constructor rejects underscores in a host name, but its parser keeps them in the authority.
+     */
     private static URI build(String scheme, @Nullable String credentials, String host, int port)
             throws URISyntaxException {
         URI checked = new URI(scheme, credentials, host.replace('_', 'x'), port, null, null, null);
@@ -74,7 +76,10 @@ final class FamilyUrl {
         return new URI(scheme + "://" + login + host + ":" + port);
     }
 
-    /** Credentials may be percent-encoded; a percent sign that starts no escape shows that they are not. */
+    /**
+     * Decodes credentials if they are percent-encoded. A percent sign that does not start an escape shows that they are
+     * not.
+     */
     private static @Nullable String decoded(@Nullable String login) {
         return login == null || !ONLY_VALID_ESCAPES.matcher(login).matches()
                 ? login

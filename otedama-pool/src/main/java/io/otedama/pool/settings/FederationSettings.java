@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keyFile this pool's identity; created if it does not exist
  * @param listen null if this pool only makes outgoing connections
- * @param name empty: none
- * @param members as {@code KEY@HOST:PORT} or {@code KEY}
+ * @param name this pool's name; empty for none
+ * @param members the peer pools, each as {@code KEY@HOST:PORT} or {@code KEY}
  * @param publicHost the host name offered to the peers' miners as a backup pool; null for none
- * @param relay whether blocks go from pool to pool
+ * @param relay whether blocks are relayed between the pools
  * @param watch whether to raise an alarm when a peer is on a different chain
  * @param lookUp whether to discover peers' addresses through pools outside the federation
  */
@@ -41,25 +41,28 @@ public record FederationSettings(
     private static final String NAME = "federation";
     private static final Pattern PUBLIC_HOST = Pattern.compile("[A-Za-z0-9.-]+|[0-9A-Fa-f:.]{2,45}");
 
-    /** Characters of a host that fit into what other pools are told: {@code stratum+tcp://HOST:PORT}. */
+    /** The maximum host name length that fits in the URL advertised to peer pools, {@code stratum+tcp://HOST:PORT}. */
     private static final int MAX_HOST = 120;
 
-    /** The same where the authority key of Stratum V2 stands behind it. */
+    /** The maximum host name length when the URL also contains the Stratum V2 authority key. */
     private static final int MAX_SV2_HOST = 64;
 
     public FederationSettings {
         members = List.copyOf(members);
     }
 
-    /** Of a pool that does everything but offer itself to others' miners. */
+    /**
+     * Creates settings with every feature enabled, except that the pool is not advertised as a backup to the peers'
+     * miners.
+     */
     public FederationSettings(Path keyFile, @Nullable InetSocketAddress listen, String name, List<String> members) {
         this(keyFile, listen, name, members, null, true, true, true);
     }
 
     /**
-     * The key in a file, which is made when it does not exist.
+     * Returns the key in a file, which is created if it does not exist.
      *
-     * @throws ConfigurationException when the file cannot be used
+     * @throws ConfigurationException if the file cannot be used
      */
     public static String key(Path file) {
         try {
@@ -74,8 +77,10 @@ public record FederationSettings(
     }
 
     /**
-     * @param pool whose federation this is
-     * @param server where its miners connect
+     * Creates the federation.
+     *
+     * @param pool the settings of this pool
+     * @param server this pool's Stratum server
      * @throws io.otedama.error.ConfigurationException listing every error
      */
     public Federation open(PoolSettings pool, StratumServer server) {
@@ -101,8 +106,10 @@ public record FederationSettings(
     }
 
     /**
-     * @param data where the pool's key is kept
-     * @return null when the pool has no federation, or one with mistakes
+     * Reads the {@code federation} section.
+     *
+     * @param data the data directory, which holds the pool's key
+     * @return null if there is no such section, or no data directory
      */
     static @Nullable FederationSettings read(Section root, @Nullable Path data) {
         Section section = root.section(NAME);
@@ -146,7 +153,10 @@ public record FederationSettings(
         }
     }
 
-    /** Where miners of other pools can connect: the host that the operator has named, with the ports in use; none as long as no port is open. Thread-safe. */
+    /**
+     * Returns the URLs at which miners of peer pools can connect: the configured public host with the bound ports.
+     * Empty while no port is open. Thread-safe.
+     */
     private List<String> publicUrls(PoolSettings pool, StratumServer server) {
         if (!server.isAccepting()) {
             return List.of();
@@ -166,7 +176,7 @@ public record FederationSettings(
             }
             return urls;
         } catch (IllegalStateException e) {
-            return List.of(); // it has just been closed
+            return List.of(); // The server has just been closed.
         }
     }
 

@@ -26,7 +26,9 @@ final class FileWarnings {
     private FileWarnings() {}
 
     /**
-     * @param settings of that file alone, before options replace some
+     * Warns if a world-readable file contains a secret.
+     *
+     * @param settings the file's own settings, before command-line options override any
      */
     static void ofSecrets(@Nullable Path file, Map<?, ?> settings) {
         if (file != null && showsSecret(file, settings)) {
@@ -42,7 +44,7 @@ final class FileWarnings {
         return isForEverybody(file) && values("", settings).anyMatch(Value::isSecret);
     }
 
-    /** They count as left out. */
+    /** Warns about keys without a value, which are treated as omitted. */
     static void ofEmptyKeys(@Nullable Path file, Map<?, ?> settings) {
         List<String> empty = values("", settings)
                 .filter(value -> value.text == null)
@@ -61,7 +63,7 @@ final class FileWarnings {
         try {
             return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
         } catch (IOException | UnsupportedOperationException e) {
-            return false; // this system has other rights
+            return false; // This file system has no POSIX permissions.
         }
     }
 
@@ -75,7 +77,7 @@ final class FileWarnings {
         }
     }
 
-    /** In the order of the file. */
+    /** Returns all leaf values, in file order. */
     private static Stream<Value> values(String key, @Nullable Object value) {
         if (value instanceof Map<?, ?> section) {
             String prefix = key.isEmpty() ? "" : key + ".";

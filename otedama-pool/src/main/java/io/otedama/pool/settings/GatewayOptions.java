@@ -38,7 +38,11 @@ public final class GatewayOptions {
     /** The standalone gateway's settings: where it listens, and which store it reads. */
     public record Settings(StoreServer store, HttpPort http) {}
 
-    /** @throws ConfigurationException listing every error */
+    /**
+     * Loads the settings from the file, the environment and the options.
+     *
+     * @throws ConfigurationException listing every error
+     */
     public Settings load() {
         Map<String, Object> document = YamlFile.document(config);
         FileWarnings.ofSecrets(config, document);
@@ -72,7 +76,7 @@ public final class GatewayOptions {
         return new Settings(Objects.requireNonNull(server), Objects.requireNonNull(port));
     }
 
-    /** A key as the user wrote it. */
+    /** Returns a key as the user wrote it. */
     private String written(String key) {
         boolean option = key.equals(STORE) ? store != null : key.equals(HTTP) && http != null;
         return option || config == null ? "--" + key : key;

@@ -73,15 +73,15 @@ public record HttpPort(
         return withListen(new InetSocketAddress(listen.getAddress(), 0));
     }
 
-    /** True if the only problem is that the address is in use. */
+    /** Returns whether the only problem is that the address is in use. */
     public static boolean isBusy(ConfigurationException refusal) {
         return refusal.problems().stream().allMatch(problem -> problem.key().equals("http.listen"));
     }
 
     /**
-     * Null when nothing shall listen, or a mistake was noted.
+     * Reads the HTTP settings. Returns null if HTTP is off, or after recording an invalid address.
      *
-     * @param certificate of the whole pool, if it has one
+     * @param certificate the pool's TLS certificate, if it has one
      */
     static @Nullable HttpPort read(Section root, @Nullable TlsFiles certificate) {
         String word = ACCESS.get(Math.max(root.choice("httpAccess", ACCESS), 0));
@@ -99,7 +99,7 @@ public record HttpPort(
             root.wrong(TLS, "needs a certificate", "Set tls with a certificate and its key");
         }
         String text = root.text("http");
-        InetSocketAddress listen = "off".equalsIgnoreCase(text) // as a variable may say
+        InetSocketAddress listen = "off".equalsIgnoreCase(text) // An environment variable supplies "off" as text.
                 ? null
                 : root.attempt("http", () -> ListenAddress.parse(text == null ? DEFAULT_LISTEN : text));
         List<String> origins = root.texts(ORIGINS).stream()
@@ -135,12 +135,15 @@ public record HttpPort(
         return links;
     }
 
-    /** Who switches HTTP off with an option leaves the file as it is. */
+    /**
+     * Returns whether HTTP was switched off by an override while this key comes from the file. The user should not have
+     * to edit the file in that case.
+     */
     private static boolean isReplaced(String key, Problems problems) {
         return !problems.written("http").equals("http") && problems.written(key).equals(key);
     }
 
-    /** In small letters, and without the port that the protocol has anyway. */
+    /** Normalizes an origin as browsers do: lower case, and without the scheme's default port. */
     private static String asBrowsersSendIt(String origin) {
         return origin.toLowerCase(Locale.ROOT).replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
 public record JournalSettings(boolean wholeHashes, int days) {
     private static final int MAX_DAYS = 36_500;
 
-    /** Every record, with as few bytes as the ledger needs. */
+    /** Keeps every record, with only as many bytes as the ledger needs. */
     public static final JournalSettings DEFAULT = new JournalSettings(false, 0);
 
     public JournalSettings {
@@ -24,7 +24,7 @@ public record JournalSettings(boolean wholeHashes, int days) {
         }
     }
 
-    /** The rest as usual. */
+    /** Returns the journal configuration, with defaults for everything else. */
     public JournalConfig config() {
         Retention retention = days == 0 ? Retention.KEEP_ALL : Retention.younger(Duration.ofDays(days));
         return JournalConfig.defaults().withWholeHashes(wholeHashes).withRetention(retention);

@@ -39,7 +39,9 @@ public record MergedSettings(
     }
 
     /**
-     * @param data null: there is none
+     * Opens the coin's node and wallet.
+     *
+     * @param data the data directory; null if there is none
      */
     public MergedCoin open(@Nullable Path data) {
         CoreNodeBuilder builder = NodeReader.builder(nodes, List.of()).network(chain);

@@ -34,7 +34,7 @@ public final class NodeReader {
     private static final String URL = "url";
     private static final String COOKIE = "cookie";
 
-    /** Tells a chain's file from somebody's notes of the same name. */
+    /** Distinguishes a chain definition from an unrelated text file of the same name. */
     private static final Pattern DATED = Pattern.compile("(?m)^\\h*checked:");
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeReader.class);
@@ -77,12 +77,12 @@ public final class NodeReader {
             root.wrong(place, "is not a node", "Write a URL, or a section with url, user and password");
             return null;
         }
-        // as a section of its own, so that references to the environment are understood here, too
+        // Wrap the URL in a section so that environment references are expanded here too.
         Section section = root.element(NODES, index, Map.of(URL, element));
         String url = section.exact(URL);
         boolean hasMore = hasLogin(section) || section.has(COOKIE);
         if (hasMore && url != null && url.indexOf('@') < 0) {
-            return fromSection(section); // the environment has the rest
+            return fromSection(section); // The credentials come from the environment.
         }
         return url == null ? null : root.attempt(place, () -> NodeEndpoint.parse(EnvironmentText.unquoted(url)));
     }
@@ -124,7 +124,8 @@ public final class NodeReader {
 
     private static boolean hasLogin(Section section) {
         boolean hasUser = section.has("user");
-        return section.has("password") || hasUser; // ask for both: what nobody asks for counts as misspelled
+        // Query both keys, because a key that is never queried is reported as misspelled.
+        return section.has("password") || hasUser;
     }
 
     private static String withLogin(String url, String user, String password) {
@@ -137,7 +138,7 @@ public final class NodeReader {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Also checks what concerns all nodes together. */
+    /** Reads {@code zmq}, and validates the nodes and ZMQ endpoints as a whole. */
     static List<String> zmq(Section root, List<NodeEndpoint> nodes) {
         List<String> zmq = root.texts("zmq").stream()
                 .map(address -> address.contains("://") ? address : "tcp://" + address)
@@ -147,7 +148,7 @@ public final class NodeReader {
         } catch (ConfigurationException e) {
             for (ConfigProblem problem : e.problems()) {
                 boolean ofZmq = problem.key().equals("zmq");
-                if (ofZmq || !nodes.isEmpty()) { // that there are none has been said
+                if (ofZmq || !nodes.isEmpty()) { // An empty node list has already been reported.
                     root.wrong(ofZmq ? "zmq" : NODES, problem.problem(), problem.remedy());
                 }
             }
@@ -162,7 +163,10 @@ public final class NodeReader {
         return builder;
     }
 
-    /** Reads each {@code NAME.txt} of a known chain beside the settings; one that is older than the built-in file changes nothing. */
+    /**
+     * Loads each known chain's {@code NAME.txt} next to the settings file. A definition that is older than the built-in
+     * one has no effect.
+     */
     static void newerChains(Path settings, Problems problems) {
         for (Path file : chainFilesBeside(settings)) {
             problems.attempt(
@@ -170,7 +174,7 @@ public final class NodeReader {
         }
     }
 
-    /** Returns the chain definitions that a settings file brings along without naming them. */
+    /** Returns the chain definition files next to a settings file, which are loaded without being named in it. */
     public static List<Path> chainFilesBeside(Path settings) {
         return Network.known().stream()
                 .map(network -> settings.resolveSibling(network.name() + ".txt"))

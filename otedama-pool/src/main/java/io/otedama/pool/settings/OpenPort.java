@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param bound the actual address, which differs if port 0 was configured
  */
 public record OpenPort(StratumPort wished, InetSocketAddress bound) {
-    /** All of a pool, that of {@code listen} first. */
+    /** Returns all of a pool's ports, with the {@code listen} port first. */
     public static List<OpenPort> of(PoolSettings settings, StratumServer server) {
         List<StratumPort> wished = settings.stratumPorts();
         List<InetSocketAddress> bound = server.localAddresses();
@@ -24,12 +24,12 @@ public record OpenPort(StratumPort wished, InetSocketAddress bound) {
                 .toList();
     }
 
-    /** The host as it was written with the number in use. */
+    /** Returns the host as it was configured, with the port that was actually bound. */
     public String address() {
         return ListenAddress.show(wished.listen(), bound.getPort());
     }
 
-    /** Whether miners must encrypt. */
+    /** Returns whether the port requires TLS. */
     public boolean isTls() {
         return wished.tls() == TlsUse.REQUIRED;
     }

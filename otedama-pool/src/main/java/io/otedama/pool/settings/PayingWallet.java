@@ -38,7 +38,10 @@ public record PayingWallet(
     private static final String PASSPHRASE = "walletPassphrase";
     private static final String PAYMENTS = "payments";
 
-    /** How {@code payments} says it, and what it leaves to the engine. */
+    /**
+     * Maps {@link PaymentPolicy} names to their spelling in the {@code payments} section. An empty string marks a
+     * component that is not read from a key of its own name.
+     */
     private static final Map<String, String> WORDS = Map.of(
             "feePayer",
             "fee",
@@ -55,7 +58,7 @@ public record PayingWallet(
             "maxOutputs",
             "");
 
-    /** A wallet that is not encrypted. */
+    /** Creates the settings of an unencrypted wallet. */
     public PayingWallet(NodeEndpoint endpoint, PaymentPolicy policy) {
         this(endpoint, policy, null);
     }
@@ -77,7 +80,7 @@ public record PayingWallet(
         return readChecked(root, PaymentPolicy.defaults())::forChain;
     }
 
-    /** Reads a policy and checks the miners that it names. */
+    /** Reads a policy and validates the miner addresses in it. */
     static PaymentPolicy readChecked(Section coin, PaymentPolicy defaults) {
         PaymentPolicy policy = readPolicy(coin, defaults);
         checkMiners(coin, policy);
@@ -88,7 +91,7 @@ public record PayingWallet(
      * Returns the endpoint of a coin's {@code wallet}. A URL without credentials takes those of the coin's node at the
      * same address, which is how a wallet logs in with a cookie file.
      *
-     * @return null after having noted what is wrong
+     * @return null after recording a problem
      */
     static @Nullable NodeEndpoint endpoint(Section coin, String url) {
         if (url.indexOf('@') >= 0 || coin.elements("nodes", "url").isEmpty()) {
@@ -107,9 +110,9 @@ public record PayingWallet(
     }
 
     /**
-     * Returns the endpoint at a URL with a user and a password.
+     * Parses a wallet URL that contains a user and a password.
      *
-     * @return null after having noted what is wrong
+     * @return null after recording a problem
      */
     public static @Nullable NodeEndpoint endpoint(String key, String url, Problems problems) {
         if (url.indexOf('@') < 0) {
@@ -130,7 +133,9 @@ public record PayingWallet(
     }
 
     /**
-     * @param defaults how that coin is paid unless the section says otherwise
+     * Reads a coin's wallet settings; returns null if no wallet is set or its URL is invalid.
+     *
+     * @param defaults the coin's payment policy for keys that the section omits
      */
     static @Nullable PayingWallet read(Section section, PaymentPolicy defaults) {
         PaymentPolicy policy = readPolicy(section, defaults);
@@ -147,9 +152,13 @@ public record PayingWallet(
                 : new PayingWallet(endpoint, policy, passphrase == null ? null : passphrase::toCharArray);
     }
 
-    /** Miners must be of the chain that rewards are paid on. Some chains share a form of address: the one counts that fits best. */
+    /**
+     * Checks that the miner addresses belong to the chain that rewards are paid on. Some chains share an address
+     * format, so the chain with the fewest problems is used.
+     */
     private static void checkMiners(Section coin, PaymentPolicy policy) {
-        String address = coin.problems().isEmpty() ? coin.text("address") : null; // its own mistake is told once
+        // Avoids reporting an invalid address twice.
+        String address = coin.problems().isEmpty() ? coin.text("address") : null;
         Network.known().stream()
                 .filter(chain -> address == null || Address.isValid(address, chain))
                 .map(policy::thresholdProblems)

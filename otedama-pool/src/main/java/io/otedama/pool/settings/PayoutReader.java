@@ -16,11 +16,11 @@ final class PayoutReader {
 
     private PayoutReader() {}
 
-    /** Returns null if no scheme is set, or after noting what is wrong with it. */
+    /** Reads the payout scheme. Returns null if none is set, or after recording a problem with it. */
     static @Nullable PayoutTerms read(Section root) {
         PayoutTerms object = root.overlay(KEY, PayoutTerms.class);
         if (object != null && ExplicitValues.isSet(object, "parameters")) {
-            return object; // parsed or constructed, and so complete
+            return object; // The terms were parsed or constructed with parameters, so they are complete.
         }
         String text = root.text(KEY);
         if (text == null || PayoutText.isNone(text)) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class PayoutText {
     private static final Pattern KEY = Pattern.compile("(?<=[:,])[^=,]+(?==)");
 
-    /** A comma ends a parameter. */
+    /** Detects a comma inside a number, where it would be taken for a parameter separator. */
     private static final Pattern COMMA_IN_NUMBER = Pattern.compile("[:,]([^=,]+)=(\\d+(?:,\\d+)+)( ?%)?(?=,|$)");
 
     private PayoutText() {}
@@ -31,13 +31,16 @@ public final class PayoutText {
     }
 
     /**
+     * Parses a payout scheme and its parameters.
+     *
      * @throws ConfigurationException listing every error
      */
     public static PayoutTerms parse(String text) {
         String tight = text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");
         int colon = tight.indexOf(':');
         String scheme = colon < 0 ? tight : tight.substring(0, colon);
-        String lower = scheme.toLowerCase(Locale.ROOT); // a plug-in may have capitals in its name
+        // Used only for built-in schemes: a plug-in's name may contain upper-case letters.
+        String lower = scheme.toLowerCase(Locale.ROOT);
         String parameters = tight.substring(scheme.length());
         Matcher comma = COMMA_IN_NUMBER.matcher(parameters);
         if (comma.find()) {

@@ -33,13 +33,13 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     private static final Logger LOG = LoggerFactory.getLogger(PluginChoice.class);
     private static final int MAX_CAUSES = 4;
 
-    /** What stands between two commas; one in a quoted value ends nothing. */
+    /** Matches one comma-separated part. A comma inside a quoted value is not a separator. */
     private static final Pattern PIECE = Pattern.compile("[^,=]*=\\s*(?:\"[^\"]*\"|'[^']*')\\s*(?=,|$)|[^,]+");
 
     private static final Pattern FORM = Pattern.compile(
             "(?:(?<name>[\\w-]+)\\s*(?::\\s*|$))?(?:(?<key>[\\w.-]+)\\s*=\\s*(?<value>.*))?", Pattern.DOTALL);
 
-    /** A variable in the place of a name: it may have parameters too. */
+    /** Matches a variable in place of a plug-in name. Its value may include parameters. */
     private static final Pattern WHOLE = Pattern.compile("(?<=^|,)\\s*\\$\\{\\w+}");
 
     private static final String WRITE =
@@ -76,13 +76,16 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         return all.isEmpty() ? null : all.get(0);
     }
 
-    /** Those of one key, each written as {@code payout} is: {@code NAME:key=value,key=value}. Every mistake is noted. */
+    /**
+     * Reads the plug-ins of one key, each in the same syntax as {@code payout}: {@code NAME:key=value,key=value}.
+     * Records every problem.
+     */
     static <O, P extends Plugin<O>> List<PluginChoice<O>> read(Section root, String setting, Class<P> kind) {
         Problems problems = root.problems();
         List<PluginChoice<O>> chosen = new ArrayList<>();
         String before = "";
         for (Written one : written(root, setting)) {
-            // behind a parameter, an unknown name may be the rest of a password
+            // Do not echo an unknown name that follows a parameter: it may be the rest of a password.
             String shown = before.isEmpty() ? "'" + one.name + "'" : "the text after the parameters of " + before;
             PluginChoice<O> choice = problems.attempt(
                     key -> key, () -> configure(setting, one, find(setting, kind, one.name, shown), problems));
@@ -94,7 +97,10 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         return chosen;
     }
 
-    /** YAML parts a list in brackets at the commas between parameters too, so all elements are read as one text. */
+    /**
+     * Parses the plug-in names and parameters of one key. YAML also splits a bracketed list at the commas between
+     * parameters, so all elements are joined and parsed as one text.
+     */
     private static List<Written> written(Section root, String setting) {
         List<Written> all = new ArrayList<>();
         String text = root.isOff(setting) ? "" : root.joined(setting, "strings such as NAME:key=value");
@@ -155,7 +161,10 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         return new PluginChoice<>(key, origin, opener, parameters);
     }
 
-    /** Says which plug-in has thrown what, without the texts of its parameters. The exception itself must go nowhere: it may have them. */
+    /**
+     * Describes a plug-in's exception, with its parameter values masked. The exception itself must not be logged or
+     * rethrown, because it may contain them.
+     */
     public String failure(String what, Throwable thrown) {
         return failure(origin + " " + what, thrown, parameters);
     }

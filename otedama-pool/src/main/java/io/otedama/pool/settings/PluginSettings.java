@@ -36,7 +36,11 @@ public record PluginSettings(
         static final OfHost NONE = new OfHost(null, List.of(), List.of());
     }
 
-    /** @param host null for a command that runs no pool: it needs neither their jars nor their variables */
+    /**
+     * Reads the plug-in settings.
+     *
+     * @param host null for a command that runs no pool, and so needs neither the plug-ins' jars nor their variables
+     */
     static PluginSettings read(Section root, @Nullable OfHost host) {
         if (host == null) {
             root.skip("login", "listeners", "metrics", PASSWORD);

@@ -28,10 +28,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code --config} and {@code --data} options of every command that works on a pool, and the settings that they lead
- * to. As for {@code run}, an option overrides an {@code OTEDAMA_*} variable, which overrides the file.
+ * The {@code --config} and {@code --data} options of every command that works on a pool, and the settings that they
+ * select. As for {@code run}, an option overrides an {@code OTEDAMA_*} variable, which overrides the file.
  *
- * <p>Only the keys that a command asks for are read, so {@code ledger show} needs none of the secrets that the file
+ * <p>Only the keys that a command requests are read, so {@code ledger show} needs none of the secrets that the file
  * refers to. Every method throws {@link ConfigurationException} for a mistake in such a key. Not thread-safe.
  */
 @Command(defaultValueProvider = PoolLocation.DataFromSettings.class)
@@ -207,7 +207,10 @@ public final class PoolLocation {
         return result;
     }
 
-    /** A pool.yaml that happens to be in the working directory must not supply the wallet for another data directory. */
+    /**
+     * Returns the settings file to read, or null. A pool.yaml that happens to be in the working directory must not
+     * supply the wallet for another data directory.
+     */
     private @Nullable Path file() {
         if (config != null) {
             return config;
@@ -218,7 +221,10 @@ public final class PoolLocation {
                 : null;
     }
 
-    /** False also for a file that is invalid, since nobody asked for it to be read. */
+    /**
+     * Returns whether the file's data directory is the given one. Returns false for an invalid file, since the user did
+     * not ask for it to be read.
+     */
     private boolean describesGivenData(Path file) {
         try {
             Path described = configuredData(section(YamlFile.document(file), Map.of()));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
  * The options of {@code run} and {@code check}. {@link #load} merges them with the settings file and the environment;
  * options override environment variables, which override the file.
  */
-@SuppressWarnings("UnusedVariable") // options are read by the names of their fields
+@SuppressWarnings("UnusedVariable") // The options are read reflectively, by field name.
 public final class PoolOptions extends SharedOptions {
     /** The settings file that {@code init} writes, and that commands read when they are given no settings. */
     public static final Path DEFAULT_FILE = Path.of("pool.yaml");
@@ -138,7 +138,7 @@ public final class PoolOptions extends SharedOptions {
             description = "How long to wait for the first block template from a node. Default 60.")
     private @Nullable String startTimeout;
 
-    /** Of an application; null for a command. */
+    /** The settings of an embedding application; null for a command. */
     private @Nullable Map<?, ?> hosted;
 
     private PluginSettings.@Nullable OfHost host = PluginSettings.OfHost.NONE;
@@ -147,9 +147,9 @@ public final class PoolOptions extends SharedOptions {
     private CustomParts custom = CustomParts.NONE;
 
     /**
-     * What an application gives in place of options.
+     * Creates the options of an embedding application, which has no command line.
      *
-     * @param settings as {@link FlatSettings} takes them; they count when there is no file
+     * @param settings in the form that {@link FlatSettings} accepts; used only if there is no file
      */
     public static PoolOptions ofHost(
             @Nullable Path file, Map<?, ?> settings, Map<String, String> variables, PluginSettings.OfHost host) {
@@ -177,7 +177,7 @@ public final class PoolOptions extends SharedOptions {
         return installed == null || Files.exists(DEFAULT_FILE) ? DEFAULT_FILE : Path.of(installed);
     }
 
-    /** A file alone, without its logins, listeners and metrics. */
+    /** Creates options that read only a file, skipping its login, listener and metrics plug-ins. */
     public static PoolOptions ofFile(Path file) {
         PoolOptions options = new PoolOptions();
         options.config = file;
@@ -186,7 +186,7 @@ public final class PoolOptions extends SharedOptions {
     }
 
     /**
-     * The settings.
+     * Loads the settings.
      *
      * @throws io.otedama.error.ConfigurationException listing every error
      */
@@ -194,7 +194,7 @@ public final class PoolOptions extends SharedOptions {
         return load(new EnvironmentText(processVariables::get));
     }
 
-    /** The same with other values for <code>${NAME}</code>. */
+    /** Loads the settings with the given values for <code>${NAME}</code> references. */
     public PoolSettings load(EnvironmentText references) {
         Problems problems = new Problems(this::written);
         Map<String, Object> document =
@@ -224,8 +224,8 @@ public final class PoolOptions extends SharedOptions {
     }
 
     /**
-     * Applies {@link #defaultTo} to the default file. Variables that name no source of work only add to a package's
-     * file, as they do for its service: they may come from the service's secrets.
+     * Applies {@link #defaultTo} to the default file. Variables that name no node or upstream only supplement an
+     * installed package's file, as they do for its service, because they may come from the service's secrets.
      */
     public void useDefaultFile() {
         Path file = defaultFile();
@@ -263,7 +263,7 @@ public final class PoolOptions extends SharedOptions {
         }
     }
 
-    /** The file of settings, if there is one. */
+    /** Returns the settings file, or null if there is none. */
     @Nullable
     public Path file() {
         return config;
@@ -284,7 +284,7 @@ public final class PoolOptions extends SharedOptions {
         return new EnvironmentSettings(processVariables, replaced);
     }
 
-    /** A key of the settings as the user wrote it. */
+    /** Returns a settings key as the user wrote it. */
     @Override
     public String written(String key) {
         return variables().written(key).orElseGet(() -> inFileOrOption(key));
@@ -303,7 +303,10 @@ public final class PoolOptions extends SharedOptions {
         return super.written(!root.equals("tls") ? key : key.equals("tls.key") ? "tlsKey" : "tlsCertificate");
     }
 
-    /** A container has neither a file nor options, so a missing key is named by the variable that would set it. */
+    /**
+     * Returns whether only environment variables configure the pool, as in a container. A missing key is then named by
+     * the variable that would set it.
+     */
     private boolean isConfiguredByVariables() {
         return options().isEmpty() && keys().stream().anyMatch(variables()::has);
     }

@@ -91,13 +91,16 @@ public record PoolSettings(
     /**
      * Returns the errors that the core finds in these settings, under the keys of the settings file.
      *
-     * @param chain that the daemons are on; null when none has told
+     * @param chain the chain that the daemons are on; null if none has reported it
      */
     public List<ConfigProblem> problems(@Nullable Network chain) {
         return problems(chain, true);
     }
 
-    /** The same without a chain, and but for wallets: other commands read a file to which {@code run} adds the payout. */
+    /**
+     * Returns the errors that can be found without a node. Wallets are not checked, because other commands read a file
+     * to which {@code run} adds the payout.
+     */
     List<ConfigProblem> problemsAsWritten() {
         return problems(coin.expectedChain(address()).orElse(null), false);
     }
@@ -148,18 +151,18 @@ public record PoolSettings(
         return !upstreams.entries().isEmpty() && coin.nodeNames().isEmpty() && custom.node() == null;
     }
 
-    /** How rewards are shared out; null: everything goes to {@link #address}. */
+    /** Returns the payout scheme and its parameters; null if all rewards go to {@link #address}. */
     public @Nullable PayoutTerms payout() {
         return engine.payout();
     }
 
-    /** Every port for Stratum V1, that of {@code listen} first. */
+    /** Returns every Stratum V1 port, with the {@code listen} port first. */
     public List<StratumPort> stratumPorts() {
         return Stream.concat(Stream.of(StratumPort.of(listen)), ports.further().stream())
                 .toList();
     }
 
-    /** The key in a settings file of what the engine calls so. */
+    /** Translates an engine configuration key to its name in the settings file. */
     public static String key(String engineKey) {
         return engineKey.equals("payoutAddress")
                 ? "address"
@@ -169,7 +172,10 @@ public record PoolSettings(
                         .replace("http.proxies", "httpProxies");
     }
 
-    /** Where others connect, by key; HTTP only where somebody asked for its address. What two protocols share is named once. */
+    /**
+     * Returns the listen addresses by settings key. HTTP is included only if its address was set explicitly, and a port
+     * that Stratum V1 and V2 share appears once.
+     */
     public Map<String, InetSocketAddress> places() {
         Map<String, InetSocketAddress> places = new LinkedHashMap<>();
         places.put("listen", listen);
@@ -188,7 +194,7 @@ public record PoolSettings(
         return places;
     }
 
-    /** Null when none is set. */
+    /** Returns the name of the configured proof-of-work algorithm, or null if none is set. */
     public @Nullable String algorithmName() {
         ProofOfWork algorithm = engine.algorithm();
         return algorithm == null ? null : algorithm.name();

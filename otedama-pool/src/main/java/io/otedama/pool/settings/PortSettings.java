@@ -30,7 +30,7 @@ public record PortSettings(
         @Nullable TlsFiles tls,
         List<String> proxies,
         @Nullable Path firmware) {
-    /** One port, without TLS, behind no proxy. */
+    /** A single port without TLS or proxies. */
     public static final PortSettings PLAIN = new PortSettings(List.of(), null, List.of(), null);
 
     /** The {@code ports} list. A port has either a fixed difficulty or vardiff settings. */
@@ -47,7 +47,7 @@ public record PortSettings(
     /**
      * Reads {@code tls}, {@code proxies}, {@code ports} and {@code firmware}.
      *
-     * @param pools what the pool says of difficulty: bounds for every port
+     * @param pools the pool-wide difficulty settings, which bound every port
      */
     static PortSettings read(Section root, ShareDifficulty pools) {
         TlsFiles tls = readTls(root);
@@ -62,7 +62,7 @@ public record PortSettings(
         return new PortSettings(ports, tls, root.texts("proxies"), root.path("firmware"));
     }
 
-    /** Certificate and key of the whole pool, if it has them. */
+    /** Reads the pool's TLS certificate and key; returns null if they are not set. */
     static @Nullable TlsFiles readTls(Section root) {
         Section section = root.section("tls");
         if (!root.isSection("tls")) {

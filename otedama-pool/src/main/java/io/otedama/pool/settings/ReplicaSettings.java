@@ -30,9 +30,9 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
     }
 
     /**
-     * The members as the group knows them.
+     * Returns the configured nodes as cluster members.
      *
-     * @throws ConfigurationException when one has another form
+     * @throws ConfigurationException if one is not of the form {@code NAME@HOST:PORT}
      */
     public List<Member> roster() {
         return members.stream()
@@ -41,7 +41,10 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
                 .toList();
     }
 
-    /** As long as no other machine has joined. The first one votes, also a former observer that begins anew. */
+    /**
+     * Returns the settings for a founding node that no other has joined yet. The founder always votes, even if it was a
+     * non-voting node before.
+     */
     public ReplicaSettings alone() {
         return new ReplicaSettings(
                 name,
@@ -52,7 +55,9 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
     }
 
     /**
-     * @throws ConfigurationException when it has another form
+     * Parses one node.
+     *
+     * @throws ConfigurationException if the text is not of the form {@code NAME@HOST:PORT}
      */
     public static Member member(String text) {
         Matcher parts = MEMBER.matcher(text);
@@ -63,8 +68,10 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
     }
 
     /**
-     * @param data where the journal is that the members share
-     * @return null when the pool runs on one machine, or there are mistakes
+     * Reads the {@code replica} section.
+     *
+     * @param data the data directory, which holds the replicated journal
+     * @return null for a standalone pool, or if there is no data directory
      */
     static @Nullable ReplicaSettings read(Section root, @Nullable Path data) {
         Section section = root.section(NAME);

@@ -57,7 +57,7 @@ public final class SettingsReader {
     /** Stands in for an invalid {@code listen} while the other keys are checked; it conflicts with no port. */
     private static final InetSocketAddress ANY_FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    /** A longer time was probably written in milliseconds. */
+    /** A longer duration was probably meant as milliseconds. */
     private static final int MAX_SECONDS = 86_400;
 
     private final Section root;
@@ -65,6 +65,8 @@ public final class SettingsReader {
     private final @Nullable Path unnamed;
 
     /**
+     * Creates a reader.
+     *
      * @param unnamed the data directory to use when {@code payout} is set without {@code data}; null for none
      */
     public SettingsReader(Section root, Problems problems, @Nullable Path unnamed) {
@@ -78,6 +80,8 @@ public final class SettingsReader {
     }
 
     /**
+     * Reads all settings.
+     *
      * @throws io.otedama.error.ConfigurationException listing every error
      */
     public PoolSettings read() {
@@ -85,7 +89,7 @@ public final class SettingsReader {
     }
 
     PoolSettings read(PluginSettings.@Nullable OfHost host, CustomParts custom) {
-        chains(); // first: addresses may be of one
+        chains(); // Load the chain definitions first, because an address may belong to one of them.
         UpstreamSettings upstreams = UpstreamSettings.read(root);
         CoinSettings coin = CoinSettings.read(root, custom, upstreams);
         PoolSettingsBuilder builder = PoolSettings.builder()
@@ -180,7 +184,7 @@ public final class SettingsReader {
         }
     }
 
-    /** The chain is not known yet, but it is one of those that are described. */
+    /** Checks that an address is valid on some known chain, since the pool's chain has not been detected yet. */
     private void checkAddress(String key, String address) {
         Address.fault(address).ifPresent(fault -> problems.add(key, fault, ADDRESS_REMEDY));
     }
@@ -193,7 +197,8 @@ public final class SettingsReader {
             root.refuseWithout("sv2", SV2_REMEDY, "authorityKey");
             return null;
         }
-        InetSocketAddress address = listen.equals(root.text("listen")) // whose mistake is told once
+        InetSocketAddress address = listen.equals(
+                        root.text("listen")) // Reuse the parsed address, so that an error in it is reported only once.
                 ? v1
                 : root.parsed("sv2", ListenAddress::parse);
         Path file = key == null && data != null ? data.resolve(Sv2Port.KEY_FILE) : key;
@@ -210,7 +215,11 @@ public final class SettingsReader {
         return shares;
     }
 
-    /** @param hasData whether the pool keeps a journal on disk, from which notifications are generated */
+    /**
+     * Reads the notification targets.
+     *
+     * @param hasData whether the pool keeps a journal on disk, from which notifications are generated
+     */
     private List<NotifyTarget> notifyTargets(boolean hasData) {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
@@ -242,7 +251,10 @@ public final class SettingsReader {
         return terms;
     }
 
-    /** Each port can be had once: an address that an earlier key has is a mistake, but HTTP gives way if nobody asked for its address. */
+    /**
+     * Reports listen addresses that conflict with those of earlier keys. If the HTTP address was not set explicitly,
+     * HTTP moves to a free port instead.
+     */
     private PoolSettings withPortsApart(PoolSettings settings) {
         Map<String, InetSocketAddress> taken = new LinkedHashMap<>();
         settings.places().forEach((key, address) -> take(key, address, taken));
@@ -274,7 +286,10 @@ public final class SettingsReader {
         return a.equals(b) || isAmong(a, b) || isAmong(b, a);
     }
 
-    /** {@code [::]} is every address, {@code 0.0.0.0} every one of IPv4. */
+    /**
+     * Returns whether a wildcard address covers another address: {@code [::]} covers every address, and {@code 0.0.0.0}
+     * every IPv4 address.
+     */
     private static boolean isAmong(InetAddress one, InetAddress all) {
         return all.isAnyLocalAddress() && (all instanceof Inet6Address || one instanceof Inet4Address);
     }

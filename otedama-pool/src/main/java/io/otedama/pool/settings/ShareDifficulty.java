@@ -20,7 +20,7 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
     /** Vardiff with its defaults. */
     public static final ShareDifficulty DEFAULT = of(VardiffConfig.defaults(), null, Difficulty.MAX);
 
-    /** Vardiff. Without {@code min}, the policy's own floor applies. */
+    /** Returns vardiff settings. Without {@code min}, the policy's own floor applies. */
     public static ShareDifficulty of(VardiffConfig vardiff, @Nullable Difficulty min, Difficulty max) {
         Difficulty floor = min == null ? new PoissonVardiff(vardiff).floorDifficulty() : min;
         return new ShareDifficulty(null, vardiff, floor, max);
@@ -38,7 +38,10 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
             @Nullable Difficulty max,
             Duration interval) {}
 
-    /** A number is fixed for everybody; a section has {@code start}, {@code min}, {@code max} and {@code interval}, or {@code fixed}. */
+    /**
+     * Reads {@code difficulty}. A number is a fixed difficulty for all miners; a section has either {@code start},
+     * {@code min}, {@code max} and {@code interval}, or {@code fixed}.
+     */
     static ShareDifficulty read(Section root, VardiffConfig defaults) {
         if (root.isSection(KEY)) {
             return fromSection(root.section(KEY), defaults);

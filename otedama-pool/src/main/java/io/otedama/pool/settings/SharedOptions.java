@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
  * The options common to all commands that run a pool. Each field is named after its key in {@code pool.yaml}, and its
  * value is parsed exactly like that key.
  */
-@SuppressWarnings("UnusedVariable") // options are read by the names of their fields
+@SuppressWarnings("UnusedVariable") // The options are read reflectively, by field name.
 public class SharedOptions {
     private static final Pattern PARAMETER = Pattern.compile("(?:payout|login|listeners|metrics)\\.[^.]+\\.(.+)");
 
@@ -106,7 +106,7 @@ public class SharedOptions {
                     + "response), interval:100ms or os. All modes survive a process crash.")
     private @Nullable String durability;
 
-    /** The options that were given, as if they had been written in a file. */
+    /** Returns the options that were given, as if they had been written in a settings file. */
     public Map<String, Object> options() {
         Map<String, Object> given = new LinkedHashMap<>();
         fields().forEach((key, field) -> {
@@ -118,7 +118,7 @@ public class SharedOptions {
         return given;
     }
 
-    /** The keys that have an option. */
+    /** Returns the keys that have a command-line option. */
     Set<String> keys() {
         return fields().keySet();
     }
@@ -132,7 +132,7 @@ public class SharedOptions {
         }
     }
 
-    /** By key, in the order of the alphabet. */
+    /** Returns the option fields by key, in alphabetical order. */
     private Map<String, Field> fields() {
         Map<String, Field> fields = new TreeMap<>();
         for (Class<?> type = getClass(); type != null; type = type.getSuperclass()) {
@@ -145,7 +145,10 @@ public class SharedOptions {
         return fields;
     }
 
-    /** The option for a key such as {@code difficulty.start}; the key itself where there is none. A parameter of a scheme or a plug-in stands behind it. */
+    /**
+     * Returns the option for a key such as {@code difficulty.start}, or the key itself if there is no option. The name
+     * of a scheme's or plug-in's parameter is appended.
+     */
     public String written(String key) {
         Field field = fields().get(root(key));
         if (field == null) {
@@ -155,7 +158,7 @@ public class SharedOptions {
         return field.getAnnotation(Option.class).names()[0] + (parameter.matches() ? " " + parameter.group(1) : "");
     }
 
-    /** The key at the root of the file, below which a key stands. */
+    /** Returns the top-level key that contains the given key. */
     static String root(String key) {
         return key.replaceFirst("[.\\[].*", "");
     }

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoreServer(String url) {
     /**
-     * @param data where the journal is that the store copies
-     * @return null when the store is a file, or there are mistakes
+     * Reads the {@code store} setting of a pool.
+     *
+     * @param data the data directory with the journal from which the store is filled
+     * @return null if the store is a file, or the setting is invalid
      */
     static @Nullable StoreServer read(Section root, @Nullable Path data) {
         if (data == null && root.text("store") != null) {
@@ -23,26 +25,28 @@ public record StoreServer(String url) {
     }
 
     /**
-     * @return null when there is none, or it is a mistake
+     * Reads the {@code store} setting.
+     *
+     * @return null if it is absent or invalid
      */
     public static @Nullable StoreServer read(Section root) {
         return root.parsed("store", url -> {
-            PostgresStore.at(url).close(); // connects to nothing yet
+            PostgresStore.at(url).close(); // This only validates the URL; it does not connect.
             return new StoreServer(url);
         });
     }
 
-    /** For a user that may only read. */
+    /** Opens the store for a database user with read-only access. */
     public PostgresStore openToRead() {
         return PostgresStore.readOnly(url);
     }
 
-    /** Connects when it is needed. */
+    /** Opens the store, which connects on first use. */
     public PostgresStore open() {
         return PostgresStore.at(url);
     }
 
-    /** Shows no password. */
+    /** Omits the URL, which contains the password. */
     @Override
     public String toString() {
         return "a PostgreSQL server";

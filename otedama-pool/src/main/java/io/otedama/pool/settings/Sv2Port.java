@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param acknowledgedShares accepted shares per acknowledgement; 1 acknowledges each share immediately
  */
 public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int acknowledgedShares) {
-    /** More would keep a miner waiting for its first rejects. */
+    /** The largest batch allowed. A larger one would keep a miner waiting for its first rejects. */
     static final int MAX_ACKNOWLEDGED_SHARES = 10_000;
 
     public static final String KEY_FILE = "sv2-authority.key";
@@ -32,7 +32,10 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
         return new Sv2Port(address, keyFile, acknowledgedShares);
     }
 
-    /** False, and a line in the log, where the curve's native library does not run: on other systems than Linux. */
+    /**
+     * Returns whether Stratum V2 can run on this system. Logs a warning and returns false where the elliptic curve's
+     * native library is unavailable, that is, on systems other than Linux.
+     */
     public static boolean isPossible() {
         try {
             AuthorityKeyPair.generate(new SecureRandom()).destroy();
@@ -44,17 +47,18 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
     }
 
     /**
-     * Reads or makes the key.
+     * Returns the Stratum V2 configuration, loading or creating the authority key.
      *
-     * @param v1 where Stratum V1 is spoken
-     * @throws io.otedama.error.ConfigurationException when the key file cannot be used
+     * @param v1 the Stratum V1 listen address
+     * @throws io.otedama.error.ConfigurationException if the key file cannot be used
      */
     public Sv2Config open(InetSocketAddress v1) {
         Sv2Settings defaults = Sv2Settings.defaults();
         Duration wait = acknowledgedShares == 1 ? Duration.ZERO : defaults.acknowledgeWait();
         Sv2Config config =
                 Sv2Config.of(authority()).withSettings(defaults.withAcknowledgements(acknowledgedShares, wait));
-        return listen.equals(v1) ? config : config.withListen(listen); // one port for both protocols
+        // With equal addresses, both protocols share one port.
+        return listen.equals(v1) ? config : config.withListen(listen);
     }
 
     private AuthorityKeyPair authority() {

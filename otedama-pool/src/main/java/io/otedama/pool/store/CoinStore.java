@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CoinStore {
     /**
-     * That of the pool's own coin.
+     * Returns the store of the pool's primary coin.
      *
-     * @param server null: it is a file in the data directory
+     * @param server the PostgreSQL server; null for a SQLite file in the data directory
      */
     static CoinStore ofPool(Path data, @Nullable StoreServer server) {
         Path file = DataDirectory.STORE.in(data);
@@ -31,20 +31,23 @@ public interface CoinStore {
                 : new Postgres(server::open, server::openToRead);
     }
 
-    /** Asked of the pool's store. Released data directories have the own coin in it, and each other one beside it. */
+    /**
+     * Returns the store of a coin; call it on the pool's store. As in released data directories, the primary coin uses
+     * the pool's store, and every other coin has a sibling store.
+     */
     default CoinStore ofCoin(OfflineCoin coin) {
         return coin.store(this, this::beside);
     }
 
-    /** Where {@link QueryStore#ofCoin} has its store. */
+    /** Returns the sibling store that {@link QueryStore#ofCoin} uses for a chain. */
     CoinStore beside(String chain);
 
     boolean exists();
 
-    /** To be filled; its tables are made when there are none. */
+    /** Opens the store for writing, and creates its tables if they do not exist. */
     QueryStore open();
 
-    /** All that it has at this moment, whoever writes meanwhile. */
+    /** Reads the whole store as one consistent snapshot, regardless of concurrent writes. */
     default StoreAudit read() {
         return query(StoreAudit::of);
     }
@@ -52,7 +55,7 @@ public interface CoinStore {
     /** Runs queries against one consistent snapshot of the store, without changing it. */
     <T> T query(Function<PoolQuery, T> queries);
 
-    /** How to have a running pool fill it again. */
+    /** Returns the instruction for removing the store, after which a running pool rebuilds it. */
     String removal();
 
     /** A query store in a SQLite file. */
@@ -60,7 +63,7 @@ public interface CoinStore {
         @Override
         public CoinStore beside(String chain) {
             return new Sqlite(SqliteStore.fileOfCoin(file, chain), () -> {
-                try (QueryStore pool = open()) { // has opened nothing
+                try (QueryStore pool = open()) { // The pool's store has not opened its file yet.
                     return pool.ofCoin(chain).orElseThrow();
                 }
             });
@@ -118,7 +121,7 @@ public interface CoinStore {
             return "drop " + ask(reader, PostgresStore::toString);
         }
 
-        /** Connects only when the question needs the server. */
+        /** Applies a function to a temporary store, which connects only if the function needs the server. */
         private static <T> T ask(Supplier<PostgresStore> opener, Function<PostgresStore, T> question) {
             try (PostgresStore store = opener.get()) {
                 return question.apply(store);

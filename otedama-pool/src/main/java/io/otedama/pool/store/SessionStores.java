@@ -21,7 +21,11 @@ public final class SessionStores {
 
     private SessionStores() {}
 
-    /** @throws ConfigurationException as {@link #requireAvailable} does */
+    /**
+     * Opens a session store of the given type.
+     *
+     * @throws ConfigurationException as {@link #requireAvailable} does
+     */
     public static SessionStore open(SessionStoreType type, Path data) {
         requireAvailable(type);
         return switch (type) {
@@ -33,7 +37,11 @@ public final class SessionStores {
         };
     }
 
-    /** @throws ConfigurationException if this installation lacks the libraries or the JDK that the store needs */
+    /**
+     * Checks that a store type can be used.
+     *
+     * @throws ConfigurationException if this installation lacks the libraries or the JDK that the store needs
+     */
     public static void requireAvailable(SessionStoreType type) {
         if (type != SessionStoreType.CHRONICLE) {
             return;
@@ -66,7 +74,9 @@ public final class SessionStores {
                 open.invoke(null, Object.class.getModule(), name);
             }
             open.invoke(null, ModuleLayer.boot().findModule(COMPILER).orElseThrow(), "com.sun.tools.javac.file");
-        } catch (ReflectiveOperationException e) { // in an application: the store names any flag that is missing
+        } catch (
+                ReflectiveOperationException
+                        e) { // Expected in an embedding application, where the store reports any missing JVM flag.
             LOG.debug("Cannot open JDK packages for Chronicle Map: {}", e.toString());
         }
     }

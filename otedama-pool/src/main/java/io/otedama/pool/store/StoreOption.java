@@ -17,9 +17,9 @@ public final class StoreOption {
     private @Nullable String store;
 
     /**
-     * The store of the pool's own coin.
+     * Returns the store of the pool's primary coin.
      *
-     * @throws io.otedama.error.ConfigurationException when what is written there is no address
+     * @throws io.otedama.error.ConfigurationException if the configured value is not a valid store URL
      */
     public CoinStore in(PoolLocation pool) {
         return CoinStore.ofPool(pool.data(), pool.store(store));

@@ -60,8 +60,10 @@ public final class PaidAmounts {
     }
 
     /**
-     * @param ticker of the coin that was paid
-     * @return base units by miner
+     * Parses the payee arguments.
+     *
+     * @param ticker the ticker of the coin that was paid
+     * @return the amounts in base units, by miner
      * @throws ConfigurationException listing every error
      */
     static Map<String, Long> parse(List<String> payees, String ticker) {
@@ -133,7 +135,10 @@ public final class PaidAmounts {
         }
     }
 
-    /** Of {@code payout plan --json}, a line for each that is to be paid. */
+    /**
+     * Converts the output of {@code payout plan --json} to one line per account that is to be paid. Other text is
+     * returned unchanged.
+     */
     private String asList(String text) throws IOException {
         if (!text.strip().startsWith("{")) {
             return text;
@@ -148,7 +153,7 @@ public final class PaidAmounts {
         return String.join("\n", lines);
     }
 
-    /** Returns the lines that cannot be taken. */
+    /** Adds the valid lines to the payments, and returns the invalid ones. */
     private List<Unclear> take(List<Line> lines) {
         boolean commas = lines.stream()
                 .anyMatch(line -> line instanceof Row row && WrittenAmounts.hasDecimalComma(row.number()));

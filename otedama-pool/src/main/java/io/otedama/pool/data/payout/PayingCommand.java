@@ -78,7 +78,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
             throw new ConfigurationException(
                     "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
         }
-        options.policy(); // reports invalid options before the journal is replayed
+        options.policy(); // This reports invalid options before the journal is replayed.
         Network chain = asked.requireNetwork(journal, snapshots);
         PaymentPolicy given = options.policy(location(), asked, chain);
         PaymentPolicy policy = named == null ? DemoDaemon.soon(given) : given;
@@ -119,14 +119,14 @@ abstract class PayingCommand extends StoppedPoolCommand {
         return new PayingWallet(opened.endpoint(), policy).open(null, network);
     }
 
-    /** Does the work and returns the exit code. */
+    /** Runs the command on the payout run and returns the exit code. */
     protected abstract int pay(PayoutRun run);
 
     /**
-     * Waits for what was asked of payments, and says that it is done, or why not: exit code 1.
+     * Waits for a payout request and prints its result. If it is rejected, prints the reason and returns exit code 1.
      *
-     * @param done such as {@code cancelled}
-     * @param subject to what it was done
+     * @param done the name of the result, such as {@code cancelled}
+     * @param subject extracts what the request acted on
      */
     protected final int await(
             CompletableFuture<PayoutStatus> order, String done, Function<PayoutStatus, Object> subject) {
@@ -141,7 +141,10 @@ abstract class PayingCommand extends StoppedPoolCommand {
         }
     }
 
-    /** The subject of an order about transactions: {@code all} may be none. */
+    /**
+     * Returns the transaction to report for a request that resolves unknown wallet transactions, or {@code none} with a
+     * message if it matched none, as {@code all} may.
+     */
     protected final String explained(PayoutStatus status, String transaction) {
         if (status.explained() > 0) {
             return transaction;

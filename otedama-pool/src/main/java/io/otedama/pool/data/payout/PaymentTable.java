@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class PaymentTable {
     private static final String COMMA = ",";
 
-    /** The first that gives a name and a number is that of the line. */
+    /** The separators to try, in order. The first that yields a name and a number is used for the line. */
     private static final List<String> SEPARATORS = List.of("\t", ";", "|", COMMA, " \t=");
 
-    /** No address is shorter; the id of a transaction is none. */
+    /** Matches an address: at least 25 alphanumeric characters, but not a transaction ID. */
     private static final Pattern ADDRESS = Pattern.compile("(?<!\\p{Alnum})(?!\\p{XDigit}{64})\\p{Alnum}{25,}");
 
     private static final Pattern NAME = Pattern.compile("[^\\s=,;|]+");
@@ -31,7 +31,7 @@ final class PaymentTable {
     private static final Pattern ADDRESS_HEAD = Pattern.compile("(?i).*\\b(address|account|miner)\\b.*");
     private static final Pattern SEVERAL = Pattern.compile("([^\\s=,;]+=[\\d.]+\\s++){1,1000}+[^\\s=,;]+=[\\d.]+");
 
-    /** How a line of {@code payout plan} ends that is not to be paid. */
+    /** Matches the end of a {@code payout plan} line for an account that is not to be paid. */
     private static final Pattern LEFT_OUT = Pattern.compile(Arrays.stream(Reason.values())
             .map(PayoutPlanCommand::reason)
             .collect(Collectors.joining("|", "\\d[\\s,;\"]+(", ")[\\s,;\"]*$")));
@@ -58,7 +58,7 @@ final class PaymentTable {
 
     record Unclear(int line, String problem, String remedy) implements Line {}
 
-    /** Without titles, names of columns, comments, and those that a plan leaves out. */
+    /** Parses the rows, skipping titles, column headers, comments and the accounts that a plan excludes. */
     List<Line> read(List<TableRows.Row> rows) {
         for (TableRows.Row row : rows) {
             if (row.isCutOff()) {
@@ -76,7 +76,8 @@ final class PaymentTable {
     private void add(int line, String text) {
         String plain = String.join(" ", split(text, " \t"));
         boolean names = ADDRESS.matcher(plain).find();
-        if (!names && !plain.isEmpty() && ADDRESS.matcher(text).find()) { // as a heading it would be passed over
+        // Report it, because it would otherwise be skipped as a heading.
+        if (!names && !plain.isEmpty() && ADDRESS.matcher(text).find()) {
             lines.add(new Unclear(
                     line, "has a # before its miner, which begins a comment", "Put that cell in double quotes"));
             return;
@@ -92,7 +93,10 @@ final class PaymentTable {
         }
     }
 
-    /** Takes the names of the columns; what stood above them was a title. */
+    /**
+     * Returns whether a line is a title or header. For a header, stores the column names and discards the lines above
+     * it as titles.
+     */
     private boolean isHeading(String text, String plain) {
         boolean hasNumber =
                 SEPARATORS.stream().anyMatch(one -> !numbers(split(text, one)).isEmpty());
@@ -134,7 +138,9 @@ final class PaymentTable {
     }
 
     /**
-     * @param miners places of the cells that may name one; none in a total
+     * Picks the miner and amount cells of a row.
+     *
+     * @param miners the indexes of the cells that may name a miner; empty for a total
      */
     private Line choose(int line, List<String> cells, String separator, List<Integer> miners) {
         boolean isAligned = isBlanks(separator) ? cells.size() == heads.size() : heads.size() > 1;
@@ -168,7 +174,7 @@ final class PaymentTable {
                 && ONE_NUMBER.matcher(cells.get(at) + COMMA + cells.get(at + 1)).matches();
     }
 
-    /** Those of the places that are in a column of that name; all when there is no such column. */
+    /** Returns the indexes that lie in a column with a matching header; all of them if there is no such column. */
     private static List<Integer> under(List<String> columns, Pattern head, List<Integer> places) {
         return columns.stream().noneMatch(head.asMatchPredicate())
                 ? places
@@ -189,7 +195,7 @@ final class PaymentTable {
         return separator.startsWith(" ");
     }
 
-    /** Cells without their quotes, up to a comment. Several blanks are one separator. */
+    /** Splits a line into unquoted cells, up to a comment. Consecutive blanks count as one separator. */
     private static List<String> split(String text, String separator) {
         List<String> cells = new ArrayList<>();
         StringBuilder cell = new StringBuilder();

@@ -257,7 +257,7 @@ public final class PayoutCommands extends CommandGroup {
         }
     }
 
-    /** Empty for {@code all}. */
+    /** Parses a transaction ID argument; returns an empty list for {@code all}. */
     private static List<Hash256> transactions(String text) {
         return text.equals("all") ? List.of() : List.of(txid(text, ", or all."));
     }

@@ -50,7 +50,7 @@ final class PayoutOptions {
     private @Nullable CommandSpec command;
 
     /**
-     * Before the chain is known.
+     * Returns the default policy with these options applied, for use before the chain is known.
      *
      * @throws io.otedama.error.ConfigurationException listing every error
      */
@@ -59,9 +59,10 @@ final class PayoutOptions {
     }
 
     /**
-     * What is not said is as a running pool has it for that coin.
+     * Returns the pool's configured policy for a coin, with these options applied.
      *
-     * @throws io.otedama.error.ConfigurationException listing every error, also when a single miner is none of that chain
+     * @throws io.otedama.error.ConfigurationException listing every error, including per-miner thresholds whose address
+     *     is not valid on that chain
      */
     PaymentPolicy policy(PoolLocation pool, OfflineCoin coin, Network chain) {
         PaymentPolicy policy = over(pool.payments(coin, chain));

@@ -45,7 +45,7 @@ public final class PayoutStatusCommand extends LedgerDataCommand {
     /**
      * A pending payment.
      *
-     * @param txid of its newest transaction
+     * @param txid the ID of its newest transaction
      */
     private record Open(long payment, String status, String txid, int accounts, long amount) {
         static Open of(Payment payment) {
@@ -58,7 +58,7 @@ public final class PayoutStatusCommand extends LedgerDataCommand {
         }
     }
 
-    /** What its accounts were owed. */
+    /** Returns the total that a payment debits from its accounts. */
     static long debited(Payment payment) {
         return payment.outputs().stream().mapToLong(Output::debited).sum();
     }

@@ -25,7 +25,7 @@ final class TableRows {
     static final int MAX_CELLS = 16_384;
 
     private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
-    /** Appended as a last line. If it does not come back as a row, a quote was left open. */
+    /** A sentinel appended as the last line. If it does not come back as a row, a quote was left open. */
     private static final String END = "end";
 
     private static final Pattern QUOTES = Pattern.compile("[\"\u201c\u201d\uff02]");
@@ -60,9 +60,9 @@ final class TableRows {
     private record Fit(char delimiter, int rows, int tableLines) {}
 
     /**
-     * Returns the rows that are not empty. Of a file with too many, it returns one more than {@link #MAX_ROWS}.
+     * Returns the non-empty rows. If the file has too many, returns one more than {@link #MAX_ROWS}.
      *
-     * @throws de.siegmar.fastcsv.reader.CsvParseException if the file has quotes, and a row with too many cells
+     * @throws de.siegmar.fastcsv.reader.CsvParseException if the file has quotes and a row with too many cells
      */
     static List<Row> of(String text) {
         List<Row> rows = new ArrayList<>();
@@ -92,7 +92,10 @@ final class TableRows {
                 .orElse(' ');
     }
 
-    /** Passes on one row at a time. A row ends where the next record begins. */
+    /**
+     * Parses the text with one delimiter and passes each row to the receiver. A row ends where the next CSV record
+     * begins.
+     */
     private static Fit read(String text, char delimiter, Consumer<Row> receiver) {
         Iterator<String> lines = text.lines().iterator();
         Iterator<CsvRecord> records = records(text, delimiter);
@@ -117,7 +120,7 @@ final class TableRows {
         return new Fit(delimiter, rows, tableLines);
     }
 
-    /** The caller has bounded the file, so the parser needs no size limits of its own. */
+    /** Creates the CSV parser. The caller has limited the file size, so the parser needs no size limits of its own. */
     private static Iterator<CsvRecord> records(String text, char delimiter) {
         return CsvReader.builder()
                 .fieldSeparator(delimiter)
@@ -136,7 +139,10 @@ final class TableRows {
                 .iterator();
     }
 
-    /** People type a space after the delimiter, which would hide the opening quote from a CSV parser. */
+    /**
+     * Normalises line endings, appends the sentinel, and removes spaces between a delimiter and a quote, which would
+     * hide the opening quote from the CSV parser.
+     */
     private static String prepared(String text, char delimiter) {
         String lines = text.replace("\r\n", "\n").replace('\r', '\n');
         String ended = lines + (lines.endsWith("\n") ? "" : "\n") + END;

@@ -20,7 +20,7 @@ final class WrittenAmounts {
     private static final Pattern WITH_POINT = decimal("\\.", ",");
     private static final Pattern WITH_COMMA = decimal(",", "\\.");
 
-    /** A thousand times as much in another country. */
+    /** Matches numbers such as 1,500, whose separator marks thousands in one locale and decimals in another. */
     private static final Pattern THOUSANDS_OR_DECIMALS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
 
     private final String ticker;
@@ -28,9 +28,7 @@ final class WrittenAmounts {
     private final Pattern units;
     private final Pattern amount;
 
-    /**
-     * @param ticker of the coin that was paid
-     */
+    /** @param ticker the ticker of the coin that was paid */
     WrittenAmounts(String ticker) {
         this.ticker = ticker;
         this.unit = CoinUnit.ofTicker(ticker);
@@ -47,7 +45,7 @@ final class WrittenAmounts {
         return Pattern.compile("(?i)(\\d*|[1-9]\\d{0,2}(?:[" + thousands + "' ]\\d{3})+)(?:" + mark + "(\\d+))?(E.*)?");
     }
 
-    /** The number of a cell that has nothing else but a unit. */
+    /** Returns the number in a cell that contains only a number and, optionally, a unit. */
     Optional<String> number(String cell) {
         Matcher found = amount.matcher(cell);
         return found.matches() ? Optional.of(found.group(1)) : Optional.empty();
@@ -57,7 +55,7 @@ final class WrittenAmounts {
         return units.matcher(cell).matches();
     }
 
-    /** A unit in the text that is not the coin that was paid. */
+    /** Returns the first unit in the text that is not the coin that was paid. */
     Optional<String> otherUnit(String text) {
         return units.matcher(text)
                 .results()
@@ -75,25 +73,28 @@ final class WrittenAmounts {
         return "amount above zero with at most " + unit.decimals() + " decimals";
     }
 
-    /** The remedy for another unit. */
+    /** Returns the remedy for an amount in another unit. */
     String rightUnit() {
         return "Write amounts in " + ticker;
     }
 
-    /** Whether a number can be read in no other way than with a comma before its decimals. */
+    /** Returns whether a number is valid only with a decimal comma. */
     static boolean hasDecimalComma(String number) {
         return !WITH_POINT.matcher(number).matches()
                 && WITH_COMMA.matcher(number).matches();
     }
 
     /**
-     * @param besideDecimalCommas else a point stands before decimals, as in all that the pool prints
+     * Returns whether the number's separator could mark either thousands or decimals.
+     *
+     * @param besideDecimalCommas whether the list uses decimal commas; otherwise a decimal point is assumed, as in all
+     *     of the pool's output
      */
     static boolean isAmbiguous(String number, boolean besideDecimalCommas) {
         return THOUSANDS_OR_DECIMALS.matcher(number).matches() && (besideDecimalCommas != number.contains(","));
     }
 
-    /** Base units; below zero when that is no amount of coins. */
+    /** Parses a number of coins into base units. Returns a negative value if it is not a valid amount. */
     long baseUnits(String number, boolean besideDecimalCommas) {
         Matcher comma = WITH_COMMA.matcher(number);
         Matcher parts = besideDecimalCommas && comma.matches() ? comma : WITH_POINT.matcher(number);

@@ -7,7 +7,7 @@ import io.otedama.pool.console.CommandOutput;
 public final class AlreadyPaidText {
     private AlreadyPaidText() {}
 
-    /** Prints nothing for an amount of 0. */
+    /** Prints the explanation, unless the amount is 0. */
     public static void print(CommandOutput output, long alreadyPaid, CoinUnit unit) {
         if (alreadyPaid > 0) {
             output.tell(unit.format(alreadyPaid) + " of this goes to pool:fee, because payments recorded with 'payout"

@@ -23,7 +23,9 @@ public record CoinVerdict(
         @Nullable Long store,
         @Nullable String difference) {
     /**
-     * @param store that the audit has compared; null: none
+     * Builds the verdict from an audit.
+     *
+     * @param store the query store that the audit compared; null if there was none
      */
     public static CoinVerdict of(LedgerAudit done, @Nullable StoreAudit store) {
         return done.storeDifference()
@@ -39,12 +41,12 @@ public record CoinVerdict(
         return difference == null;
     }
 
-    /** Whether every snapshot could be compared. */
+    /** Returns whether every snapshot could be read and compared. */
     public boolean isReadable() {
         return audit == null || audit.unreadable().isEmpty();
     }
 
-    /** The verdict as text, for the end of a line. */
+    /** Returns the verdict as text for the end of an output line. */
     public String text() {
         if (audit == null) {
             return String.valueOf(difference);
@@ -59,7 +61,7 @@ public record CoinVerdict(
                 + (store == null ? "" : " store=" + store);
     }
 
-    /** One for each block that is not shared as it was earned. */
+    /** Returns one line for each late block whose reward was not divided as it was earned. */
     public List<String> lateLines(String chain) {
         return late().stream()
                 .map(block -> "late: " + Json.pairs(block) + (chain.isEmpty() ? "" : " chain=" + chain))
@@ -78,7 +80,7 @@ public record CoinVerdict(
         }
     }
 
-    /** The same for machines. */
+    /** Returns the verdict as fields for JSON output. */
     public Map<String, Object> object() {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("equal", isEqual());

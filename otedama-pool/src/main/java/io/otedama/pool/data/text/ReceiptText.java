@@ -12,7 +12,11 @@ import java.util.function.Predicate;
 public final class ReceiptText {
     private ReceiptText() {}
 
-    /** @param shown selects the accounts whose parts are listed */
+    /**
+     * Prints the statement.
+     *
+     * @param shown selects the accounts whose portions are listed
+     */
     public static void print(CommandOutput output, ReceiptStatement receipt, CoinUnit unit, Predicate<String> shown) {
         output.contract("receipt: txid=" + receipt.txid() + " address=" + receipt.address() + " amount="
                 + receipt.amount() + " fee=" + receipt.fee() + " donation=" + receipt.donation() + " from="

@@ -43,12 +43,15 @@ public final class RecordFields {
 
     private RecordFields() {}
 
-    /** The type's name, {@value #UNKNOWN} when a newer version wrote the record. */
+    /** Returns the name of the record's type, or {@value #UNKNOWN} if a newer version wrote the record. */
     public static String type(RecordView record) {
         return Calls.parsed(record::type).map(RecordType::name).orElse(UNKNOWN);
     }
 
-    /** Texts, integers and truth values; lists of maps where a record has parts. Numbers of more than 64 bits are texts. */
+    /**
+     * Returns the record's fields. Values are strings, integers, booleans or, for repeated entries, lists of maps.
+     * Numbers of more than 64 bits are strings.
+     */
     public static Map<String, Object> of(RecordView record) {
         Map<String, Object> fields = new LinkedHashMap<>();
         if (type(record).equals(UNKNOWN)) {
@@ -92,7 +95,7 @@ public final class RecordFields {
         return view;
     }
 
-    /** Keeps the order of the names: that of {@link Map#of} differs from one process to the next. */
+    /** Builds a map that keeps the order of the names; the order of {@link Map#of} varies between JVM runs. */
     private static Map<String, Object> part(List<String> names, Object... values) {
         Map<String, Object> part = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) {

@@ -26,9 +26,7 @@ public final class StatementText {
     private final String unit;
     private final CoinUnit coins;
 
-    /**
-     * @param address the only account shown; null: all of them
-     */
+    /** @param address the only account to show; null to show all */
     public StatementText(
             BlockBook.Entry block, BlockStatement statement, @Nullable String address, String unit, CoinUnit coins) {
         this.block = block;
@@ -70,7 +68,7 @@ public final class StatementText {
                 .toList();
     }
 
-    /** Of the whole weight, rounded for the eye. */
+    /** Formats a weight as a fraction of the total weight, rounded for display. */
     private String part(BigInteger weight) {
         BigInteger total = statement.totalWeight();
         return total.signum() == 0
