@@ -98,7 +98,7 @@ final class AuxBlockCalls {
         return chain.submit(block.provedBy(proof)).outcome() != Outcome.REJECTED;
     }
 
-    /** Without what may follow it. */
+    /** Decodes an AuxPoW, ignoring any trailing bytes. */
     private static byte[] proof(String hex) {
         try {
             byte[] bytes = Hex.decode(hex);

@@ -30,7 +30,7 @@ final class BestChain {
     private static final Comparator<ChainEntry> BETTER = Comparator.comparing((ChainEntry entry) -> entry.work())
             .thenComparing(ChainEntry::arrival, Comparator.reverseOrder());
 
-    /** By height. */
+    /** The blocks of the active chain, by height. */
     private final NavigableMap<Integer, ChainEntry> active = new TreeMap<>();
 
     private final Set<ChainEntry> candidates = new LinkedHashSet<>();
@@ -38,12 +38,12 @@ final class BestChain {
     private final TransactionRules rules;
     private final CoinSet coins;
 
-    /** Where the transactions of this branch are, and which of them spent an output. */
+    /** Indexes of the active chain: transactions by txid, and the transaction that spent each outpoint. */
     final Map<Hash256, FoundTransaction> transactions = new HashMap<>();
 
     final Map<OutPoint, FoundTransaction> spenders = new HashMap<>();
 
-    /** Coinbases that were in the best chain. */
+    /** Coinbase transactions of blocks that were disconnected from the best chain. */
     final Map<Hash256, RegtestTransaction> orphaned = new HashMap<>();
 
     /**
@@ -70,12 +70,12 @@ final class BestChain {
         return at(entry.height()) == entry;
     }
 
-    /** 1 for the tip and one more for each block before it; -1 outside this branch. */
+    /** Returns 1 for the tip and one more for each earlier block; -1 if the block is not in the active chain. */
     int confirmations(ChainEntry entry) {
         return contains(entry) ? tip().height() - entry.height() + 1 : -1;
     }
 
-    /** An entry and its ancestors, as far as they are outside this branch; the oldest first. */
+    /** Returns the entry and those of its ancestors that are not in the active chain, oldest first. */
     Deque<ChainEntry> outside(ChainEntry last) {
         Deque<ChainEntry> branch = new ArrayDeque<>();
         for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent()) {
@@ -84,13 +84,16 @@ final class BestChain {
         return branch;
     }
 
-    /** A block has arrived: perhaps it, or one that waited for it, now ends the best branch. */
+    /**
+     * Considers a new block as a candidate tip. It, or a descendant that was waiting for it, may now end the best
+     * branch.
+     */
     void consider(ChainEntry arrived) {
         candidates.add(arrived);
         activateBest();
     }
 
-    /** Makes a block the tip without letting it at the coins. */
+    /** Makes a block the tip without applying it to the UTXO set. */
     void append(ChainEntry entry) {
         entry.connected(List.of());
         active.put(entry.height(), entry);
@@ -100,7 +103,7 @@ final class BestChain {
         active.remove(entry.height());
     }
 
-    /** Condemns a block of the active branch and moves to what is then the best. */
+    /** Marks a block of the active chain as invalid and reorganises to the best remaining branch. */
     void invalidate(ChainEntry entry) {
         if (entry.height() == 0 || !contains(entry)) {
             throw new IllegalArgumentException(entry.hash() + " is not in the best chain, or is the genesis block");
@@ -113,7 +116,7 @@ final class BestChain {
         activateBest();
     }
 
-    /** Connects a block to the tip and takes it back. */
+    /** Validates a block by connecting it to the tip and undoing that again. */
     void tryOut(RegtestBlock block) throws RejectedException {
         coins.undo(connect(block, tip().height() + 1));
     }
@@ -127,7 +130,7 @@ final class BestChain {
                 return;
             }
             if (!moveTo(goal)) {
-                candidates.addAll(all); // the branch we left is a candidate again
+                candidates.addAll(all); // The branch just disconnected is a candidate again.
             }
         }
     }
@@ -136,7 +139,10 @@ final class BestChain {
         return outside(last).stream().noneMatch(entry -> entry.isFailed() || entry.block() == null);
     }
 
-    /** Returns false when a block on the way was refused; the tip is then the last good one before it. */
+    /**
+     * Reorganises to the target. Returns false if a block on the way was rejected; the tip is then the last valid block
+     * before it.
+     */
     private boolean moveTo(ChainEntry goal) {
         Deque<ChainEntry> path = outside(goal);
         while (tip() != path.getFirst().parent()) {
@@ -155,7 +161,7 @@ final class BestChain {
         return true;
     }
 
-    /** Lets a block spend and make coins; when it is refused they are as before. */
+    /** Applies a block to the UTXO set and returns the undo data. If the block is rejected, the set is unchanged. */
     private List<CoinSet.Change> connect(RegtestBlock block, int height) throws RejectedException {
         List<CoinSet.Change> log = new ArrayList<>();
         try {

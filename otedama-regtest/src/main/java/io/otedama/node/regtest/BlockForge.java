@@ -25,7 +25,8 @@ final class BlockForge {
     private final AtomicLong extranonce;
 
     /**
-     * @param starts how often this chain was opened before: no two starts make the same block
+     * @param starts how many times this chain has been opened before; seeds the extranonce so that no two runs produce
+     *     the same block
      */
     BlockForge(ProofOfWork proofOfWork, Consensus consensus, int starts) {
         this.consensus = consensus;
@@ -33,13 +34,13 @@ final class BlockForge {
         this.extranonce = new AtomicLong((long) starts << COUNTER_BITS);
     }
 
-    /** A complete block that pays {@code outputScript}; no two are the same. */
+    /** Builds and solves a block that pays {@code outputScript}. Every block is unique. */
     RegtestBlock forge(BlockPlan plan, byte[] outputScript) {
         RegtestBlock block = unsolved(plan, outputScript, consensus.version());
         return block(solve(block.header()), block.transactions());
     }
 
-    /** As {@link #forge}, but for the work. */
+    /** Like {@link #forge}, but without proof of work. */
     RegtestBlock unsolved(BlockPlan plan, byte[] outputScript, int version) {
         RegtestTransaction coinbase = coinbase(plan, outputScript);
         List<RegtestTransaction> all = new ArrayList<>();

@@ -29,7 +29,7 @@ record BlockPlan(
         long minTime,
         long time,
         long mempoolSequence) {
-    /** What the coinbase pays, base units. */
+    /** Returns the coinbase value (subsidy plus fees), in base units. */
     long value() {
         return consensus.subsidy(height)
                 + entries.stream().mapToLong(MempoolEntry::fee).sum();
@@ -39,7 +39,7 @@ record BlockPlan(
         return entries.stream().map(MempoolEntry::transaction).toList();
     }
 
-    /** Tip and a counter, as Bitcoin Core writes it. */
+    /** Returns the tip followed by a counter, in Bitcoin Core's format. */
     String longPollId() {
         return parent.toString() + mempoolSequence;
     }
@@ -65,7 +65,7 @@ record BlockPlan(
                 transaction.toBytes(), transaction.txid(), transaction.wtxid(), entry.fee(), transaction.weight());
     }
 
-    /** The answer to {@code getblocktemplate}, key by key in Bitcoin Core's order. */
+    /** Returns the {@code getblocktemplate} response, with the keys in Bitcoin Core's order. */
     ObjectNode toJson() {
         boolean segwit = consensus.segwit();
         ObjectNode out = Json.object();

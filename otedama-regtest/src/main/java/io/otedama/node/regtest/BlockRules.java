@@ -35,13 +35,14 @@ final class BlockRules {
         return consensus;
     }
 
-    /** The header alone: enough work for the bits it claims, its own or that of another chain's header. */
+    /** Checks that the header meets the target in its bits, with its own proof of work or with an AuxPoW. */
     void checkWork(RegtestBlock block) throws RejectedException {
         BlockHeader header = block.header();
         Target target = Calls.parsed(() -> Target.ofCompact(header.bits()))
                 .orElseThrow(() -> RejectedException.invalid("high-hash"));
         if (consensus.isMerged() && header.version() == consensus.mergedVersion()) {
-            invalidIf(!fault(block.proof(), block).isEmpty(), "high-hash"); // whatever is wrong with it
+            // Every invalid AuxPoW gets the same rejection reason.
+            invalidIf(!fault(block.proof(), block).isEmpty(), "high-hash");
             return;
         }
         byte[] hash = new byte[Hash256.BYTES];
@@ -49,13 +50,13 @@ final class BlockRules {
         invalidIf(target.compareTo(Consensus.LIMIT) > 0 || !target.isMetBy(hash, 0), "high-hash");
     }
 
-    /** Why an AuxPoW does not solve this block; empty when it does. */
+    /** Returns why an AuxPoW does not solve this block; empty if it does. */
     String fault(byte[] proof, RegtestBlock block) {
         return AuxPowRules.fault(
                 proof, block.hash(), consensus.chainId(), block.header().target(), hasher);
     }
 
-    /** The header as child of {@code parent}, at {@code nowSeconds}. */
+    /** Checks the header as a child of {@code parent} at the time {@code nowSeconds}. */
     void checkHeader(BlockHeader header, ChainEntry parent, long nowSeconds) throws RejectedException {
         invalidIf(header.bits() != consensus.bits(), "bad-diffbits");
         long time = Integer.toUnsignedLong(header.time());
@@ -64,7 +65,7 @@ final class BlockRules {
         invalidIf(header.version() < MIN_VERSION, "bad-version(0x" + Hex.encode8(header.version()) + ")");
     }
 
-    /** CheckBlock of Bitcoin Core without the header. */
+    /** Performs Bitcoin Core's {@code CheckBlock}, without the header checks. */
     void check(RegtestBlock block) throws RejectedException {
         List<RegtestTransaction> all = block.transactions();
         checkMerkleRoot(block);
@@ -81,7 +82,10 @@ final class BlockRules {
         invalidIf(cost > Consensus.MAX_SIGOP_COST, "bad-blk-sigops");
     }
 
-    /** Where two equal nodes stand side by side, a shorter list of transactions has the same root (CVE-2012-2459). */
+    /**
+     * Checks the merkle root, and rejects equal sibling nodes, with which a shorter transaction list has the same root
+     * (CVE-2012-2459).
+     */
     private static void checkMerkleRoot(RegtestBlock block) throws RejectedException {
         List<Hash256> level =
                 block.transactions().stream().map(RegtestTransaction::txid).toList();
@@ -101,7 +105,7 @@ final class BlockRules {
         mutatedIf(twins, "bad-txns-duplicate");
     }
 
-    /** ContextualCheckBlock of Bitcoin Core. */
+    /** Performs Bitcoin Core's {@code ContextualCheckBlock}. */
     void checkOnParent(RegtestBlock block, ChainEntry parent) throws RejectedException {
         int height = parent.height() + 1;
         long medianTime = parent.medianTimePast();

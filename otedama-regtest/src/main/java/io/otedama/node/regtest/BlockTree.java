@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class BlockTree {
-    /** Headers kept, valid or not; everything stays in memory. */
+    /** The maximum number of headers kept, valid or not, since everything stays in memory. */
     static final int MAX_ENTRIES = 250_000;
 
-    /** Of blocks that nobody has judged; older ones are forgotten, block 0 apart. */
+    /** The maximum number of unvalidated blocks kept. Older ones are evicted, except for the genesis block. */
     static final int MAX_BELIEVED = 10_000;
 
     private static final SubmitResult DUPLICATE = new SubmitResult(Outcome.DUPLICATE, "duplicate");
@@ -61,7 +61,7 @@ final class BlockTree {
         return entries.get(hash);
     }
 
-    /** Judges and keeps a block, and changes the best chain when the block makes another branch the best. */
+    /** Validates and stores a block, and reorganises if it makes another branch the best. */
     SubmitResult submit(RegtestBlock block, long nowSeconds) {
         ChainEntry known = entries.get(block.hash());
         if (known != null && known.isFailed()) {
@@ -81,9 +81,9 @@ final class BlockTree {
     }
 
     /**
-     * Judges a block as {@link #submit} does, but without proof of work, and keeps nothing. Only for the next block.
+     * Validates a block on the current tip as {@link #submit} does, but ignores proof of work and stores nothing.
      *
-     * @return empty when it is good, otherwise what is wrong
+     * @return empty if it is valid, otherwise the rejection reason
      */
     String propose(RegtestBlock block, long nowSeconds) {
         ChainEntry known = entries.get(block.hash());
@@ -107,7 +107,10 @@ final class BlockTree {
         }
     }
 
-    /** Makes a block the tip without any check. Only an {@link UncheckedChain} does, which has no other kind. */
+    /**
+     * Makes a block the tip without validation. Used only by {@link UncheckedChain}, all of whose blocks are added this
+     * way.
+     */
     void believe(RegtestBlock block, int height) {
         ChainEntry entry = new ChainEntry(block, null, height, best.tip().work());
         entry.receive(block, arrivals++);

@@ -17,10 +17,10 @@ final class ByteReader {
     private ByteReader() {}
 
     /**
-     * Reads the whole array as one thing.
+     * Parses the whole array as one value.
      *
-     * @param what it is, for messages
-     * @throws IllegalArgumentException when it is none, or when bytes follow it
+     * @param what the name of the value, for error messages
+     * @throws IllegalArgumentException if it is malformed or followed by extra bytes
      */
     static <T> T whole(byte[] bytes, String what, Function<ByteBuffer, T> reader) {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -39,7 +39,7 @@ final class ByteReader {
         return ByteArrays.take(in, count(in, 1));
     }
 
-    /** A count, then so many items of at least {@code itemBytes} each. */
+    /** Reads a count, then that many items of at least {@code itemBytes} each. */
     static <T> List<T> list(ByteBuffer in, int itemBytes, Function<ByteBuffer, T> item) {
         List<T> items = new ArrayList<>();
         for (int left = count(in, itemBytes); left > 0; left--) {
@@ -48,7 +48,10 @@ final class ByteReader {
         return items;
     }
 
-    /** A CompactSize, of items that can be there. That it is the shortest is judged here too: this chain checks the core. */
+    /**
+     * Reads a CompactSize count that fits the remaining data. Minimal encoding is checked here too, because the regtest
+     * chain serves as an independent check of the pool's core.
+     */
     private static int count(ByteBuffer in, int itemBytes) {
         int start = in.position();
         long value = CompactSize.read(in);

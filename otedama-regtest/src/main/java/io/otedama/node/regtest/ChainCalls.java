@@ -144,7 +144,7 @@ final class ChainCalls {
         return out;
     }
 
-    /** As a real node on regtest: it has seen too few blocks to know. */
+    /** Returns no estimate, like a real regtest node, which has seen too few blocks. */
     private static JsonNode estimateSmartFee(RpcArguments arguments) {
         int blocks = arguments.integer(0, "conf_target");
         badParameterIf(blocks < 1 || blocks > 1_008, "Invalid conf_target, must be between 1 and 1008");

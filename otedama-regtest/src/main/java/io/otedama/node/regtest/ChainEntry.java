@@ -23,8 +23,8 @@ final class ChainEntry {
     private @Nullable List<CoinSet.Change> undo;
 
     /**
-     * @param parent null: block 0, or a block whose parent is not kept with it
-     * @param before the work of its branch without it
+     * @param parent null for the genesis block, or if the entry is not linked to its parent
+     * @param before the chain work up to, but excluding, this block
      */
     ChainEntry(RegtestBlock block, @Nullable ChainEntry parent, int height, Work before) {
         this.header = block.header();
@@ -51,18 +51,18 @@ final class ChainEntry {
         return height;
     }
 
-    /** Of the whole branch up to here. */
+    /** Returns the chain work up to and including this block. */
     Work work() {
         return work;
     }
 
-    /** The block's content, or null while only its header is known. */
+    /** Returns the block, or null while only its header is known. */
     @Nullable
     RegtestBlock block() {
         return block;
     }
 
-    /** The content of an entry that is known to have it. */
+    /** Returns the block of an entry that is known to have one. */
     RegtestBlock requireBlock() {
         return Objects.requireNonNull(block, "only the header is known");
     }
@@ -72,7 +72,7 @@ final class ChainEntry {
         arrival = order;
     }
 
-    /** Among branches of equal work the first that arrived wins. */
+    /** Returns the arrival order. Among branches of equal work, the first to arrive wins. */
     long arrival() {
         return arrival;
     }
@@ -81,7 +81,7 @@ final class ChainEntry {
         return !failure.isEmpty();
     }
 
-    /** Why the block can never be valid; empty when that is not known of it. */
+    /** Returns why the block is invalid; empty if it is not known to be invalid. */
     String failure() {
         return failure;
     }
@@ -90,7 +90,7 @@ final class ChainEntry {
         failure = reason;
     }
 
-    /** True when the block was part of the best chain at some time: it is fully valid. */
+    /** Returns whether the block has ever been in the best chain, which means that it is fully valid. */
     boolean wasConnected() {
         return undo != null;
     }
@@ -103,7 +103,7 @@ final class ChainEntry {
         return Objects.requireNonNull(undo, "the block was never connected");
     }
 
-    /** Median of the times of the last eleven blocks up to this one: the next block must be later. */
+    /** Returns the median timestamp of the last eleven blocks up to this one. The next block's time must be later. */
     long medianTimePast() {
         long[] times = new long[Consensus.MEDIAN_BLOCKS];
         int count = 0;

@@ -43,24 +43,24 @@ import org.jspecify.annotations.Nullable;
 final class ChainLog {
     static final String FILE = "chain.log";
 
-    /** Longer than any block. */
+    /** Larger than any block. */
     private static final int MAX_PAYLOAD_BYTES = Consensus.MAX_BLOCK_WEIGHT + 1;
 
     private static final int HEAD_BYTES = 9;
 
     /** The record types. The letter is the value stored on disk. */
     enum Kind {
-        /** Which chain this is: lines {@code name=value}. Always the first record, and only that. */
+        /** Identifies the chain, as {@code name=value} lines. Always the first record, and never repeated. */
         IDENTITY('I'),
         /** The chain was opened. No payload. */
         START('S'),
-        /** A block was accepted, in whatever branch. The serialised block. */
+        /** A block was accepted, on any branch. The payload is the serialised block. */
         BLOCK('B'),
-        /** A transaction was sent. The serialised transaction. */
+        /** A transaction was submitted. The payload is the serialised transaction. */
         TRANSACTION('T'),
-        /** The wallet made its next key. No payload. */
+        /** The wallet generated its next key. No payload. */
         KEY('K'),
-        /** A block of the best chain was condemned. Its hash, internal order. */
+        /** A block of the best chain was invalidated. The payload is its hash, in internal byte order. */
         INVALIDATED('X');
 
         private final byte letter;
@@ -70,7 +70,7 @@ final class ChainLog {
         }
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // lives for one call
+    @SuppressWarnings("ArrayRecordComponent") // used for one call only
     record Entry(Kind kind, byte[] payload) {}
 
     private final Path path;
@@ -88,11 +88,11 @@ final class ChainLog {
     }
 
     /**
-     * Opens or begins the chain of a directory, which is made when it is missing.
+     * Opens or creates the log in a directory, which is created if it is missing.
      *
-     * @param identity which chain it must be
-     * @throws ConfigurationException when another process has it open, or it is the directory of another chain, damaged, or not to be
-     *     written
+     * @param identity the identity that an existing log must have
+     * @throws ConfigurationException if another process has the log open, or it belongs to another chain, is damaged or
+     *     is not writable
      */
     static ChainLog open(Path directory, Map<String, String> identity) {
         try {
@@ -138,7 +138,7 @@ final class ChainLog {
         }
     }
 
-    /** Shows every record after the identity, once, before anything is appended. */
+    /** Passes every record after the identity to the visitor. Call once, before anything is appended. */
     void replay(Consumer<Entry> visitor) {
         try {
             for (Entry entry = read(); entry != null; entry = read()) {
@@ -149,7 +149,7 @@ final class ChainLog {
         }
     }
 
-    /** The next record; null at the end of the file, and where a torn record begins, which is cut off. */
+    /** Reads the next record. Returns null at the end of the file, or at a torn record, which is truncated. */
     private @Nullable Entry read() throws IOException {
         long start = channel.position();
         InputStream in = Channels.newInputStream(channel);
@@ -172,11 +172,13 @@ final class ChainLog {
                         "Restore it from a copy, or choose another directory");
             }
         }
-        channel.truncate(start); // which also moves there
+        channel.truncate(start); // This also moves the position to the new end.
         return null;
     }
 
-    /** Space that was allocated but never written before a power loss. */
+    /**
+     * Returns whether the rest of the file is zeros: space that was allocated but never written before a power loss.
+     */
     private boolean restIsZero(long start) throws IOException {
         InputStream in = new BufferedInputStream(Channels.newInputStream(channel.position(start)));
         int next = 0;
@@ -187,9 +189,9 @@ final class ChainLog {
     }
 
     /**
-     * On return the record survives the death of the process and of the machine.
+     * Appends a record and fsyncs it, so that it survives a process crash or power loss.
      *
-     * @throws UncheckedIOException when it could not be written; the chain does nothing more then
+     * @throws UncheckedIOException if it could not be written; the chain is unusable afterwards
      */
     void append(Kind kind, byte[] payload) {
         byte[] head = LittleEndian.bytes(HEAD_BYTES)
@@ -212,7 +214,7 @@ final class ChainLog {
         return (int) crc.getValue();
     }
 
-    /** Lets another process have the directory. Repeatable. */
+    /** Releases the directory for other processes. Idempotent. */
     void close() {
         try {
             if (!closed) {

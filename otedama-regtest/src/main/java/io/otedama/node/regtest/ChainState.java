@@ -35,7 +35,7 @@ final class ChainState {
     private boolean live;
     private int starts;
 
-    /** @param log null: the chain lives as long as its JVM */
+    /** @param log null to keep the chain in memory only */
     ChainState(RegtestChainBuilder settings, @Nullable ChainLog log) {
         this.consensus = settings.consensus();
         this.names = settings.algorithm().blockNames();
@@ -79,10 +79,10 @@ final class ChainState {
     }
 
     /**
-     * Brings the chain to where its log stopped: the same things happen in the same order. From then on it lives: what happens is written
-     * down, and synthetic transactions arrive.
+     * Restores the chain by replaying its log in order, then goes live: from then on, changes are logged and synthetic
+     * transactions arrive.
      *
-     * @return how often it was opened before
+     * @return how many times the chain was opened before
      */
     int begin() {
         if (log != null) {
@@ -105,7 +105,7 @@ final class ChainState {
                             "the chain's log contains " + parse(payload) + ", which is rejected: " + result.reason());
                 }
             }
-            case TRANSACTION -> { // perhaps it has been mined or replaced since
+            case TRANSACTION -> { // It may have been mined or replaced since.
                 RegtestTransaction sent = RegtestTransaction.parse(payload);
                 mempool.addIfValid(sent, tip());
                 wallet.remember(sent);
@@ -122,7 +122,7 @@ final class ChainState {
         }
     }
 
-    /** Writes down what has just happened, before anybody is told of it. */
+    /** Appends a change to the log. Call before reporting the change to anyone. */
     private void store(ChainLog.Kind kind, byte[] payload) {
         if (live && log != null) {
             log.append(kind, payload);
@@ -162,14 +162,14 @@ final class ChainState {
         followFrom(before);
     }
 
-    /** Whether a transaction that somebody sends would be taken. */
+    /** Checks whether the mempool would accept a submitted transaction, without adding it. */
     MempoolEntry judge(RegtestTransaction transaction) throws RejectedException {
         MempoolEntry entry = mempool.check(transaction, tip());
         RelayRules.check(entry, consensus);
         return entry;
     }
 
-    /** Takes a transaction that somebody sent. */
+    /** Accepts a submitted transaction into the mempool and logs it. */
     void send(RegtestTransaction transaction) throws RejectedException {
         mempool.add(judge(transaction));
         Set<RegtestTransaction> unconfirmed = new LinkedHashSet<>();
@@ -178,7 +178,10 @@ final class ChainState {
         wallet.remember(transaction);
     }
 
-    /** What it needs to be valid again: the mempool transactions that it spends, and theirs, parents first; then itself. */
+    /**
+     * Collects the transaction's mempool ancestors, parents first, and then the transaction itself. Replay needs all of
+     * them for it to be valid again.
+     */
     private void addParents(RegtestTransaction transaction, Set<RegtestTransaction> found) {
         for (TxInput input : transaction.inputs()) {
             MempoolEntry parent = mempool.find(input.previous().txid());
@@ -189,20 +192,20 @@ final class ChainState {
         found.add(transaction);
     }
 
-    /** The wallet's next key, which no later start will make again. */
+    /** Generates the wallet's next key and logs that, so that the key is not issued again after a restart. */
     HashLock newKey() {
         HashLock key = walletLocks.next();
         store(ChainLog.Kind.KEY, new byte[0]);
         return key;
     }
 
-    /** The next block with the mempool transactions. */
+    /** Plans the next block, with the mempool's transactions. */
     BlockPlan plan() {
         growIfDue();
         return plan(tip(), mempool.forBlock());
     }
 
-    /** A block with just these transactions on any block. */
+    /** Plans a block with exactly these transactions on the given parent. */
     BlockPlan plan(ChainEntry parent, List<MempoolEntry> entries) {
         long minTime = parent.medianTimePast() + 1;
         long time = Math.max(minTime, nowSeconds());
@@ -236,7 +239,7 @@ final class ChainState {
         grownAtNs = clock.nanoTime();
     }
 
-    /** Transactions of the blocks that are no longer in the best chain, in chain order. */
+    /** Returns the transactions of the blocks that are no longer in the best chain, in chain order. */
     private List<RegtestTransaction> transactionsLeftSince(ChainEntry before) {
         return best().outside(before).stream()
                 .flatMap(entry -> entry.requireBlock().transactions().stream())

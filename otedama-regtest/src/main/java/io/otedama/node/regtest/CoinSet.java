@@ -18,7 +18,7 @@ final class CoinSet implements TransactionRules.CoinView {
     record Change(OutPoint outPoint, Coin coin, boolean added) {}
 
     private final Map<OutPoint, Coin> coins = new HashMap<>();
-    /** By what tells their output scripts. */
+    /** The UTXOs of each owner, keyed by the predicate that recognises the owner's output scripts. */
     private final Map<Predicate<byte[]>, Map<OutPoint, Coin>> owned = new HashMap<>();
 
     @Override
@@ -26,12 +26,12 @@ final class CoinSet implements TransactionRules.CoinView {
         return coins.get(outPoint);
     }
 
-    /** A view of the coins of one owner, oldest first. To be asked before the owner has any. */
+    /** Returns a live view of one owner's UTXOs, oldest first. Call it before the owner has any. */
     Map<OutPoint, Coin> ownedBy(Predicate<byte[]> ownsScript) {
         return Collections.unmodifiableMap(owned.computeIfAbsent(ownsScript, first -> new LinkedHashMap<>()));
     }
 
-    /** Spends the inputs (but a coinbase's) and adds the outputs; writes both to {@code log}. */
+    /** Spends the inputs (unless it is a coinbase) and adds the outputs, recording both in {@code undoLog}. */
     void apply(RegtestTransaction transaction, int height, List<Change> log) {
         if (!transaction.isCoinbase()) {
             for (TxInput input : transaction.inputs()) {
@@ -49,7 +49,7 @@ final class CoinSet implements TransactionRules.CoinView {
         }
     }
 
-    /** Takes changes back, the last first. */
+    /** Reverts the changes in reverse order. */
     void undo(List<Change> log) {
         for (int i = log.size() - 1; i >= 0; i--) {
             Change change = log.get(i);
@@ -65,7 +65,7 @@ final class CoinSet implements TransactionRules.CoinView {
         return coins.size();
     }
 
-    /** Also out of nothing: so the faucet begins. */
+    /** Adds a UTXO. The faucet also uses this to create its initial UTXOs without a block. */
     void put(OutPoint outPoint, Coin coin) {
         coins.put(outPoint, coin);
         owned.forEach((owns, its) -> {

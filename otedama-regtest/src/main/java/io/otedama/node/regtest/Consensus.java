@@ -18,7 +18,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
     static final int MEDIAN_BLOCKS = 11;
     static final long MAX_FUTURE_SECONDS = 7_200;
 
-    /** Bits of every regtest genesis block, and the easiest there are. */
+    /** The bits of every regtest genesis block, which are also the easiest allowed. */
     static final int LIMIT_BITS = 0x207fffff;
 
     static final Target LIMIT = Target.ofCompact(LIMIT_BITS);
@@ -27,7 +27,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
     private static final int LAST_PLAIN_VERSION = 4;
     private static final long INITIAL_SUBSIDY = 50 * Amount.UNITS_PER_COIN;
 
-    /** Of chains whose rule is not known; Dogecoin's today. */
+    /** The subsidy for chains without a known subsidy rule; equal to Dogecoin's current one. */
     private static final long OTHER_SUBSIDY = 10_000 * Amount.UNITS_PER_COIN;
 
     private static final long BITCOIN_COINS = 21_000_000;
@@ -39,7 +39,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         return chainId != 0;
     }
 
-    /** Of a block that a header of another chain solves. */
+    /** Returns the version of a merge-mined (AuxPoW) block. */
     int mergedVersion() {
         return chainId << 16 | AUXPOW_VERSION;
     }
@@ -48,7 +48,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         return network.equals(Network.LITECOIN_REGTEST);
     }
 
-    /** Whether its daemons descend from Bitcoin Core 0.14, as Dogecoin's do: see {@link OlderCalls}. */
+    /** Returns whether the chain's daemons descend from Bitcoin Core 0.14, as Dogecoin's do; see {@link OlderCalls}. */
     boolean isOlder() {
         return !segwit() && network.rules().chainId().isPresent();
     }
@@ -57,7 +57,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         return network.rules().segwit();
     }
 
-    /** What the chain's blocks say of themselves: the number that merged mining knows it by is in the upper half. */
+    /** Returns the version of an ordinary block. If the chain has an AuxPoW chain ID, it is in the upper 16 bits. */
     int version() {
         OptionalInt chainId = network.rules().chainId();
         return chainId.isEmpty() ? BIP9_VERSION : chainId.getAsInt() << 16 | LAST_PLAIN_VERSION;
@@ -80,7 +80,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         return (isLitecoin() ? LITECOIN_COINS : BITCOIN_COINS) * Amount.UNITS_PER_COIN;
     }
 
-    /** Whether a block of this height may spend the coin. */
+    /** Returns whether a block at this height may spend the UTXO. */
     boolean isMature(Coin coin, int spendHeight) {
         return !coin.coinbase() || spendHeight - coin.height() >= coinbaseMaturity;
     }

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 record FoundTransaction(
         RegtestTransaction transaction, @Nullable ChainEntry entry, int index) {
-    /** 1 in the tip, 0 while it waits. */
+    /** Returns the confirmations: 1 in the tip block, 0 in the mempool. */
     int confirmations(ChainState s) {
         return entry == null ? 0 : s.best().confirmations(entry);
     }
 
-    /** Adds its confirmations to an answer, and its block if it has one. */
+    /** Adds the confirmations to an RPC response, and the containing block if there is one. */
     void addPlace(ObjectNode out, ChainState s) {
         out.put("confirmations", confirmations(s));
         if (entry != null) {

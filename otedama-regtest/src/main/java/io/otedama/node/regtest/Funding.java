@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class Funding {
     private static final long DEFAULT_SATS_PER_KILOBYTE = 10_000;
-    private static final int INPUT_BYTES = 59; // of a hash lock, witness counted as a quarter
+    private static final int INPUT_BYTES = 59; // the virtual size of a hash lock input
     private static final int INPUT_BYTES_WITHOUT_SEGWIT = 110;
     private static final int CHANGE_BYTES = 43;
     private static final long DUST = 330;
@@ -60,7 +60,7 @@ final class Funding {
         this.options = options;
     }
 
-    /** The answer of the call. */
+    /** Funds the transaction and returns the RPC result. */
     ObjectNode fund(RegtestTransaction raw) {
         checkOptions();
         outputs.addAll(raw.outputs());
@@ -83,7 +83,7 @@ final class Funding {
         return finish(raw, payers);
     }
 
-    /** What a daemon of this chain can be told. */
+    /** Returns the options that this chain's daemon supports. */
     static Set<String> options(Consensus consensus) {
         return consensus.isOlder() ? OLDER_OPTIONS : OPTIONS;
     }
@@ -128,7 +128,7 @@ final class Funding {
                 .put("changepos", position);
     }
 
-    /** The wallet keeps the rules of the network by itself. */
+    /** Applies the dust and fee rules that a legacy wallet enforces itself. */
     private void checkOlder(long dust) {
         if (outputs.stream().anyMatch(output -> output.value() < dust)) {
             throw new RpcError(RpcError.WALLET, "Transaction amount too small");
@@ -138,7 +138,7 @@ final class Funding {
         }
     }
 
-    /** The first of those who pay the fee pays the remainder. */
+    /** Splits the fee equally among the paying outputs; the first one also pays the remainder. */
     private void subtract(long fee, List<Integer> payers) {
         for (int i = 0; i < payers.size(); i++) {
             int index = payers.get(i);

@@ -37,12 +37,12 @@ final class HashLock {
         this.outputScript = segwit ? Scripts.witnessScriptHash(lock) : Scripts.scriptHash(lock);
     }
 
-    /** The script that pays to this lock; shared, not to be modified. */
+    /** Returns the script that pays to this lock. The array is shared and must not be modified. */
     byte[] outputScript() {
         return outputScript;
     }
 
-    /** The input with what opens this lock. */
+    /** Returns the input with the witness or script that unlocks this lock. */
     TxInput open(TxInput input) {
         if (segwit) {
             return input.withWitness(List.of(preimage.clone(), lock.clone()));
@@ -52,7 +52,7 @@ final class HashLock {
         return new TxInput(input.previous(), script, input.sequence(), List.of());
     }
 
-    /** As {@link #check}, of a pay-to-script-hash output and the pushes in an input's script. */
+    /** Like {@link #check}, for a pay-to-script-hash output and the pushes in an input's script. */
     static String checkScript(byte[] outputScript, TxInput input) {
         if (!input.witness().isEmpty()) {
             return "Witness provided for non-witness script";
@@ -65,9 +65,9 @@ final class HashLock {
     }
 
     /**
-     * Judges the witness of a pay-to-witness-script-hash output.
+     * Verifies the witness that spends a pay-to-witness-script-hash output.
      *
-     * @return what is wrong, in Bitcoin Core's words, or empty
+     * @return Bitcoin Core's error message, or empty if the witness is valid
      */
     static String check(byte[] outputScript, List<byte[]> witness) {
         if (witness.isEmpty()) {
@@ -88,7 +88,7 @@ final class HashLock {
         return opens(witness.get(0), lock) ? "" : NOT_OPENED;
     }
 
-    /** None unless the script is two short pushes. */
+    /** Parses a script of exactly two short pushes; returns an empty list for any other script. */
     private static List<byte[]> pushes(byte[] script) {
         return Calls.parsed(() -> ByteReader.whole(
                         script, "script", in -> List.of(ByteReader.varBytes(in), ByteReader.varBytes(in))))

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The {@link HashLock}s of one owner, derived deterministically from a seed and the owner. Guarded by the chain's lock.
  */
 final class HashLockRing {
-    /** Locks of one owner; enough for any demo, few enough to stay small. */
+    /** The maximum number of locks per owner: enough for any demo, while keeping memory use small. */
     static final int MAX_LOCKS = 100_000;
 
     private final String owner;
@@ -29,9 +29,9 @@ final class HashLockRing {
     }
 
     /**
-     * Makes the next lock.
+     * Derives the next lock.
      *
-     * @throws IllegalStateException when {@value #MAX_LOCKS} exist already
+     * @throws IllegalStateException if {@value #MAX_LOCKS} already exist
      */
     HashLock next() {
         if (locks.size() >= MAX_LOCKS) {
@@ -52,7 +52,7 @@ final class HashLockRing {
         return locks.size();
     }
 
-    /** The lock that this output script pays to, or null when it is not ours. */
+    /** Returns the lock that this output script pays to, or null if it is not one of this owner's. */
     @Nullable
     HashLock find(byte[] outputScript) {
         boolean possible = segwit ? Scripts.isWitnessScriptHash(outputScript) : Scripts.isScriptHash(outputScript);

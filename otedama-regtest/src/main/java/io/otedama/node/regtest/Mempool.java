@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * applied. Guarded by the chain's lock.
  */
 final class Mempool {
-    /** Most transactions that wait at a time. */
+    /** The maximum number of transactions in the mempool. */
     static final int MAX_TRANSACTIONS = 5_000;
 
-    /** Standard transactions weigh no more; what is greater is not relayed. */
+    /** The maximum standard transaction weight; heavier transactions are not relayed. */
     static final int MAX_TRANSACTION_WEIGHT = 400_000;
 
-    /** What a block keeps free for its coinbase. */
+    /** The block weight reserved for the coinbase. */
     private static final int RESERVED_WEIGHT = 8_000;
 
     private static final int RESERVED_SIGOP_COST = 400;
@@ -39,7 +39,8 @@ final class Mempool {
     private long sequence;
 
     /**
-     * @param replaces whether a transaction with a higher fee replaces mempool transactions that spend the same coins
+     * @param replaces whether a transaction with a higher fee replaces mempool transactions that spend the same UTXOs
+     *     (RBF)
      */
     Mempool(CoinSet coins, Consensus consensus, boolean replaces) {
         this.coins = coins;
@@ -47,7 +48,7 @@ final class Mempool {
         this.rules = new TransactionRules(consensus);
     }
 
-    /** Grows with every change. */
+    /** Returns a counter that increases with every change. */
     long sequence() {
         return sequence;
     }
@@ -60,7 +61,10 @@ final class Mempool {
         return Collections.unmodifiableCollection(entries.values());
     }
 
-    /** Those that fit into a block, parents first; what depends on something left out is left out too. */
+    /**
+     * Selects the transactions that fit into a block, parents first. Descendants of an omitted transaction are omitted
+     * too.
+     */
     List<MempoolEntry> forBlock() {
         List<MempoolEntry> chosen = new ArrayList<>();
         Set<Hash256> leftOut = new HashSet<>();
@@ -85,7 +89,7 @@ final class Mempool {
         return entries.get(txid);
     }
 
-    /** The waiting transaction that spends an output; null when none does. */
+    /** Returns the mempool transaction that spends an output; null if there is none. */
     @Nullable
     MempoolEntry spenderOf(OutPoint outPoint) {
         return spenders.get(outPoint);
@@ -95,13 +99,13 @@ final class Mempool {
         return spenders.containsKey(outPoint);
     }
 
-    /** Null when there is no such output, or it is spent. */
+    /** Looks up an output; null if it does not exist or is spent. */
     @Nullable
     Coin find(OutPoint outPoint) {
         return spenders.containsKey(outPoint) ? null : findSpentOrNot(outPoint);
     }
 
-    /** As {@link #find(OutPoint)}, also when a waiting transaction spends it. */
+    /** Like {@link #find(OutPoint)}, but also returns an output that a mempool transaction spends. */
     @Nullable
     Coin findSpentOrNot(OutPoint outPoint) {
         MempoolEntry parent = entries.get(outPoint.txid());
@@ -113,9 +117,9 @@ final class Mempool {
     }
 
     /**
-     * Judges a transaction for the block after {@code tip}, and changes nothing.
+     * Validates a transaction for the block after {@code tip}, without adding it.
      *
-     * @throws RejectedException with Bitcoin Core's word when it is not valid there
+     * @throws RejectedException with Bitcoin Core's rejection reason if it is invalid there
      */
     MempoolEntry check(RegtestTransaction transaction, ChainEntry tip) throws RejectedException {
         rules.check(transaction);
@@ -139,7 +143,7 @@ final class Mempool {
         return new MempoolEntry(transaction, fee, Scripts.signatureOperationCost(transaction));
     }
 
-    /** Waiting transactions that spend one of the same coins. */
+    /** Returns the mempool transactions that spend any of the same outputs. */
     Set<MempoolEntry> rivals(RegtestTransaction transaction) {
         Set<MempoolEntry> rivals = new LinkedHashSet<>();
         for (TxInput input : transaction.inputs()) {
@@ -155,7 +159,10 @@ final class Mempool {
         return spenders.keySet().stream().anyMatch(spent -> spent.txid().equals(entry.txid()));
     }
 
-    /** After a change of the chain: transactions of blocks that were left come first, then those that waited. */
+    /**
+     * Rebuilds the mempool after a tip change: first the transactions of disconnected blocks, then the previous mempool
+     * entries.
+     */
     void rebuild(List<RegtestTransaction> returned, ChainEntry tip) {
         List<RegtestTransaction> waiting = new ArrayList<>(returned);
         entries.values().forEach(entry -> waiting.add(entry.transaction()));
@@ -165,16 +172,16 @@ final class Mempool {
         waiting.forEach(transaction -> addIfValid(transaction, tip));
     }
 
-    /** Nothing happens when it is not valid. */
+    /** Adds the transaction, or does nothing if it is invalid. */
     void addIfValid(RegtestTransaction transaction, ChainEntry tip) {
         try {
             add(check(transaction, tip));
         } catch (RejectedException ignored) {
-            // mined, or in conflict with what was mined: it no longer waits
+            // It was mined or conflicts with a mined transaction, so it is dropped.
         }
     }
 
-    /** Takes what {@link #check} has just found good. */
+    /** Adds an entry that {@link #check} has just validated, evicting any conflicts. */
     void add(MempoolEntry entry) {
         RegtestTransaction transaction = entry.transaction();
         for (MempoolEntry rival : rivals(transaction)) {

@@ -14,7 +14,7 @@ record MempoolEntry(RegtestTransaction transaction, long fee, int sigopCost) {
         return transaction.txid();
     }
 
-    /** The transactions whose outputs it spends. */
+    /** Returns the txids of the transactions whose outputs it spends. */
     Stream<Hash256> parents() {
         return transaction.inputs().stream().map(input -> input.previous().txid());
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The mining RPC methods, such as {@code getblocktemplate} and {@code submitblock}. Thread-safe. */
 final class MiningCalls {
-    /** Long polls that wait at a time; further ones are answered at once. */
+    /** The maximum number of concurrent long polls; further ones return immediately. */
     static final int MAX_LONG_POLLS = 16;
 
     static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -31,9 +31,7 @@ final class MiningCalls {
     private final long mempoolPauseNs;
     private final Semaphore longPolls = new Semaphore(MAX_LONG_POLLS);
 
-    /**
-     * @param mempoolPause after this time a long poll is answered for new transactions, too
-     */
+    /** @param mempoolPause the time after which a long poll also returns for new transactions */
     MiningCalls(RegtestChain chain, Duration mempoolPause) {
         this.chain = chain;
         this.mempoolPauseNs = mempoolPause.toNanos();
@@ -60,7 +58,7 @@ final class MiningCalls {
         return chain.locked(ChainState::plan).toJson();
     }
 
-    /** A time-out of 0 waits for ever, as a real node does. */
+    /** Waits for a new tip. A time-out of 0 waits forever, as on a real node. */
     private JsonNode waitForNewBlock(RpcArguments arguments) throws InterruptedException {
         long millis = arguments.integer(0, "timeout");
         chain.awaitTipChange(chain.tip().hash(), millis == 0 ? FOR_EVER : Duration.ofMillis(millis));

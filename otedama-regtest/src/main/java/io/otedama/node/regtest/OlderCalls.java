@@ -24,7 +24,7 @@ final class OlderCalls {
 
     private OlderCalls() {}
 
-    /** After those that it replaces. */
+    /** Registers the legacy variants. Call after registering the methods that they replace. */
     static void register(Map<String, RpcMethod> methods) {
         methods.put("signrawtransaction", Objects.requireNonNull(methods.remove("signrawtransactionwithwallet")));
         NOT_YET.forEach(methods::remove);

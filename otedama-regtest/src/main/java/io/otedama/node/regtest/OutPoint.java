@@ -13,7 +13,7 @@ public record OutPoint(Hash256 txid, int index) {
     /** The null outpoint of a coinbase input. */
     public static final OutPoint NONE = new OutPoint(Hash256.ZERO, -1);
 
-    /** As calls name it. */
+    /** Returns the outpoint in the JSON form that RPC methods use. */
     ObjectNode toJson() {
         return Json.object().put("txid", txid.toString()).put("vout", Integer.toUnsignedLong(index));
     }

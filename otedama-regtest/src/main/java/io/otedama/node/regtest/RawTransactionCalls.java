@@ -33,7 +33,7 @@ final class RawTransactionCalls {
         methods.put("getrawtransaction", this::get);
     }
 
-    /** The first parameter. */
+    /** Decodes the raw transaction in the first parameter. */
     static RegtestTransaction transaction(RpcArguments arguments) {
         String failure = "TX decode failed. Make sure the tx has at least one input.";
         return arguments.decoded(0, "hexstring", RegtestTransaction::parse, failure);

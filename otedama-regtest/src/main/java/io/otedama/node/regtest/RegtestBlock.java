@@ -39,10 +39,10 @@ public final class RegtestBlock {
     }
 
     /**
-     * As {@link #parse(byte[])}, of a chain where an AuxPoW follows headers of this version.
+     * Like {@link #parse(byte[])}, for a chain on which an AuxPoW follows headers of a given version.
      *
-     * @param mergedVersion 0: none does
-     * @param names whose hash of the header is the block's name
+     * @param mergedVersion that version; 0 if the chain has no AuxPoW
+     * @param names the algorithm that hashes a header to the block ID
      */
     static RegtestBlock parse(byte[] bytes, int mergedVersion, ProofOfWork names) {
         return ByteReader.whole(bytes, "block", in -> {
@@ -55,12 +55,12 @@ public final class RegtestBlock {
         });
     }
 
-    /** The same block, solved by a header of another chain. */
+    /** Returns a copy of this block with the given AuxPoW. */
     RegtestBlock provedBy(byte[] auxPow) {
         return new RegtestBlock(header, hash, auxPow, transactions);
     }
 
-    /** The AuxPoW; empty when the block has its own work. */
+    /** Returns the AuxPoW; empty if the block has its own proof of work. */
     byte[] proof() {
         return proof;
     }
@@ -73,22 +73,22 @@ public final class RegtestBlock {
         return hash;
     }
 
-    /** All transactions; in a valid block the coinbase comes first. */
+    /** Returns all transactions; in a valid block the coinbase comes first. */
     public List<RegtestTransaction> transactions() {
         return transactions;
     }
 
-    /** The first transaction. */
+    /** Returns the first transaction. */
     public RegtestTransaction coinbase() {
         return transactions.get(0);
     }
 
-    /** Header time, seconds since 1970. */
+    /** Returns the header time in Unix seconds. */
     public long time() {
         return Integer.toUnsignedLong(header.time());
     }
 
-    /** Full serialisation, including witness. */
+    /** Returns the full serialisation, including witnesses. */
     public byte[] toBytes() {
         ByteWriter out =
                 new ByteWriter().writeBytes(header.toBytes()).writeBytes(proof).writeCount(transactions.size());
@@ -96,13 +96,13 @@ public final class RegtestBlock {
         return out.toBytes();
     }
 
-    /** Size of the full serialisation. */
+    /** Returns the size of the full serialisation. */
     public long sizeBytes() {
         return overhead()
                 + transactions.stream().mapToLong(RegtestTransaction::sizeBytes).sum();
     }
 
-    /** Size without any witness. */
+    /** Returns the size without witnesses. */
     public long baseBytes() {
         return overhead()
                 + transactions.stream().mapToLong(RegtestTransaction::baseBytes).sum();

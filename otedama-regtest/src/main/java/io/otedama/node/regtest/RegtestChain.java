@@ -54,7 +54,7 @@ public final class RegtestChain implements AutoCloseable {
     /** A failed write is fatal, because the state on disk and in memory then differ. */
     private @Nullable UncheckedIOException failure;
 
-    /** A new chain, or the one that the log knows. */
+    /** Creates a new chain, or restores the one in the log. */
     RegtestChain(RegtestChainBuilder settings, @Nullable ChainLog log) {
         this.state = new ChainState(settings, log);
         this.consensus = settings.consensus();
@@ -98,7 +98,7 @@ public final class RegtestChain implements AutoCloseable {
         return submit(parse(rawBlock));
     }
 
-    /** A block as this chain serialises it. */
+    /** Parses a block in this chain's serialisation format. */
     RegtestBlock parse(byte[] rawBlock) {
         return locked(s -> s.parse(rawBlock));
     }
@@ -108,27 +108,30 @@ public final class RegtestChain implements AutoCloseable {
         return locked(s -> s.submit(block));
     }
 
-    /** The last block of the best chain. */
+    /** Returns the last block of the best chain. */
     public RegtestBlock tip() {
         return locked(s -> s.tip().requireBlock());
     }
 
-    /** Height of the tip; 0 is the genesis block. */
+    /** Returns the height of the tip; 0 is the genesis block. */
     public int height() {
         return locked(s -> s.tip().height());
     }
 
-    /** A block of any branch, if it was kept. */
+    /** Returns a stored block of any branch. */
     public Optional<RegtestBlock> block(Hash256 hash) {
         return locked(s -> Optional.ofNullable(s.tree().find(hash)).map(ChainEntry::block));
     }
 
-    /** The block of the best chain at a height. */
+    /** Returns the block of the best chain at a height. */
     public Optional<RegtestBlock> blockAt(int height) {
         return locked(s -> Optional.ofNullable(s.best().at(height)).map(ChainEntry::block));
     }
 
-    /** 1 for the tip and one more for each block before it; -1 outside the best chain; 0 when not known at all. */
+    /**
+     * Returns a block's confirmations: 1 for the tip and one more for each earlier block, -1 outside the best chain,
+     * and 0 if the block is unknown.
+     */
     public int confirmations(Hash256 blockHash) {
         return locked(s -> {
             ChainEntry entry = s.tree().find(blockHash);
@@ -151,14 +154,14 @@ public final class RegtestChain implements AutoCloseable {
         return mineBlock(ownScript);
     }
 
-    /** As {@link #mineBlock()}, paying {@code outputScript}. */
+    /** Like {@link #mineBlock()}, paying {@code outputScript}. */
     public RegtestBlock mineBlock(byte[] outputScript) {
         for (int i = 0; i < MINING_ATTEMPTS; i++) {
             BlockPlan plan = locked(ChainState::plan);
             RegtestBlock block = forge.forge(plan, outputScript);
             if (submit(block).equals(SubmitResult.ACCEPTED)) {
                 return block;
-            } // somebody else was faster: again on the new tip
+            } // Another miner was faster, so retry on the new tip.
         }
         throw new IllegalStateException(
                 "another block replaced the tip in each of " + MINING_ATTEMPTS + " mining attempts");
@@ -253,7 +256,10 @@ public final class RegtestChain implements AutoCloseable {
         T on(ChainState state) throws E;
     }
 
-    /** Looks at the state or changes it. Those that wait and listen are told of a new tip. */
+    /**
+     * Runs an action on the state under the chain's lock. If the tip changes, wakes waiting threads and notifies the
+     * listeners.
+     */
     <T extends @Nullable Object, E extends Exception> T locked(Step<T, E> step) throws E {
         synchronized (state) {
             if (failure != null) {

@@ -26,14 +26,14 @@ public final class RegtestChainBuilder {
     private static final int MAX_CHAIN_ID = 0xffff;
 
     private Network network = Network.BITCOIN_REGTEST;
-    private @Nullable ProofOfWork proofOfWork; // null: the network's
+    private @Nullable ProofOfWork proofOfWork; // null to use the network's algorithm
     PoolClock clock = PoolClock.system();
     Duration transactionInterval = Duration.ofSeconds(30);
     int transactionsPerBlock = 5;
     private int bits = Consensus.LIMIT_BITS;
     long seed = 1;
     private @Nullable Long walletSeed;
-    private @Nullable Integer coinbaseMaturity; // null: the network's
+    private @Nullable Integer coinbaseMaturity; // null to use the network's maturity
     String walletPassphrase = "";
     boolean replacesTransactions;
     private int chainId;
@@ -96,14 +96,15 @@ public final class RegtestChainBuilder {
         return this;
     }
 
-    /** Compact bits of every block after the genesis, {@code 207fffff} (the default) or harder. */
+    /** Sets the compact target of every block after the genesis: {@code 207fffff} (the default) or harder. */
     public RegtestChainBuilder bits(int compact) {
         bits = compact;
         return this;
     }
 
     /**
-     * Confirmations after which a coinbase may be spent, from 1 to what the network's daemons demand, which is the default.
+     * Sets the confirmations after which a coinbase may be spent, from 1 up to the network's own maturity, which is the
+     * default.
      */
     public RegtestChainBuilder coinbaseMaturity(int confirmations) {
         coinbaseMaturity = confirmations;
@@ -140,7 +141,11 @@ public final class RegtestChainBuilder {
         return this;
     }
 
-    /** @throws ConfigurationException listing every error, or if the directory cannot be used */
+    /**
+     * Builds the chain.
+     *
+     * @throws ConfigurationException listing every error, or if the directory cannot be used
+     */
     public RegtestChain build() {
         ConfigChecks problems = new ConfigChecks("");
         checkNetwork(problems);
@@ -156,7 +161,7 @@ public final class RegtestChainBuilder {
         return open();
     }
 
-    /** Whatever the settings are. */
+    /** Opens the chain without validating the settings. */
     RegtestChain open() {
         if (directory == null) {
             return new RegtestChain(this, null);
@@ -178,7 +183,10 @@ public final class RegtestChainBuilder {
         return walletSeed == null ? seed : walletSeed;
     }
 
-    /** What must not change while a chain lives, by name: its blocks make sense under these values only. */
+    /**
+     * Returns the settings that must never change for a persisted chain, by name. Its blocks are valid only with these
+     * values.
+     */
     private Map<String, String> identity() {
         Map<String, String> identity = new LinkedHashMap<>();
         identity.put("network", network.name());

@@ -42,10 +42,10 @@ public final class RegtestServer implements AutoCloseable {
     /** The maximum number of concurrent requests, including long polls. */
     public static final int MAX_THREADS = 32;
 
-    /** Requests that wait for a thread; further connections are dropped. */
+    /** The maximum number of requests queued for a thread; further connections are dropped. */
     public static final int MAX_WAITING = 256;
 
-    /** Faults that wait for a call, over all methods. */
+    /** The maximum number of pending faults, across all methods. */
     private static final int MAX_FAULTS = 10_000;
 
     private static final int PASSWORD_BYTES = 18;
@@ -53,7 +53,7 @@ public final class RegtestServer implements AutoCloseable {
     private static final String NO_DELAY = "sun.net.httpserver.nodelay";
 
     static {
-        // The JDK's server sends headers and body apart; without this each answer waits 40 ms for an acknowledgement.
+        // The JDK's server sends headers and body separately; without TCP_NODELAY each response waits 40 ms for an ACK.
         if (System.getProperty(NO_DELAY) == null) {
             System.setProperty(NO_DELAY, "true");
         }
@@ -67,14 +67,14 @@ public final class RegtestServer implements AutoCloseable {
     private final byte[] authorization;
     private final RpcMethods methods;
 
-    /** By method: what is to go wrong with its next calls, in the order it was asked for. Guarded by this. */
+    /** The faults to inject into the next calls of each method, in the order added. Guarded by this. */
     private final Map<String, Deque<Fault>> faults = new HashMap<>();
 
     private volatile Set<String> forbidden = Set.of();
 
     /** A fault injected into one call. */
     private interface Fault {
-        /** Null: the connection breaks instead. */
+        /** Returns the response to send, or null to close the connection instead. */
         RpcMethods.@Nullable Answer answer(JsonNode request) throws InterruptedException;
     }
 
@@ -91,13 +91,13 @@ public final class RegtestServer implements AutoCloseable {
         this.http = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         http.createContext("/", this::handle);
         http.setExecutor(threads);
-        Thread starter =
-                Threads.of("regtest-start", http::start); // the server's own thread is a daemon when this one is
+        Thread starter = Threads.of(
+                "regtest-start", http::start); // The server's own thread inherits daemon status from this one.
         starter.start();
         Threads.awaitEnd(starter);
     }
 
-    /** All calls of a chain's daemon, by name. */
+    /** Returns all RPC methods of a chain's daemon, by name. */
     static Map<String, RpcMethod> methods(RegtestChain chain, Duration mempoolPause) {
         Map<String, RpcMethod> methods = new HashMap<>();
         new ChainCalls(chain.state()).register(methods);
@@ -116,7 +116,7 @@ public final class RegtestServer implements AutoCloseable {
         return methods;
     }
 
-    /** The names of all calls, or what one of them can be told. */
+    /** Implements {@code help}: lists all methods, or describes the options of one. */
     private static String help(Set<String> names, Set<String> fundOptions, RpcArguments arguments) {
         if (!arguments.has(0)) {
             return "== Regtest ==\n" + String.join("\n", names);
@@ -148,7 +148,7 @@ public final class RegtestServer implements AutoCloseable {
      * Like {@link #start(RegtestChain, String, String)} on a given port, for example to restart a server where clients
      * expect it.
      *
-     * @param port 0: any free one
+     * @param port 0 for any free port
      */
     public static RegtestServer start(RegtestChain chain, String user, String password, int port) {
         return start(chain, user, password, port, MEMPOOL_PAUSE);
@@ -162,12 +162,12 @@ public final class RegtestServer implements AutoCloseable {
         }
     }
 
-    /** {@code http://user:password@127.0.0.1:port}. */
+    /** Returns {@code http://user:password@127.0.0.1:port}. */
     public String url() {
         return "http://" + user + ':' + password + "@127.0.0.1:" + port();
     }
 
-    /** The address without user and password. */
+    /** Returns the URL without user and password. */
     public URI endpoint() {
         return URI.create("http://127.0.0.1:" + port());
     }
@@ -260,13 +260,16 @@ public final class RegtestServer implements AutoCloseable {
         }
     }
 
-    /** Without the password. */
+    /** Describes the server without its password. */
     @Override
     public String toString() {
         return "regtest server " + endpoint() + " of " + chain;
     }
 
-    /** One HTTP request to one answer: password, size, JSON, call. On the server's threads. */
+    /**
+     * Handles one HTTP request on a server thread: checks the credentials and size, parses the JSON and dispatches the
+     * call.
+     */
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!isAuthorized(exchange)) {
@@ -278,7 +281,7 @@ public final class RegtestServer implements AutoCloseable {
                 answer(exchange);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the server closes; the connection with it
+            Thread.currentThread().interrupt(); // The server is shutting down, which closes the connection.
         }
     }
 
@@ -313,7 +316,7 @@ public final class RegtestServer implements AutoCloseable {
         RpcMethods.Answer answer = fault == null ? methods.call(request) : fault.answer(request);
         if (answer != null) {
             send(exchange, answer);
-        } // else the end of this exchange closes the connection
+        } // Otherwise closing the exchange closes the connection.
     }
 
     private static void send(HttpExchange exchange, RpcMethods.Answer answer) throws IOException {

@@ -113,7 +113,7 @@ public final class RegtestTransaction {
         return outputs;
     }
 
-    /** Null when it has none at that place. */
+    /** Returns the output at an index, or null if there is none. */
     @Nullable
     TxOutput output(int index) {
         return index < 0 || index >= outputs.size() ? null : outputs.get(index);
@@ -123,22 +123,22 @@ public final class RegtestTransaction {
         return lockTime;
     }
 
-    /** A copy of the full serialisation, including witness. */
+    /** Returns a copy of the full serialisation, including witnesses. */
     public byte[] toBytes() {
         return bytes.clone();
     }
 
-    /** The full serialisation, shared: not to be modified. */
+    /** Returns the full serialisation. The array is shared and must not be modified. */
     byte[] sharedBytes() {
         return bytes;
     }
 
-    /** Size of the full serialisation. */
+    /** Returns the size of the full serialisation. */
     public int sizeBytes() {
         return bytes.length;
     }
 
-    /** Size without witness. */
+    /** Returns the size without witnesses. */
     public int baseBytes() {
         return baseBytes;
     }
@@ -163,7 +163,7 @@ public final class RegtestTransaction {
         return inputs.size() == 1 && inputs.get(0).previous().equals(OutPoint.NONE);
     }
 
-    /** Sum of all outputs in base units. */
+    /** Returns the sum of all outputs, in base units. */
     public long outputValue() {
         return outputs.stream().mapToLong(TxOutput::value).sum();
     }

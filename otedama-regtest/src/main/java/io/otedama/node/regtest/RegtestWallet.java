@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * set. Output locks are not persisted, as in a daemon. Guarded by the chain's lock.
  */
 final class RegtestWallet {
-    /** Outputs that can be locked at a time, and transactions of its own that it remembers. */
+    /** The maximum number of locked outputs, and of sent transactions that the wallet remembers. */
     static final int MAX_REMEMBERED = 10_000;
 
     private final ChainState state;
@@ -35,12 +35,12 @@ final class RegtestWallet {
         this.owned = state.coins().ownedBy(this::owns);
     }
 
-    /** Added to by {@link #lock}. */
+    /** Returns the live set of locked outputs. Add to it only through {@link #lock}. */
     Set<OutPoint> locked() {
         return locked;
     }
 
-    /** Whether its keys may be used. */
+    /** Returns the encryption lock, which controls whether the keys may be used. */
     WalletLock keys() {
         return keys;
     }
@@ -52,7 +52,7 @@ final class RegtestWallet {
         return address(state.newKey().outputScript());
     }
 
-    /** Empty when no address has this script. */
+    /** Returns the address of a script; empty if it has none. */
     String address(byte[] script) {
         return Address.ofScript(script, state.consensus().network())
                 .map(Address::toString)
@@ -63,14 +63,14 @@ final class RegtestWallet {
         return state.walletLocks().find(script) != null;
     }
 
-    /** The input with what opens an output of ours; null for an output of somebody else. */
+    /** Returns the input with the data that unlocks the wallet's output; null if the output belongs to someone else. */
     @Nullable
     TxInput sign(TxInput input, byte[] outputScript) {
         HashLock lock = state.walletLocks().find(outputScript);
         return lock == null ? null : lock.open(input);
     }
 
-    /** Mature coins that no waiting transaction spends, locked ones included. */
+    /** Returns the mature UTXOs that no mempool transaction spends, including locked ones. */
     List<Spendable> coins() {
         int next = state.tip().height() + 1;
         List<Spendable> coins = new ArrayList<>();
@@ -82,7 +82,7 @@ final class RegtestWallet {
         return coins;
     }
 
-    /** The unlocked, unspent change of the wallet's own transactions in the mempool. */
+    /** Returns the unlocked, unspent change of the wallet's own transactions in the mempool. */
     List<Spendable> pendingChange() {
         List<Spendable> change = new ArrayList<>();
         for (MempoolEntry entry : state.mempool().entries()) {
@@ -101,7 +101,7 @@ final class RegtestWallet {
         return change;
     }
 
-    /** What the coinbases are worth that cannot be spent yet. */
+    /** Returns the total value of the coinbase outputs that cannot be spent yet. */
     long immature() {
         int next = state.tip().height() + 1;
         return owned.values().stream()
@@ -110,7 +110,7 @@ final class RegtestWallet {
                 .sum();
     }
 
-    /** {@link #coins()} without the locked ones. */
+    /** Returns {@link #coins()} without the locked ones. */
     List<Spendable> unlocked() {
         return coins().stream()
                 .filter(coin -> !locked.contains(coin.outPoint()))
@@ -118,7 +118,9 @@ final class RegtestWallet {
     }
 
     /**
-     * @throws RpcError when too much is locked
+     * Locks an output.
+     *
+     * @throws RpcError if too many are locked
      */
     void lock(OutPoint outPoint) {
         if (locked.size() >= MAX_REMEMBERED) {
@@ -135,7 +137,10 @@ final class RegtestWallet {
         }
     }
 
-    /** A transaction in the best chain, waiting, or sent by us, or a coinbase that was orphaned; null when there is none. */
+    /**
+     * Finds a transaction in the best chain or the mempool, among the wallet's sends, or among orphaned coinbases; null
+     * if there is none.
+     */
     @Nullable
     FoundTransaction find(Hash256 txid) {
         FoundTransaction mined = state.best().transactions.get(txid);
@@ -150,7 +155,7 @@ final class RegtestWallet {
         return transaction == null ? null : new FoundTransaction(transaction, null, 0);
     }
 
-    /** Transactions, mined or waiting, that spend an input of this one in its place; those of the best chain first. */
+    /** Returns the mined or mempool transactions that spend an input of this one, the mined ones first. */
     List<FoundTransaction> conflictsOf(RegtestTransaction transaction) {
         Map<Hash256, FoundTransaction> conflicts = new LinkedHashMap<>();
         for (TxInput input : transaction.inputs()) {
@@ -167,14 +172,14 @@ final class RegtestWallet {
         return List.copyOf(conflicts.values());
     }
 
-    /** The outputs of a transaction that pay us. */
+    /** Returns the outputs of a transaction that pay this wallet. */
     List<TxOutput> received(RegtestTransaction transaction) {
         return transaction.outputs().stream()
                 .filter(output -> owns(output.script()))
                 .toList();
     }
 
-    /** The outputs of ours that a transaction spends, as far as they are found. */
+    /** Returns this wallet's outputs that a transaction spends, omitting any whose parent transaction is unknown. */
     List<TxOutput> spent(RegtestTransaction transaction) {
         List<TxOutput> ours = new ArrayList<>();
         for (TxInput input : transaction.inputs()) {

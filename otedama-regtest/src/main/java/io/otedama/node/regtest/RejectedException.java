@@ -11,19 +11,22 @@ final class RejectedException extends Exception {
         this.mutated = mutated;
     }
 
-    /** The block with this hash can never be valid. */
+    /** Creates an exception for a block whose hash can never be valid. */
     static RejectedException invalid(String reason) {
         return new RejectedException(reason, false);
     }
 
-    /** A rule: as {@link #invalid} when it is broken. */
+    /** Throws {@link #invalid} if the rule is violated. */
     static void invalidIf(boolean broken, String reason) throws RejectedException {
         if (broken) {
             throw invalid(reason);
         }
     }
 
-    /** These bytes are wrong, but other bytes with the same block hash may be right: the hash is not condemned. */
+    /**
+     * Throws if the block is mutated: these bytes are invalid, but others with the same block hash may be valid, so the
+     * hash is not marked as invalid.
+     */
     static void mutatedIf(boolean broken, String reason) throws RejectedException {
         if (broken) {
             throw new RejectedException(reason, true);

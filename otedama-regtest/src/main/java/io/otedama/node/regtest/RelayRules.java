@@ -6,22 +6,25 @@ import io.otedama.chain.CompactSize;
 
 /** Mempool relay policy: rejects dust outputs and fees below the minimum, although a block may contain both. */
 final class RelayRules {
-    /** Base units per virtual byte, of fees and of what spending an output is reckoned to cost. */
+    /**
+     * The minimum relay fee and the dust fee rates (the assumed cost of spending an output), in base units per virtual
+     * byte.
+     */
     private static final long MIN_FEE_PER_BYTE = 1;
 
     private static final long DUST_FEE_PER_BYTE = 3;
     private static final long LITECOIN_DUST_FEE_PER_BYTE = 30;
 
-    /** Of Dogecoin and its like, base units: a wallet makes no smaller output, */
+    /** The smallest output that the wallet of Dogecoin and similar chains creates, in base units. */
     static final long OLDER_SOFT_DUST = 1_000_000;
 
-    /** a node takes no smaller one, */
+    /** The smallest output that their nodes accept, in base units. */
     static final long OLDER_HARD_DUST = 100_000;
 
-    /** nor a smaller fee, */
+    /** The lowest fee rate that their nodes accept. */
     static final long OLDER_FEE_PER_KILOBYTE = 100_000;
 
-    /** and this is what a wallet pays. */
+    /** The fee rate that their wallets pay. */
     static final long OLDER_WALLET_FEE_PER_KILOBYTE = 1_000_000;
 
     private static final int AMOUNT_BYTES = 8;
@@ -48,7 +51,10 @@ final class RelayRules {
         return (transaction.weight() + RegtestTransaction.WITNESS_SCALE - 1) / RegtestTransaction.WITNESS_SCALE;
     }
 
-    /** GetDustThreshold of Bitcoin Core: 294 for P2WPKH, 330 for P2WSH and P2TR, 540 for P2SH, 546 for P2PKH; Litecoin tenfold. */
+    /**
+     * Returns the dust limit, as Bitcoin Core's {@code GetDustThreshold} does: 294 for P2WPKH, 330 for P2WSH and P2TR,
+     * 540 for P2SH and 546 for P2PKH. Litecoin's limits are ten times as high.
+     */
     private static long dustLimit(byte[] script, Consensus consensus) {
         if (consensus.isOlder()) {
             return OLDER_HARD_DUST;

@@ -12,12 +12,12 @@ import java.util.Arrays;
 final class Scripts {
     static final int OP_RETURN = 0x6a;
 
-    /** Anyone may spend it, without witness. */
+    /** {@code OP_TRUE}: anyone can spend it, without a witness. */
     private static final byte[] TRUE = {0x51};
 
     private static final int OP_1 = 0x51;
     private static final int OP_16 = 0x60;
-    /** Stands before pushes of that many bytes or more. */
+    /** Precedes pushes whose length is at least this opcode's value. */
     static final int OP_PUSHDATA1 = 0x4c;
 
     private static final int OP_PUSHDATA4 = 0x4e;
@@ -38,7 +38,7 @@ final class Scripts {
         return script.length == 1 && script[0] == TRUE[0];
     }
 
-    /** The opcodes of a script in hex, around one short push. */
+    /** Builds a script of one short push between two hex-encoded opcode sequences. */
     static byte[] around(String before, byte[] pushed, String after) {
         return ByteArrays.concat(Hex.decode(before), new byte[] {(byte) pushed.length}, pushed, Hex.decode(after));
     }
@@ -62,7 +62,7 @@ final class Scripts {
         return around("00", hash20, "");
     }
 
-    /** Any witness version, two to forty bytes. */
+    /** Returns whether the script is a witness program of any version, 2 to 40 bytes long. */
     static boolean isWitnessProgram(byte[] script) {
         int op = script.length < 4 || script.length > 42 ? -1 : script[0] & 0xff;
         return (op == 0 || (op >= OP_1 && op <= OP_16)) && script[1] == script.length - 2;
@@ -72,24 +72,24 @@ final class Scripts {
         return script.length == 34 && script[0] == 0 && script[1] == 32;
     }
 
-    /** Coins there can never be spent and are not kept. */
+    /** Returns whether outputs with this script are provably unspendable, and so are left out of the UTXO set. */
     static boolean isUnspendable(byte[] script) {
         return (script.length > 0 && (script[0] & 0xff) == OP_RETURN) || script.length > MAX_SCRIPT_BYTES;
     }
 
-    /** How BIP34 wants a height at the start of a coinbase script: the shortest push of the number. */
+    /** Returns the minimal push of a height, which BIP 34 requires at the start of a coinbase script. */
     static byte[] heightPush(int height) {
         if (height >= 1 && height <= 16) {
             return new byte[] {(byte) (OP_1 + height - 1)};
         }
-        int length = BigInteger.valueOf(height).bitLength() / 8 + 1; // with room for a sign
+        int length = BigInteger.valueOf(height).bitLength() / 8 + 1; // includes room for the sign bit
         return around(
                 "",
                 Arrays.copyOf(LittleEndian.bytes(Integer.BYTES).putInt(height).array(), length),
                 "");
     }
 
-    /** Signature operations as counted before segwit: each multisig is twenty. */
+    /** Counts signature operations by the pre-SegWit rules, under which each multisig counts as 20. */
     static int legacySignatureOperations(byte[] script) {
         int count = 0;
         ByteBuffer in = ByteBuffer.wrap(script);
@@ -106,7 +106,7 @@ final class Scripts {
         return count;
     }
 
-    /** A push beyond the end ends the script, as in Bitcoin Core. */
+    /** Skips the data of a push. A push that runs past the end terminates the script, as in Bitcoin Core. */
     private static void skipPush(ByteBuffer in, int op) {
         long length = op < OP_PUSHDATA1 ? op : 0;
         int lengthBytes = op < OP_PUSHDATA1 ? 0 : 1 << (op - OP_PUSHDATA1);
@@ -116,7 +116,9 @@ final class Scripts {
         in.position(in.position() + (int) Math.min(length, in.remaining()));
     }
 
-    /** Cost of a transaction in the block's budget: four for each operation in its scripts. */
+    /**
+     * Returns a transaction's cost against the block's sigop limit: four for each signature operation in its scripts.
+     */
     static int signatureOperationCost(RegtestTransaction transaction) {
         int count = 0;
         for (TxInput input : transaction.inputs()) {

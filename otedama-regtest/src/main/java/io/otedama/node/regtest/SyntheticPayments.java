@@ -17,21 +17,23 @@ final class SyntheticPayments {
     private static final int MAX_FEE_RATE = 40;
     private static final long MAX_VALUE = 50_000_000;
 
-    /** One in so many spends an output of an earlier one. */
+    /** One in this many transactions spends an output of an earlier one. */
     private static final int CHAINED_ONE_IN = 10;
 
     private final SplittableRandom random;
     private final int scriptBytes;
 
-    /**
-     * @param scriptBytes size of an extra script in each transaction's first witness, 0 (none) to 252
-     */
+    /** @param scriptBytes the size of an extra script in each transaction's first witness, 0 (none) to 252 */
     SyntheticPayments(SplittableRandom random, int scriptBytes) {
         this.random = random;
         this.scriptBytes = scriptBytes;
     }
 
-    /** @param seed the same seed gives the same payments */
+    /**
+     * Generates {@code count} payments.
+     *
+     * @param seed the same seed gives the same payments
+     */
     static List<MempoolEntry> make(long seed, int count, int scriptBytes) {
         SyntheticPayments payments = new SyntheticPayments(new SplittableRandom(seed), scriptBytes);
         List<MempoolEntry> made = new ArrayList<>(count);

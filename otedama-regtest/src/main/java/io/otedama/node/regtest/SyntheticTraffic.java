@@ -61,7 +61,7 @@ final class SyntheticTraffic {
         }
     }
 
-    /** Adds up to {@code count} transactions; fewer when the faucet's coins are all in use. */
+    /** Adds up to {@code count} transactions and returns how many; fewer if all of the faucet's UTXOs are in use. */
     int add(int count, ChainEntry tip) {
         for (int i = 0; i < count; i++) {
             List<OutPoint> sources = chooseCoins(tip.height() + 1);
@@ -80,7 +80,7 @@ final class SyntheticTraffic {
     private List<OutPoint> chooseCoins(int height) {
         List<OutPoint> chosen = new ArrayList<>();
         int wanted = hasEnoughCoins() && random.nextInt(4) == 0 ? 2 : 1;
-        if (random.nextInt(4) == 0 && mempool.size() > 0) { // the change of a transaction that still waits
+        if (random.nextInt(4) == 0 && mempool.size() > 0) { // Spend the change of an unconfirmed transaction.
             MempoolEntry waiting = List.copyOf(mempool.entries()).get(random.nextInt(mempool.size()));
             if (hasFreeChange(waiting)) {
                 chosen.add(change(waiting));
@@ -135,7 +135,10 @@ final class SyntheticTraffic {
         return new RegtestTransaction(2, inputs, outputs, 0);
     }
 
-    /** Joining coins makes them fewer, splitting makes them more: their number stays near the one at the start. */
+    /**
+     * Returns whether the faucet has its target number of UTXOs. Transactions merge UTXOs if so and split them if not,
+     * which keeps the number near its initial value.
+     */
     private boolean hasEnoughCoins() {
         return faucet.size() >= coinsWanted;
     }

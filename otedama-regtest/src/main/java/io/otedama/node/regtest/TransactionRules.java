@@ -25,7 +25,7 @@ final class TransactionRules {
 
     /** Looks up whether an output exists and is unspent. */
     interface CoinView {
-        /** The coin, or null when it does not exist or is spent. */
+        /** Returns the UTXO, or null if it does not exist or is spent. */
         @Nullable
         Coin find(OutPoint outPoint);
     }
@@ -63,7 +63,10 @@ final class TransactionRules {
         }
     }
 
-    /** Whether the lock time allows the transaction in a block of this height on a parent of this median time. */
+    /**
+     * Returns whether the lock time allows the transaction in a block at this height whose parent has this median time
+     * past.
+     */
     static boolean isFinal(RegtestTransaction transaction, int height, long medianTimePast) {
         long lock = Integer.toUnsignedLong(transaction.lockTime());
         boolean passed = lock < (lock < LOCK_TIME_THRESHOLD ? height : medianTimePast);
@@ -73,7 +76,7 @@ final class TransactionRules {
     }
 
     /**
-     * Checks that every input exists, is mature and carries enough.
+     * Checks that every input exists and is mature, and that the inputs cover the outputs.
      *
      * @param height of the block that is to contain the transaction
      * @return the fee in base units
@@ -93,9 +96,9 @@ final class TransactionRules {
     }
 
     /**
-     * Checks that every input, which {@link #checkInputs} has found, may be spent this way.
+     * Verifies the script of every input. Call {@link #checkInputs} first.
      *
-     * @param where {@code block} or {@code mempool}, with which Bitcoin Core's word begins
+     * @param where {@code block} or {@code mempool}, the prefix of Bitcoin Core's rejection reason
      */
     static void checkScripts(RegtestTransaction transaction, CoinView coins, String where) throws RejectedException {
         for (TxInput input : transaction.inputs()) {

@@ -3,18 +3,18 @@ package io.otedama.node.regtest;
 import java.util.List;
 
 /**
- * One input. The arrays are shared and not to be modified.
+ * A transaction input. The arrays are shared and must not be modified.
  *
- * @param script scriptSig
+ * @param script the scriptSig
  * @param sequence unsigned 32 bit
- * @param witness stack, first item at the bottom; empty without witness
+ * @param witness the witness stack, first item at the bottom; empty if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // inputs are never compared
 public record TxInput(OutPoint previous, byte[] script, int sequence, List<byte[]> witness) {
-    /** Sequence that makes an input final. */
+    /** The sequence number that makes an input final. */
     public static final int FINAL_SEQUENCE = -1;
 
-    /** Sequence that wallets write: the transaction may be replaced, and its lock time holds. */
+    /** The sequence number that wallets use: it signals RBF and enables the lock time. */
     static final int REPLACEABLE = 0xfffffffd;
 
     public TxInput {

@@ -1,10 +1,10 @@
 package io.otedama.node.regtest;
 
 /**
- * One output. The array is shared and not to be modified.
+ * A transaction output. The array is shared and must not be modified.
  *
- * @param value base units
- * @param script scriptPubKey
+ * @param value in base units
+ * @param script the scriptPubKey
  */
 @SuppressWarnings("ArrayRecordComponent") // outputs are never compared
 public record TxOutput(long value, byte[] script) {}

@@ -32,10 +32,10 @@ public final class UncheckedChain {
     private static final int MAIN_HEIGHT = 900_000;
     private static final int TEST_HEIGHT = 200;
 
-    /** So long ago every block was found: any time that a miner writes is good. */
+    /** How far every block is backdated, so that any timestamp a miner uses is valid. */
     private static final long AGE_SECONDS = 1_800;
 
-    /** Not in the first moment of a block, when pools want the processor. */
+    /** Delays preparing the next template, because the pool under test needs the CPU right after a new block. */
     private static final long PREPARE_AFTER_MILLIS = 500;
 
     private static final List<String> AS_THEY_ARE = List.of(
@@ -46,10 +46,10 @@ public final class UncheckedChain {
             "validateaddress",
             "waitfornewblock");
 
-    /** Calls that describe a block. */
+    /** The RPC methods that describe a block. */
     private static final List<String> OF_BLOCKS = List.of("getblockheader", "getblock", "getblockchaininfo");
 
-    /** Of a block. A pool would draw conclusions from what the empty one says of these. */
+    /** The block fields removed from responses, because the placeholder block's values would mislead a pool. */
     private static final List<String> UNKNOWN = List.of(
             "version",
             "versionHex",
@@ -75,10 +75,12 @@ public final class UncheckedChain {
     private volatile FutureTask<ObjectNode> next;
 
     /**
-     * @param network Bitcoin, or its regtest
-     * @param seed the same one gives the same templates
-     * @param transactions of each template
-     * @param scriptBytes in the witness of each transaction, 0 to 252: larger blocks
+     * Creates the chain.
+     *
+     * @param network Bitcoin or Bitcoin regtest
+     * @param seed the same seed gives the same templates
+     * @param transactions the number of transactions in each template
+     * @param scriptBytes extra witness bytes in each transaction, 0 to 252, to make blocks larger
      */
     public UncheckedChain(Network network, int bits, long seed, int transactions, int scriptBytes) {
         this.chain = RegtestChain.builder()
@@ -94,9 +96,9 @@ public final class UncheckedChain {
     }
 
     /**
-     * The calls of the regtest's daemon that need neither coins nor a wallet, by name.
+     * Returns the regtest daemon's RPC methods that need neither a UTXO set nor a wallet, by name.
      *
-     * @param acceptBlocks true: a submitted block on the tip becomes the tip
+     * @param acceptBlocks whether a block submitted on the tip becomes the new tip
      */
     public Map<String, RpcMethod> methods(boolean acceptBlocks) {
         Map<String, RpcMethod> methods = RegtestServer.methods(chain, MiningCalls.FOR_EVER);
@@ -116,30 +118,30 @@ public final class UncheckedChain {
         return chain.height();
     }
 
-    /** Its hash and height, as calls name them. */
+    /** Returns the tip's hash and height, in RPC format. */
     public ObjectNode tip() {
         return MiningCalls.tip(chain);
     }
 
-    /** Somebody else finds a block: new tip, long polls are answered. */
+    /** Simulates a block from another miner: the tip advances and long polls return. */
     public void newBlock() {
         chain.locked(s -> {
             byte[] hash = Sha256d.of(("block " + seed + " " + nextHeight()).getBytes(StandardCharsets.US_ASCII))
                     .toBytes();
-            hash[hash.length - 1] = 0; // the most significant bytes: looks like work
+            hash[hash.length - 1] = 0; // Zero the most significant bytes, so that the hash looks like proof of work.
             hash[hash.length - 2] = 0;
             return advance(s, Hash256.ofInternal(hash));
         });
     }
 
-    /** Waits until the next template is made, so that making it disturbs no measurement. */
+    /** Waits until the next template is built, so that building it does not disturb a measurement. */
     public void awaitPrepared() {
         prepared();
     }
 
     private @Nullable ObjectNode template(JsonNode request) throws InterruptedException {
         if (request.path("mode").asText().equals("proposal")) {
-            return null; // every proposal is fine
+            return null; // Every proposal is accepted.
         }
         Hash256 tip = chain.tip().hash();
         if (request.path("longpollid").asText().startsWith(tip.toString())) {
@@ -164,7 +166,7 @@ public final class UncheckedChain {
         return prepared().path("height").intValue() - 1;
     }
 
-    /** Returns the new template; waits when blocks come faster than templates are made. */
+    /** Advances the tip and returns the new template. Waits if blocks arrive faster than templates are built. */
     private ObjectNode advance(ChainState s, Hash256 hash) {
         int height = nextHeight();
         long time = s.nowSeconds() - AGE_SECONDS - 1;
@@ -180,14 +182,17 @@ public final class UncheckedChain {
         return template.put("mintime", time + 1);
     }
 
-    /** The next template, which is made now unless somebody has begun. */
+    /** Returns the next template, building it on this thread unless another has already started. */
     private ObjectNode prepared() {
         FutureTask<ObjectNode> task = next;
         task.run();
         return Answers.await(task, Long.MAX_VALUE, "no template");
     }
 
-    /** A template for that height on a block that is not known yet, its transactions rendered once for all answers. */
+    /**
+     * Schedules building the template for a height whose parent is not known yet. Its transactions are serialised once
+     * for all responses.
+     */
     private FutureTask<ObjectNode> prepare(int height) {
         FutureTask<ObjectNode> task = new FutureTask<>(() -> {
             List<MempoolEntry> payments = SyntheticPayments.make(seed * 31 + height, transactions, scriptBytes);

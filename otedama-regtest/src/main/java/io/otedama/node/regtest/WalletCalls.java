@@ -26,7 +26,7 @@ final class WalletCalls {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
     private static final int WALLET_VERSION = 169_900;
 
-    /** Blocks that are looked at for what was sent and received, from the tip down. */
+    /** The number of blocks, from the tip down, that are scanned for wallet transactions. */
     private static final int MAX_BLOCKS = 2_000;
 
     private static final int DEFAULT_COUNT = 10;
@@ -101,7 +101,7 @@ final class WalletCalls {
         if (found == null || credit + debit == 0) {
             throw new RpcError(RpcError.UNKNOWN_KEY, "Invalid or non-wallet transaction id");
         }
-        long fee = debit > 0 ? debit - found.transaction().outputValue() : 0; // known only to the one that has spent
+        long fee = debit > 0 ? debit - found.transaction().outputValue() : 0; // Only the sender knows the fee.
         ObjectNode out = Json.object();
         out.put("amount", Json.coins(credit - debit + fee));
         if (debit > 0) {
@@ -122,7 +122,10 @@ final class WalletCalls {
         return outputs.stream().mapToLong(TxOutput::value).sum();
     }
 
-    /** What spent its inputs instead; once that is in a block, the confirmations are that block's, negative. */
+    /**
+     * Adds the transactions that conflict with this one. Once a conflict is mined, the confirmations are the negative
+     * of its depth.
+     */
     private void addConflicts(ObjectNode out, FoundTransaction found) {
         ArrayNode conflicts = out.putArray("walletconflicts");
         for (FoundTransaction other : state.wallet().conflictsOf(found.transaction())) {
@@ -143,7 +146,7 @@ final class WalletCalls {
         return new OutPoint(txid, index.intValue());
     }
 
-    // ---- what was sent and received
+    // ---- transaction history
 
     private List<ObjectNode> listTransactions(RpcArguments arguments) {
         int count = arguments.integer(1, "count", DEFAULT_COUNT);
@@ -173,7 +176,10 @@ final class WalletCalls {
         return entries;
     }
 
-    /** As a sender: what others get. As a receiver: what we get. The last output first. */
+    /**
+     * Adds a transaction's history entries, last output first: the outputs to others if the wallet sent it, otherwise
+     * the outputs to the wallet.
+     */
     private void add(List<ObjectNode> entries, FoundTransaction found) {
         RegtestTransaction transaction = found.transaction();
         boolean sent = !state.wallet().spent(transaction).isEmpty();
@@ -194,9 +200,11 @@ final class WalletCalls {
         }
     }
 
-    // ---- coins that are not to be chosen
+    // ---- UTXO locks
 
-    /** All of them or none, as in Bitcoin Core. An older daemon takes whatever it is told. */
+    /**
+     * Locks or unlocks all of the outputs or none, as in Bitcoin Core. A legacy daemon accepts any outpoint unchecked.
+     */
     private boolean lockUnspent(RpcArguments arguments) {
         boolean unlock = arguments.flag(0, "unlock", false);
         JsonNode given = arguments.at(1);
@@ -225,7 +233,7 @@ final class WalletCalls {
         badParameterIf(!unlock && isLocked, invalid + "output already locked");
     }
 
-    // ---- the wallet as a whole
+    // ---- wallet information
 
     private ObjectNode describe() {
         ObjectNode out = Json.object();

@@ -20,9 +20,7 @@ final class WalletLock {
     private long unlockedUntilNs;
     private long unlockedUntilSeconds;
 
-    /**
-     * @param passphrase empty: not encrypted
-     */
+    /** @param passphrase empty for an unencrypted wallet */
     WalletLock(String passphrase, PoolClock clock) {
         this.passphrase = passphrase.getBytes(StandardCharsets.UTF_8);
         this.clock = clock;
@@ -33,13 +31,15 @@ final class WalletLock {
         return passphrase.length > 0;
     }
 
-    /** Seconds since 1970 until which keys may be used; 0 when they may not. */
+    /** Returns the Unix time in seconds until which the wallet is unlocked; 0 if it is locked. */
     long unlockedUntil() {
         return isUnlocked() ? unlockedUntilSeconds : 0;
     }
 
     /**
-     * @throws RpcError as the daemon refuses
+     * Unlocks the wallet for the given time.
+     *
+     * @throws RpcError with the daemon's error if the request is rejected
      */
     void unlock(String given, long seconds) {
         requireEncrypted("walletpassphrase");

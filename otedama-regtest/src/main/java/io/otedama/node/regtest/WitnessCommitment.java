@@ -27,12 +27,18 @@ final class WitnessCommitment {
 
     private WitnessCommitment() {}
 
-    /** The output script over these transactions (without the coinbase) and a reserved value of zeros. */
+    /**
+     * Returns the commitment output script for these transactions (without the coinbase) and an all-zero reserved
+     * value.
+     */
     static byte[] script(List<RegtestTransaction> transactions) {
         return ByteArrays.concat(PREFIX, commitment(transactions, new byte[RESERVED_BYTES]));
     }
 
-    /** Checks the block's commitment if it has one, and that nothing has witness if it has none or there is no segwit. */
+    /**
+     * Checks the block's commitment if it has one. Without a commitment or without SegWit, checks that no transaction
+     * has a witness.
+     */
     static void check(RegtestBlock block, boolean segwit) throws RejectedException {
         byte[] script = segwit ? find(block.coinbase()) : new byte[0];
         if (script.length == 0) {
@@ -49,7 +55,10 @@ final class WitnessCommitment {
                 "bad-witness-merkle-match");
     }
 
-    /** The last output that looks like a commitment, as BIP141 wants; empty without one. */
+    /**
+     * Returns the script of the last output that matches the commitment pattern, as BIP 141 specifies; empty if there
+     * is none.
+     */
     private static byte[] find(RegtestTransaction coinbase) {
         byte[] found = new byte[0];
         for (TxOutput output : coinbase.outputs()) {

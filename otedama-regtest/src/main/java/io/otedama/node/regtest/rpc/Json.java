@@ -16,7 +16,7 @@ import java.math.BigDecimal;
 
 /** JSON as this server reads and writes it: amounts are exact decimals with eight places, never floating point. */
 public final class Json {
-    /** Hex of the largest block, and room to spare; a longer request is refused unread. */
+    /** Fits the largest block in hex, with room to spare. A longer request is rejected without being parsed. */
     public static final int MAX_REQUEST_BYTES = 10 * 1024 * 1024;
 
     public static final int COIN_DECIMALS = 8;
@@ -40,15 +40,15 @@ public final class Json {
         return JsonNodeFactory.instance.arrayNode();
     }
 
-    /** Base units as coins. */
+    /** Converts base units to coins. */
     public static BigDecimal coins(long baseUnits) {
         return BigDecimal.valueOf(baseUnits, COIN_DECIMALS);
     }
 
     /**
-     * Coins as base units, from a number or a string.
+     * Converts coins, given as a number or a string, to base units.
      *
-     * @throws RpcError when it is no amount
+     * @throws RpcError if the value is not a valid amount
      */
     public static long baseUnits(JsonNode coins) {
         try {

@@ -55,16 +55,16 @@ public record RpcArguments(JsonNode values) {
                         new RpcError(RpcError.BAD_PARAMETER, name + " must be hexadecimal string (not '" + hex + "')"));
     }
 
-    /** What is decoded from hex; the error is Bitcoin Core's for something that cannot be. */
+    /** Decodes and parses a hex parameter, failing with Bitcoin Core's deserialisation error if it is malformed. */
     public <T> T decoded(int index, String name, Function<byte[], T> parser, String failure) {
         return Calls.parsed(() -> parser.apply(Hex.decode(text(index, name))))
                 .orElseThrow(() -> new RpcError(RpcError.NOT_DECODABLE, failure));
     }
 
     /**
-     * The output script of an address.
+     * Returns the output script of an address.
      *
-     * @throws RpcError with this code and message when it is none of the network
+     * @throws RpcError with this code and message if the address is not valid on the network
      */
     public static byte[] script(String address, Network network, int code, String message) {
         try {

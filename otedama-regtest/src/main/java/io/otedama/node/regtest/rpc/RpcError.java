@@ -29,14 +29,14 @@ public final class RpcError extends RuntimeException {
         this.code = code;
     }
 
-    /** A rule for parameters: the call fails with {@link #BAD_PARAMETER} when it is broken. */
+    /** Fails the call with {@link #BAD_PARAMETER} if the condition is true. */
     public static void badParameterIf(boolean broken, String message) {
         if (broken) {
             throw new RpcError(BAD_PARAMETER, message);
         }
     }
 
-    /** What a call has looked for; it fails with this code and message when there is none. */
+    /** Returns the value, or fails the call with this code and message if it is null. */
     public static <T> T found(@Nullable T value, int code, String message) {
         if (value == null) {
             throw new RpcError(code, message);

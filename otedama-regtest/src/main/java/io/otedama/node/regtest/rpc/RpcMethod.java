@@ -6,9 +6,11 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface RpcMethod {
     /**
-     * @return a JSON tree, or what Jackson writes as one: text, number, truth value, list, null
-     * @throws RpcError when the call fails
-     * @throws InterruptedException when the server closes while the call waits
+     * Executes the method.
+     *
+     * @return a JSON tree, or a value that Jackson can serialise: a string, number, boolean, list or null
+     * @throws RpcError if the call fails
+     * @throws InterruptedException if the server closes while the call is waiting
      */
     @Nullable
     Object call(RpcArguments arguments) throws InterruptedException;

@@ -18,7 +18,7 @@ public final class RpcMethods {
     /** A complete response: its HTTP status and body. */
     public record Answer(int status, JsonNode body) {}
 
-    /** Lets a method whose result is an object say something more, or less. */
+    /** Wraps a method whose result is a JSON object, so that fields can be added to or removed from it. */
     public static void change(Map<String, RpcMethod> methods, String name, Consumer<ObjectNode> change) {
         RpcMethod usual = Objects.requireNonNull(methods.get(name), name);
         methods.put(name, arguments -> {
