@@ -156,7 +156,7 @@ final class SpringSettings {
         String value = text == null ? null : PLACEHOLDERS.replacePlaceholders(text, this::placeholder);
         if (value == null
                 || value.isEmpty()
-                || value.contains("${")) { // the pool reports a placeholder that has no value
+                || value.contains("${")) { // The pool reports a placeholder that has no value.
             return value;
         }
         String variable = "_PLACEHOLDER" + variables.size();
@@ -187,7 +187,7 @@ final class SpringSettings {
                     .get(List.of(
                             origin.getLocation().getLine(), origin.getLocation().getColumn()));
             if (scalar == null) {
-                return "".equals(value) ? List.of() : value; // Spring represents [] as an empty string
+                return "".equals(value) ? List.of() : value; // Spring represents [] as an empty string.
             }
             return scalar.isPlain() && "".equals(value) ? null : scalar.getValue();
         }
