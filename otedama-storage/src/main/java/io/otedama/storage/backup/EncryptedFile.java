@@ -20,7 +20,10 @@ import javax.crypto.spec.SecretKeySpec;
  * format.
  */
 final class EncryptedFile implements JournalFile {
-    /** Small: Java encrypts a tenth as fast until it has seen some thousands of them. */
+    /**
+     * The plaintext block size. It is small because Java encrypts at a tenth of its full speed for the first few
+     * thousand blocks.
+     */
     static final int BLOCK = 1 << 13;
 
     static final int HEADER = 72;
@@ -42,8 +45,8 @@ final class EncryptedFile implements JournalFile {
     private long size;
 
     /**
-     * @param file empty, or one of these
-     * @throws IOException when it is neither, was cut off, or has another key
+     * @param file an empty file or an existing encrypted file
+     * @throws IOException if it is neither, is truncated, or was encrypted with another key
      */
     EncryptedFile(String name, JournalFile file, SecretKeySpec master) throws IOException {
         this.name = name;
@@ -67,7 +70,7 @@ final class EncryptedFile implements JournalFile {
         key = new SecretKeySpec(derive(master, "file", header(file)), "AES");
         cipher = Calls.withoutCheckedException(
                 () -> Cipher.getInstance("AES/GCM/NoPadding"), "AES-GCM is not available in this Java runtime");
-        load(size / BLOCK); // the last one proves that nothing was cut off
+        load(size / BLOCK); // Decrypting the last block proves that the file is not truncated.
     }
 
     private ByteBuffer newHeader(SecretKeySpec master) {
@@ -102,7 +105,7 @@ final class EncryptedFile implements JournalFile {
         return HEADER + block * BLOCK_ON_DISK;
     }
 
-    /** What a block has, of which only the last is not full. */
+    /** Returns the plaintext length of a block; only the last one is not full. */
     private int lengthOf(long block) {
         return (int) Math.min(BLOCK, size - block * BLOCK);
     }
@@ -132,7 +135,10 @@ final class EncryptedFile implements JournalFile {
         number = wanted;
     }
 
-    /** Each time under another nonce: two texts under one would give both away. */
+    /**
+     * Encrypts and writes the buffered block if it has changed. Each write uses a new nonce, because reusing one would
+     * expose both plaintexts.
+     */
     private void save() throws IOException {
         if (!changed) {
             return;
@@ -162,7 +168,7 @@ final class EncryptedFile implements JournalFile {
             changed = true;
             if (at + count == BLOCK) {
                 save();
-                number++; // begins empty
+                number++; // The next block starts empty.
                 changed = true;
             }
         }

@@ -45,8 +45,8 @@ public final class ChronicleSessionStore implements SessionStore {
     private final int maxWorkers;
 
     /**
-     * Recovery wants the map for itself. Its lock, {@code (file).open}, is not empty while the map is open: one that is found so was left
-     * by a killed process.
+     * The file's lock, since recovery needs exclusive access. The lock file, {@code (file).open}, is non-empty while
+     * the map is open, so finding it non-empty means that a process was killed.
      */
     private final SessionFile file;
 
@@ -60,7 +60,7 @@ public final class ChronicleSessionStore implements SessionStore {
         this.size = (int) map.longSize();
     }
 
-    /** Opens with room for {@link SessionStore#DEFAULT_MAX_WORKERS}. */
+    /** Opens the store with a capacity of {@link SessionStore#DEFAULT_MAX_WORKERS}. */
     public static ChronicleSessionStore open(Path file) {
         return open(file, DEFAULT_MAX_WORKERS);
     }
@@ -75,7 +75,7 @@ public final class ChronicleSessionStore implements SessionStore {
      */
     public static ChronicleSessionStore open(Path file, int maxWorkers) {
         ChronicleFlags.require();
-        // its announcer prints at start; a setting of the operator stays
+        // Suppress Chronicle's startup banner, unless the operator has set the property.
         System.getProperties().putIfAbsent("chronicle.announcer.disable", "true");
         try {
             return SessionFile.open(
@@ -94,7 +94,7 @@ public final class ChronicleSessionStore implements SessionStore {
                 .averageKeySize(AVERAGE_NAME_BYTES)
                 .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
                 .maxBloatFactor(BLOAT)
-                .checksumEntries(false); // a torn value would cost the copy that is whole
+                .checksumEntries(false); // With checksums, a torn write would also lose the value's intact copy.
         boolean unclean = Files.exists(path) && file.lock().size() > 0;
         file.lock().write(ByteBuffer.wrap(new byte[] {1}), 0);
         try {
@@ -104,7 +104,7 @@ public final class ChronicleSessionStore implements SessionStore {
                     : builder.createPersistedTo(path.toFile());
         } catch (IOException | RuntimeException e) {
             if (!Files.exists(path)) {
-                throw e; // nothing was there to be damaged: the directory is at fault
+                throw e; // There was no file to be damaged, so the directory is at fault.
             }
             file.setAside(String.valueOf(e.getMessage()), e);
             return builder.createPersistedTo(path.toFile());
@@ -136,7 +136,7 @@ public final class ChronicleSessionStore implements SessionStore {
             map.put(key, copies.with(state));
         } catch (IllegalStateException e) {
             if (value == null) {
-                return false; // made for fewer workers, or for shorter names
+                return false; // The map is full: it was created for fewer workers or shorter names.
             }
             throw new SessionStoreException(file + " cannot store the worker " + worker, e);
         }
@@ -203,6 +203,8 @@ public final class ChronicleSessionStore implements SessionStore {
         private ChronicleFlags() {}
 
         /**
+         * Checks all flags.
+         *
          * @throws SessionStoreException naming the first flag that is missing
          */
         static void require() {
@@ -236,7 +238,7 @@ public final class ChronicleSessionStore implements SessionStore {
 
         private final ByteBuffer bytes;
 
-        /** Of a new worker. */
+        /** Creates the empty entry of a new worker. */
         WorkerEntry() {
             this(new byte[BYTES]);
         }
@@ -245,7 +247,7 @@ public final class ChronicleSessionStore implements SessionStore {
             this.bytes = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN);
         }
 
-        /** The generation of the newest whole copy, 0 when there is none. */
+        /** Returns the generation of the newest intact copy, or 0 if there is none. */
         private long generation() {
             return Math.max(wholeGeneration(0), wholeGeneration(1));
         }
@@ -261,19 +263,19 @@ public final class ChronicleSessionStore implements SessionStore {
             return CheckedFile.crc(bytes.slice(copy * COPY_BYTES, CRC));
         }
 
-        /** The newest state, or null when no copy is whole. */
+        /** Returns the newest state, or null if no copy is intact. */
         @Nullable
         WorkerState newest() {
             long generation = generation();
             if (generation == 0) {
                 return null;
             }
-            // it may be of a version that knew other states
+            // It may have been written by a version with different states.
             return Calls.parsed(() -> WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE))
                     .orElse(null);
         }
 
-        /** This with a newer state in place of the older one. */
+        /** Overwrites the older copy with the state and returns the entry's bytes. */
         byte[] with(WorkerState state) {
             long next = generation() + 1;
             int copy = (int) (next % 2);

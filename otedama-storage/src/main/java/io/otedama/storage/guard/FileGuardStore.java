@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * journal's lock ensures. Thread-safe.
  */
 public final class FileGuardStore implements GuardStore {
-    /** Longest file that is read. */
+    /** The maximum size of a file that is read. */
     static final long MAX_BYTES = 1L << 28;
 
     static final String FILE = "guard.bin";
@@ -80,7 +80,7 @@ public final class FileGuardStore implements GuardStore {
         return disk.list().contains(FILE) ? GuardFileFormat.decode(disk.readAll(FILE, MAX_BYTES)) : List.of();
     }
 
-    /** None when they are damaged. */
+    /** Reads the records. If the file is damaged, renames it and returns none. */
     private List<GuardRecord> recordsOrNone() throws IOException {
         try {
             return records(disk);
@@ -131,10 +131,10 @@ public final class FileGuardStore implements GuardStore {
 
     /** Encodes and decodes the guard file; the package documentation describes the format. */
     static final class GuardFileFormat {
-        /** Longest text, bytes. */
+        /** The maximum length of a string, in bytes. */
         static final int MAX_TEXT_BYTES = 1_024;
 
-        /** Four texts and one for each event, and beside each at most 32 bytes of numbers. */
+        /** Four strings plus one per event, each with at most 32 bytes of numbers. */
         private static final int MAX_RECORD_BYTES = (4 + GuardRecord.MAX_EVENTS) * (MAX_TEXT_BYTES + 32);
 
         private static final CheckedFile FILE = new CheckedFile("OTEDGARD", 1, Integer.BYTES);
@@ -142,9 +142,9 @@ public final class FileGuardStore implements GuardStore {
         private GuardFileFormat() {}
 
         /**
-         * The whole file.
+         * Encodes the whole file.
          *
-         * @throws IllegalArgumentException when a text is too long
+         * @throws IllegalArgumentException if a string is too long
          */
         static ByteBuffer encode(List<GuardRecord> records) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -182,9 +182,10 @@ public final class FileGuardStore implements GuardStore {
         }
 
         /**
-         * Reads all of it.
+         * Decodes the whole file.
          *
-         * @throws IllegalArgumentException when the bytes are no undamaged file of this format; the message says what is wrong
+         * @throws IllegalArgumentException if the bytes are damaged or not in this format; the message describes the
+         *     problem
          */
         static List<GuardRecord> decode(byte[] file) {
             ByteBuffer in = FILE.open(file);

@@ -35,11 +35,12 @@ public final class SessionFile {
     }
 
     /**
-     * Makes its directory, and lets go of the file when no store comes of it.
+     * Creates the directory, locks the file and opens a store on it. The lock is released if the store cannot be
+     * opened.
      *
-     * @param lockSuffix ends the name of the file beside it that the operating system locks
-     * @throws SessionStoreException when it is in use, or cannot be opened
-     * @throws IllegalArgumentException when {@code maxWorkers} is not positive
+     * @param lockSuffix the suffix of the sibling file that the operating system locks
+     * @throws SessionStoreException if the file is in use or cannot be opened
+     * @throws IllegalArgumentException if {@code maxWorkers} is not positive
      */
     public static <S> S open(Path path, String lockSuffix, int maxWorkers, Opener<S> store) {
         if (maxWorkers <= 0) {
@@ -60,12 +61,12 @@ public final class SessionFile {
         }
     }
 
-    /** Of the file that is locked, to keep a mark in it. */
+    /** Returns the channel of the lock file, in which a store may keep a marker. */
     public FileChannel lock() {
         return hold.channel();
     }
 
-    /** Gives a damaged file another name, says so, and returns where it is. */
+    /** Renames a damaged file, logs a warning and returns the new path. */
     public Path setAside(String why, @Nullable Exception cause) throws IOException {
         Path aside = CheckedFile.setAside(path);
         String then = "the pool starts without it: workers begin at the vardiff policy's initial difficulty";
@@ -80,7 +81,7 @@ public final class SessionFile {
         }
     }
 
-    /** Runs the store's last step, and lets go of the file whatever that throws. Harmless when repeated. */
+    /** Runs the store's final step and releases the lock, even if that step throws. Idempotent. */
     public void close(Closeable last) {
         if (!closed) {
             closed = true;

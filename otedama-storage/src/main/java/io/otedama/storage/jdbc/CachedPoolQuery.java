@@ -43,7 +43,7 @@ public final class CachedPoolQuery implements PoolQuery {
     private final Duration expiry;
     private final Ticker ticker;
 
-    /** For each other kind of question its answers, by what was asked. */
+    /** One cache for each other kind of query, keyed by the query's arguments. */
     private final Map<String, Cache<List<?>, Object>> kinds = new ConcurrentHashMap<>();
 
     public CachedPoolQuery(PoolQuery store) {
@@ -67,7 +67,7 @@ public final class CachedPoolQuery implements PoolQuery {
         return Caffeine.newBuilder().expireAfterWrite(expiry).ticker(ticker);
     }
 
-    @SuppressWarnings("unchecked") // the answers of one kind have one type
+    @SuppressWarnings("unchecked") // all results of one kind have the same type
     private <T> T kept(String kind, List<?> asked, Supplier<T> load) {
         Cache<List<?>, Object> answers = kinds.computeIfAbsent(
                 kind,

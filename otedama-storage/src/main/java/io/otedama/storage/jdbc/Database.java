@@ -21,10 +21,10 @@ interface Database extends JdbcQuery.Reader, AutoCloseable {
         }
     }
 
-    /** All of it or nothing, and nobody else writes meanwhile. */
+    /** Runs a write transaction atomically, excluding other writers. */
     void write(Change change);
 
-    /** What was committed survives a power loss from here on. */
+    /** Makes all committed transactions durable against a power loss. */
     void force();
 
     /** Opens a separate set of tables for a merge-mined coin. */

@@ -32,7 +32,7 @@ class JdbcQuery implements PoolQuery {
 
     /** Provides the read transaction for a query. */
     interface Reader {
-        /** Sees one moment. */
+        /** Runs a read transaction on one consistent snapshot. */
         <T> T read(Database.Transaction<T> transaction);
     }
 
@@ -194,7 +194,9 @@ class JdbcQuery implements PoolQuery {
     }
 
     /**
-     * @param parts each with one output, those of a payment side by side
+     * Merges single-output rows into complete payments.
+     *
+     * @param parts rows with one output each; those of one payment are adjacent
      */
     private static List<StoredPayment> whole(List<StoredPayment> parts) {
         Map<Long, List<StoredPayment>> byId = new LinkedHashMap<>();
@@ -254,7 +256,10 @@ class JdbcQuery implements PoolQuery {
         return from;
     }
 
-    /** Rows lie by time: each bucket is looked up, as those of other accounts lie between. */
+    /**
+     * Reads an account's hashrate history. Rows are ordered by time, with other accounts' rows in between, so each
+     * bucket is looked up separately.
+     */
     private static List<StoredWork> work(Sql sql, String name, long account, long fromMillis, long toMillis)
             throws SQLException {
         long last = Math.floorDiv(toMillis - 1, StoredWork.BUCKET_MILLIS);
@@ -280,7 +285,7 @@ class JdbcQuery implements PoolQuery {
         return reader.read(sql -> sql.list(question, mapper, values));
     }
 
-    /** The rows of a page, once that is a number that may be asked for. */
+    /** Validates and returns a page size. */
     private static int page(int limit) {
         if (limit < 1 || limit > MAX_PAGE) {
             throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " rows, asked for " + limit);

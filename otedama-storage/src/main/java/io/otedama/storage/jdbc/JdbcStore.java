@@ -26,7 +26,10 @@ class JdbcStore extends JdbcQuery implements QueryStore {
         return Optional.of(new JdbcStore(database.ofCoin(chain)));
     }
 
-    /** Answers that are at most {@link CachedPoolQuery#DEFAULT_EXPIRY} old; this store's own methods answer from the database. */
+    /**
+     * Returns a view whose results are at most {@link CachedPoolQuery#DEFAULT_EXPIRY} old. This store's own methods
+     * always query the database.
+     */
     @Override
     public PoolQuery query() {
         return cached;
@@ -35,7 +38,7 @@ class JdbcStore extends JdbcQuery implements QueryStore {
     @Override
     public boolean keep(byte[] state) {
         database.write(sql -> new BatchWriter(sql).keep(state));
-        database.force(); // the journal may drop what came before
+        database.force(); // The journal may now drop earlier records.
         return true;
     }
 

@@ -23,10 +23,10 @@ import org.postgresql.Driver;
  * @param schema holds the tables of one coin of one pool; lower case, like an unquoted SQL name
  */
 record PostgresAddress(String url, String schema) {
-    /** How long a call waits for the server before it fails. */
+    /** How long to wait for a connection to the server. */
     static final int CONNECT_SECONDS = 5;
 
-    /** How long an answer may take before the line counts as dead. */
+    /** How long a response may take before the connection is considered dead. */
     private static final int ANSWER_SECONDS = 60;
 
     private static final String KEY = "store";
@@ -34,22 +34,27 @@ record PostgresAddress(String url, String schema) {
     private static final String DEFAULT_SCHEMA = "otedama";
 
     /**
-     * User and password before the host, as other programs have them: up to the last @ before {@code /DATABASE?NAME=}. Else up to the
-     * first @, unless the colon is that of a port or of an IPv6 address.
+     * Matches a libpq-style user and password before the host: up to the last @ before {@code /DATABASE?NAME=}, or else
+     * up to the first @, unless the colon belongs to a port or an IPv6 address.
      */
     private static final String LOGIN = "([^:/?]*)(?::((?:(?!/[^/?]+\\?\\w+=).)*|(?!\\d+[/,]|[\\w:.%-]*])[^@]*))?@";
 
     private static final Pattern URL =
             Pattern.compile("(?i:(?:jdbc:)?postgres(?:ql)?://)(?:" + LOGIN + ")?([^/?@]+/[^/?]+(?:\\?.*)?)");
 
-    /** A percent sign that encodes nothing stands for itself. The driver takes the one before an IPv6 zone as it is. */
+    /**
+     * A percent sign that is not part of an escape sequence is literal. The one before an IPv6 zone is excluded, since
+     * the driver takes it as it is.
+     */
     private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2}|[\\w.-]+][:/,])");
 
     private static final Pattern SCHEMA = Pattern.compile("([?&])currentSchema=([^&]*)(&|$)");
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,39}");
 
     /**
-     * @throws ConfigurationException when this is no such address, with what is missing
+     * Parses a database URL.
+     *
+     * @throws ConfigurationException if it is invalid, with the expected format
      */
     static PostgresAddress parse(String text) {
         Matcher url = URL.matcher(LONE_PERCENT.matcher(text).replaceAll("%25"));
@@ -86,12 +91,15 @@ record PostgresAddress(String url, String schema) {
                         + value.replace("+", "%2B").replace("&", "%26");
     }
 
-    /** Such as {@code otedama_dogecoin}. */
+    /** Returns the address of a merge-mined coin's schema, such as {@code otedama_dogecoin}. */
     PostgresAddress ofCoin(String chain) {
         return new PostgresAddress(url, schema + "_" + chain.replace('-', '_'));
     }
 
-    /** What holds for a connection. It keeps neither schema nor statements: behind PgBouncer each transaction has another session. */
+    /**
+     * Returns the connection properties. A connection keeps neither a schema nor prepared statements, because behind
+     * PgBouncer each transaction may get a different session.
+     */
     Properties session() {
         Properties session = new Properties();
         session.setProperty("prepareThreshold", "0");
@@ -99,11 +107,12 @@ record PostgresAddress(String url, String schema) {
         session.setProperty("socketTimeout", Integer.toString(ANSWER_SECONDS));
         session.setProperty("tcpKeepAlive", "true");
         session.setProperty("ApplicationName", "otedama");
-        session.setProperty("reWriteBatchedInserts", "true"); // many rows a statement: no batch has a key twice
+        // Multi-row inserts are safe because no batch has duplicate keys.
+        session.setProperty("reWriteBatchedInserts", "true");
         return session;
     }
 
-    /** A connection that commits each statement. */
+    /** Opens an auto-commit connection. */
     Connection connect() throws SQLException {
         return DriverManager.getConnection(url, session());
     }
@@ -112,14 +121,15 @@ record PostgresAddress(String url, String schema) {
         return '"' + schema + '"';
     }
 
-    /** By the classes of errors that the server knows. */
+    /** Translates an error by its SQLSTATE class. */
     StoreException explain(SQLException e) {
-        SQLException reason = e.getCause() instanceof SQLException first ? first : e; // a pool of connections hides it
+        // The connection pool wraps the original error.
+        SQLException reason = e.getCause() instanceof SQLException first ? first : e;
         String state = reason.getSQLState() == null ? "" : reason.getSQLState();
         BiFunction<String, String, StoreException> failure =
                 (problem, remedy) -> new StoreFailure(this, problem, remedy, String.valueOf(reason.getMessage()), e);
         return switch (state.length() < 2 ? "" : state.substring(0, 2)) {
-            case "", "08", "57" -> // no answer in time, none at all, or one of a server that stops or starts
+            case "", "08", "57" -> // A timeout, no connection, or a server that is stopping or starting.
                 failure.apply(
                         "cannot be reached", "check that the server is running, and the host and port in the URL");
             case "28" -> failure.apply("rejects this user's login", "check the user and password in the URL");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the same batch twice.
  */
 final class PostgresDatabase implements Database {
-    /** One that writes, the others read. */
+    /** One connection for the writer, and the rest for readers. */
     private static final int MAX_CONNECTIONS = 5;
 
     private static final String LOCK = "LOCK TABLE position IN SHARE ROW EXCLUSIVE MODE";
@@ -29,15 +29,15 @@ final class PostgresDatabase implements Database {
     private volatile @Nullable SchemaOwner owner;
 
     /**
-     * Connects when the first transaction asks for it.
+     * Creates the database without connecting; the first transaction connects.
      *
-     * @param readOnly true: makes no tables, and needs no right to write
+     * @param readOnly true to create no tables and require no write privileges
      */
     PostgresDatabase(PostgresAddress address, boolean readOnly) {
         this.address = address;
         this.schema = new PostgresSchema(address);
         this.readOnly = readOnly;
-        this.connections = new HikariDataSource(); // does nothing before it is asked for a connection
+        this.connections = new HikariDataSource(); // It does not connect until a connection is requested.
         connections.setJdbcUrl(address.url());
         connections.setPoolName("otedama-store");
         connections.setMaximumPoolSize(MAX_CONNECTIONS);
@@ -48,7 +48,10 @@ final class PostgresDatabase implements Database {
         connections.setDataSourceProperties(address.session());
     }
 
-    /** From now on every transaction fails while the tables are another journal's. */
+    /**
+     * Binds this database to a journal. From now on, every transaction fails while the tables belong to a different
+     * journal.
+     */
     void belongTo(JournalSource journal) {
         owner = new SchemaOwner(journal);
     }
@@ -63,13 +66,16 @@ final class PostgresDatabase implements Database {
         run(LOCK, change.asTransaction());
     }
 
-    /** Beside whoever writes; what was committed last may be gone after a power loss. */
+    /**
+     * Runs a change without the writer's lock and without synchronous commit, so the latest commits may be lost in a
+     * power failure.
+     */
     void replace(Change change) {
         run("SET LOCAL synchronous_commit TO off", change.asTransaction());
     }
 
     private <T> T run(String begin, Transaction<T> transaction) {
-        try (Connection connection = connections.getConnection()) { // its close takes back what was not committed
+        try (Connection connection = connections.getConnection()) { // Closing it rolls back anything uncommitted.
             Sql sql = new Sql(connection);
             if (!ready) {
                 sql.execute(searchPath());
@@ -86,7 +92,7 @@ final class PostgresDatabase implements Database {
             connection.commit();
             return result;
         } catch (SQLException e) {
-            ready = false; // somebody may have removed the tables
+            ready = false; // The tables may have been dropped.
             throw address.explain(e);
         }
     }
@@ -103,7 +109,7 @@ final class PostgresDatabase implements Database {
         }
     }
 
-    /** Fails as {@link #write} would, and leaves nothing behind. */
+    /** Checks write access: fails as {@link #write} would, and leaves no changes behind. */
     void tryToWrite() {
         attempt(sql -> {
             schema.prepare(sql);
@@ -112,7 +118,7 @@ final class PostgresDatabase implements Database {
         });
     }
 
-    /** Takes back whatever it has done. */
+    /** Runs a transaction and rolls it back. */
     <T> T attempt(Transaction<T> transaction) {
         try (Connection connection = connections.getConnection()) {
             Sql sql = new Sql(connection);
@@ -123,7 +129,7 @@ final class PostgresDatabase implements Database {
         }
     }
 
-    /** The server writes what it commits to its disk, unless its owner wants it otherwise. */
+    /** Does nothing: the server makes commits durable, unless it is configured otherwise. */
     @Override
     public void force() {}
 
@@ -147,7 +153,10 @@ final class PostgresDatabase implements Database {
         private volatile @Nullable Oldest oldest;
 
         private record Oldest(long sequence, long epochMillis) {
-            /** A journal that has dropped its first records began at some time before those that it has. */
+            /**
+             * Returns whether the journal could have started at this time. If it has dropped its first records, it
+             * started no later than its oldest remaining one.
+             */
             boolean fits(long beganMillis) {
                 return sequence == 1 ? beganMillis == epochMillis : beganMillis <= epochMillis;
             }
@@ -158,7 +167,9 @@ final class PostgresDatabase implements Database {
         }
 
         /**
-         * @throws StoreFailure when another journal has filled the tables
+         * Checks that the tables belong to this journal.
+         *
+         * @throws StoreFailure if another journal has filled them
          */
         void require(Sql sql) throws SQLException {
             Optional<Long> began = sql.first(
@@ -177,7 +188,7 @@ final class PostgresDatabase implements Database {
             }
         }
 
-        /** Null while the journal is empty. */
+        /** Returns the journal's oldest record, or null while it is empty. */
         private @Nullable Oldest oldest() {
             if (oldest == null) {
                 try (JournalCursor records = journal.readFrom(journal.firstSequence())) {

@@ -10,7 +10,7 @@ import java.util.List;
  * transaction.
  */
 final class PostgresSchema {
-    /** In the order of their numbers, which are those of SQLite's. A script that was ever released is never edited. */
+    /** The script numbers in ascending order, matching SQLite's. A released script is never edited. */
     private static final List<Integer> NUMBERS = List.of(6, 7);
 
     private static final List<String> SCRIPTS =
@@ -27,9 +27,9 @@ final class PostgresSchema {
     }
 
     /**
-     * Makes what is missing.
+     * Creates or migrates the tables if necessary.
      *
-     * @throws StoreException for tables of a newer version, or of another program
+     * @throws StoreException if they belong to a newer version or another program
      */
     void prepare(Sql sql) throws SQLException {
         if (isBehind(sql)) {
@@ -38,9 +38,9 @@ final class PostgresSchema {
     }
 
     /**
-     * Makes nothing.
+     * Checks the tables without changing them.
      *
-     * @throws StoreException also for tables that are missing, or of an older version
+     * @throws StoreException as for {@link #prepare}, and also if they are missing or of an older version
      */
     void requireReadable(Sql sql) throws SQLException {
         if (isBehind(sql)) {
@@ -59,11 +59,11 @@ final class PostgresSchema {
         return version < newest;
     }
 
-    /** Zero without tables. */
+    /** Returns the schema version, or 0 if there are no tables. */
     private int version(Sql sql) throws SQLException {
         if (sql.number("SELECT count(*) FROM pg_namespace WHERE nspname = '" + address.schema()
                         + "' AND NOT has_schema_privilege(oid, 'USAGE')")
-                > 0) { // else it would seem to be empty
+                > 0) { // Without this check, the schema would appear to be empty.
             throw new StoreException(
                     address + " is not accessible to this user: its owner must run GRANT USAGE ON SCHEMA "
                             + address.quotedSchema() + " TO that user, and GRANT SELECT ON ALL TABLES IN it");
@@ -83,10 +83,11 @@ final class PostgresSchema {
     private void migrate(Sql sql) throws SQLException {
         String schema = address.quotedSchema();
         sql.execute("SELECT pg_advisory_xact_lock(hashtext('" + address.schema() + "'))");
-        if (sql.number("SELECT count(to_regnamespace('" + schema + "'))") == 0) { // only then a right is needed
+        // Check first, so that the CREATE privilege is needed only if the schema is missing.
+        if (sql.number("SELECT count(to_regnamespace('" + schema + "'))") == 0) {
             sql.execute("CREATE SCHEMA " + schema);
         }
-        int version = version(sql); // another process may have been quicker
+        int version = version(sql); // Another process may have migrated it in the meantime.
         if (version == 0) {
             sql.execute("CREATE TABLE schema_version (number INTEGER NOT NULL)");
             sql.execute("INSERT INTO schema_version VALUES (0)");

@@ -37,7 +37,9 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
     private final PostgresAddress address;
     private final PostgresDatabase database;
 
-    /** Hears when a pool has left a report; null before that is first waited for, and after a failure. */
+    /**
+     * The {@code LISTEN} connection that is notified of new reports; null until the first wait, and after a failure.
+     */
     private @Nullable Connection news;
 
     private PostgresStore(PostgresAddress address, PostgresDatabase database) {
@@ -128,14 +130,15 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
     @Override
     public void report(String name, byte[] content) {
         database.replace(sql -> {
-            long number = System.currentTimeMillis(); // also larger when the table was made anew
+            // A timestamp keeps the number increasing even if the table was recreated.
+            long number = System.currentTimeMillis();
             sql.update(
                     "INSERT INTO report (name, number, content) VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE SET"
                             + " number = greatest(excluded.number, report.number + 1), content = excluded.content",
                     name,
                     number,
                     content);
-            sql.execute("NOTIFY " + address.quotedSchema()); // all who listen hear it at the commit
+            sql.execute("NOTIFY " + address.quotedSchema()); // All listeners are notified on commit.
         });
     }
 
@@ -160,7 +163,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
             Connection open = news == null ? listen() : news;
             int millis = Math.toIntExact(most.toMillis());
             if (open.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
-                new Sql(open).execute("SELECT 1"); // a line that is dead says nothing either
+                new Sql(open).execute("SELECT 1"); // A dead connection delivers no notifications either, so test it.
             }
         } catch (SQLException e) {
             LOG.debug("{}: LISTEN is unavailable, polling for reports instead", address, e);
@@ -190,7 +193,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
         super.close();
     }
 
-    /** Its schema and server, without a password. */
+    /** Returns the schema and server, without the password. */
     @Override
     public String toString() {
         return address.toString();

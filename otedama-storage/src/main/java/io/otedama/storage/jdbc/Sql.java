@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A small JDBC helper that runs statements on one SQLite or PostgreSQL connection. The caller manages transactions.
  */
 final class Sql {
-    /** In one question. */
+    /** The maximum number of keys in one query. */
     private static final int MAX_KEYS = 500;
 
     private final Connection connection;
@@ -60,7 +60,7 @@ final class Sql {
         }
     }
 
-    /** One statement for many rows, which are sent together. */
+    /** Executes one statement for many rows as a JDBC batch. */
     <T> void batch(String sql, Collection<T> rows, RowWriter<T> writer) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (T row : rows) {
@@ -85,16 +85,16 @@ final class Sql {
         return list(sql, mapper, values).stream().findFirst();
     }
 
-    /** Of a question that always has one row with one number. */
+    /** Runs a query that always returns one row with one integer. */
     int number(String sql) throws SQLException {
         return list(sql, row -> row.getInt(1)).get(0);
     }
 
     /**
-     * Rows for many keys by few questions: the database may be on another machine.
+     * Fetches the rows for many keys in few queries, since the database may be on another host.
      *
-     * @param question ends before the list of keys, with {@code IN}
-     * @param before its values that come before them
+     * @param question the SQL up to the key list, ending with {@code IN}
+     * @param before the parameters that precede the keys
      */
     <T> List<T> listByKeys(String question, Collection<?> keys, RowMapper<T> mapper, Object... before)
             throws SQLException {
@@ -110,8 +110,8 @@ final class Sql {
     }
 
     /**
-     * Runs a step of a schema from this package's resources, which have a folder for each database. No text in a script
-     * has a semicolon.
+     * Runs a migration script from this package's resources, which have a folder for each database. Scripts are split
+     * at semicolons, so none may have one inside a string.
      */
     void script(String name) throws SQLException {
         try (InputStream in = Sql.class.getResourceAsStream(name);

@@ -15,10 +15,10 @@ import org.sqlite.SQLiteErrorCode;
 final class SqliteConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteConnection.class);
 
-    /** One transaction spans all. */
+    /** In place of a {@code BEGIN} statement: the caller keeps one transaction open across all calls. */
     private static final String NO_TRANSACTION = "";
 
-    /** What the log beside the file shrinks to, once nobody reads what is in it. */
+    /** The size to which the write-ahead log is truncated once no reader needs its content. */
     private static final int LOG_BYTES = 64 << 20;
 
     private final Path file;
@@ -31,7 +31,7 @@ final class SqliteConnection implements AutoCloseable {
         this.begin = begin;
         SqliteStore.requireLibrary();
         SQLiteConfig config = new SQLiteConfig();
-        config.setGetGeneratedKeys(false); // else every row that is written is asked for its number
+        config.setGetGeneratedKeys(false); // Otherwise the driver queries the row ID after every insert.
         config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));
         if (begin.equals(NO_TRANSACTION)) {
             config.setReadOnly(true);
@@ -47,22 +47,22 @@ final class SqliteConnection implements AutoCloseable {
         }
     }
 
-    /** Takes the lock for writing at the begin of each transaction. */
+    /** Opens a connection that takes the write lock at the start of each transaction. */
     static SqliteConnection writer(Path file, Duration busyTimeout) {
         return new SqliteConnection(file, busyTimeout, "BEGIN IMMEDIATE");
     }
 
-    /** Sees the last commit before each of its transactions. */
+    /** Opens a connection whose transactions each see the latest commit. */
     static SqliteConnection reader(Path file, Duration busyTimeout) {
         return new SqliteConnection(file, busyTimeout, "BEGIN");
     }
 
-    /** Begins and ends no transaction by itself, and changes nothing in the file. */
+    /** Opens a read-only connection that does not begin or end transactions itself. */
     static SqliteConnection readOnly(Path file, Duration busyTimeout) {
         return new SqliteConnection(file, busyTimeout, NO_TRANSACTION);
     }
 
-    /** Runs a transaction and commits it; what fails leaves nothing. */
+    /** Runs a transaction and commits it, or rolls it back if it fails. */
     synchronized <T> T run(Database.Transaction<T> transaction) {
         try {
             if (begin.equals(NO_TRANSACTION)) {
@@ -72,8 +72,7 @@ final class SqliteConnection implements AutoCloseable {
             boolean committed = false;
             try {
                 T result = transaction.in(sql);
-                // not the driver's own commit: that begins the next transaction at once, and so keeps the lock for
-                // ever
+                // The driver's commit() would immediately begin the next transaction, and so hold the lock forever.
                 sql.execute("COMMIT");
                 committed = true;
                 return result;
@@ -92,7 +91,10 @@ final class SqliteConnection implements AutoCloseable {
         run(change.asTransaction());
     }
 
-    /** What was committed survives a power loss from here on: it is moved from the log of changes to the file. */
+    /**
+     * Makes committed transactions durable against a power loss, by checkpointing the write-ahead log into the database
+     * file.
+     */
     synchronized void force() {
         try {
             sql.execute("PRAGMA wal_checkpoint");
@@ -101,7 +103,10 @@ final class SqliteConnection implements AutoCloseable {
         }
     }
 
-    /** True when a transaction failed by more than another program's lock or a full disk: another connection may do better. */
+    /**
+     * Returns whether a transaction has failed for a reason other than a lock conflict or a full disk, so that
+     * reconnecting may help.
+     */
     boolean hasFailed() {
         return failed;
     }
@@ -113,7 +118,7 @@ final class SqliteConnection implements AutoCloseable {
         };
     }
 
-    /** The kind of failure, without the details of extended codes. */
+    /** Returns the primary result code, without the extended bits. */
     private static SQLiteErrorCode code(SQLException e) {
         return SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xff);
     }
@@ -127,7 +132,7 @@ final class SqliteConnection implements AutoCloseable {
     }
 
     private static StoreException explain(Path file, SQLException e) {
-        Throwable cause = e.getCause(); // the driver's own says why its native library could not be used
+        Throwable cause = e.getCause(); // The cause explains why the driver's native library could not be loaded.
         String detail = e.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
         BiFunction<String, String, StoreException> failure =
                 (problem, remedy) -> new StoreFailure(file, problem, remedy, detail, e);

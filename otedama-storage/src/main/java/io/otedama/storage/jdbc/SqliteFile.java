@@ -43,9 +43,9 @@ final class SqliteFile implements Database {
     private boolean closed;
 
     /**
-     * Opens nothing yet.
+     * Creates the instance without opening the file.
      *
-     * @param snapshot true: what the file has when it is opened is read, and nothing is written or created
+     * @param snapshot true to read the file's content as of opening, without writing or creating anything
      */
     SqliteFile(Path file, Duration busyTimeout, boolean snapshot, SqliteSchema schema) {
         this.file = file;
@@ -54,7 +54,7 @@ final class SqliteFile implements Database {
         this.schema = schema;
     }
 
-    /** In a file beside this one: {@code store-dogecoin.db} beside {@code store.db}. */
+    /** Uses a sibling file, such as {@code store-dogecoin.db} next to {@code store.db}. */
     @Override
     public SqliteFile ofCoin(String chain) {
         return new SqliteFile(SqliteStore.fileOfCoin(file, chain), busyTimeout, snapshot, SqliteSchema.MERGED);
@@ -70,13 +70,17 @@ final class SqliteFile implements Database {
         current().writing.change(change);
     }
 
-    /** As {@link SqliteConnection#force}. */
+    /** See {@link SqliteConnection#force}. */
     @Override
     public void force() {
         current().writing.force();
     }
 
-    /** @throws StoreException when it cannot be opened, or is not a store */
+    /**
+     * Returns the open connections, opening or reopening the file if necessary.
+     *
+     * @throws StoreException if it cannot be opened or is not a store
+     */
     synchronized Connections current() {
         if (closed) {
             throw new StoreException(file + " was closed");
@@ -146,7 +150,7 @@ final class SqliteFile implements Database {
     private Connections openSnapshot() {
         SqliteConnection reading = SqliteConnection.readOnly(file, busyTimeout);
         try {
-            reading.change(sql -> sql.execute("BEGIN")); // one transaction for as long as it is open
+            reading.change(sql -> sql.execute("BEGIN")); // One transaction spans the life of the connection.
 
             reading.change(sql -> schema.makeReadable(sql, file.toString()));
             return new Connections(reading, reading, null, null);
@@ -156,7 +160,10 @@ final class SqliteFile implements Database {
         }
     }
 
-    /** Null when there is no file. Where files have no keys, none can be deleted that is open. */
+    /**
+     * Returns the file key, or null if the file does not exist. Falls back to the path on file systems without keys,
+     * where an open file cannot be deleted.
+     */
     private static @Nullable Object identity(Path file) {
         try {
             Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();

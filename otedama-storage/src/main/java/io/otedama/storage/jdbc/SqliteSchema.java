@@ -22,7 +22,7 @@ enum SqliteSchema {
 
     private static final String MERGED_ONLY = "V002__effort_of_merged_rounds.sql";
 
-    /** In the order of their numbers, from 1. A script that was ever released is never edited. */
+    /** The migration scripts in order, numbered from 1. A released script is never edited. */
     private static final List<String> SCRIPTS = List.of(
             "V001__journal_copy.sql",
             MERGED_ONLY,
@@ -32,7 +32,10 @@ enum SqliteSchema {
             "V006__payments_added_up.sql",
             "V007__statements.sql");
 
-    /** Tables of the newest schema for whoever reads an older one and may not change it, by the number with which they came. */
+    /**
+     * Temporary views and tables that present an older schema as the newest to read-only clients, each mapped to the
+     * schema version that made it unnecessary.
+     */
     private static final Map<String, Integer> AS_NOW = Map.of(
             "CREATE TEMP VIEW credit AS SELECT b.sequence AS block_sequence, c.account_id, c.owed, c.direct"
                     + " FROM main.block b CROSS JOIN main.credit c ON c.block_hash = b.hash",
@@ -52,9 +55,9 @@ enum SqliteSchema {
             7);
 
     /**
-     * True when scripts are still to be run.
+     * Returns whether migrations are pending.
      *
-     * @throws StoreException for a database of a newer version, or of another program
+     * @throws StoreException if the database belongs to a newer version or another program
      */
     boolean isBehind(Sql sql, String file) throws SQLException {
         int version = sql.number("PRAGMA user_version");
@@ -72,9 +75,9 @@ enum SqliteSchema {
     }
 
     /**
-     * Shows the tables of an older schema as those of the newest, and changes nothing in the file.
+     * Presents the tables of an older schema as those of the newest, without changing the file.
      *
-     * @throws StoreException for a database without tables that can be read here, or of another program
+     * @throws StoreException if the database has no readable tables or belongs to another program
      */
     void makeReadable(Sql sql, String file) throws SQLException {
         boolean isBehind = isBehind(sql, file);
@@ -90,12 +93,12 @@ enum SqliteSchema {
         }
     }
 
-    /** Runs what is still to be run; within a transaction. */
+    /** Runs the pending migrations. Call within a transaction. */
     void migrate(Sql sql) throws SQLException {
         migrate(sql, SCRIPTS.size());
     }
 
-    /** As the version did that knew so many scripts. */
+    /** Migrates only up to the given schema version, as an older release would. */
     void migrate(Sql sql, int newest) throws SQLException {
         int version = sql.number("PRAGMA user_version");
 

@@ -26,7 +26,10 @@ public final class SqliteStore extends JdbcStore {
 
     private static boolean loaded;
 
-    /** Why the native library was not loaded, said again each time: what the driver throws later only names a function that is not there. */
+    /**
+     * Why the native library failed to load. It is reported on every attempt, because the driver's later errors only
+     * name a missing function.
+     */
     private static @Nullable String failure;
 
     private SqliteStore(SqliteFile file) {
@@ -43,7 +46,7 @@ public final class SqliteStore extends JdbcStore {
             try {
                 SQLiteJDBCLoader.initialize();
                 loaded = true;
-            } catch (Exception | LinkageError e) { // what the loader declares
+            } catch (Exception | LinkageError e) { // The loader declares Exception.
                 failure = "the native SQLite library cannot be loaded; it is unpacked into java.io.tmpdir, "
                         + System.getProperty("java.io.tmpdir")
                         + ", which must allow execution (no noexec): start Java with -Djava.io.tmpdir=DIRECTORY ("
@@ -56,9 +59,10 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
-     * Both are optional, for applications that need no store.
+     * Checks for the SQLite driver and Caffeine, which are optional dependencies because some applications need no
+     * store.
      *
-     * @throws StoreException when the driver or the cache is not on the class path
+     * @throws StoreException if either is not on the class path
      */
     private static void requireClasses() {
         try {
@@ -114,9 +118,11 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
+     * Opens or creates a store.
+     *
      * @param file its directory must exist; the {@code -wal} and {@code -shm} files are created next to it
-     * @param busyTimeout how long a call waits for another program's lock, then fails
-     * @throws StoreException when it cannot be opened, is damaged, or belongs to a newer version or another program
+     * @param busyTimeout how long a call waits for another program's lock before it fails
+     * @throws StoreException if the file cannot be opened, is damaged, or belongs to a newer version or another program
      */
     public static SqliteStore open(Path file, Duration busyTimeout) {
         return open(file, busyTimeout, false);

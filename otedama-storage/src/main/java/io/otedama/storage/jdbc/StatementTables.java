@@ -57,7 +57,10 @@ final class StatementTables {
                 });
     }
 
-    /** The opening balance is computed backwards from the current one, so it is right even if older lines are missing. */
+    /**
+     * Reads an account's statement. The opening balance is computed backwards from the current one, so it is right even
+     * if older lines are missing.
+     */
     Optional<Statement> statement(String account, long fromMillis, long toMillis) throws SQLException {
         Optional<Long> balance =
                 sql.first("SELECT payable + paying FROM account WHERE name = ?", row -> row.getLong(1), account);
@@ -83,7 +86,7 @@ final class StatementTables {
                 account, fromMillis, toMillis, isComplete(fromMillis), balance.get() - changeSince, lines));
     }
 
-    /** Whether the store had applied records before it kept statements. */
+    /** Returns whether the store applied journal records before it started keeping statements. */
     boolean lacksEarlierLines() throws SQLException {
         return sql.number("SELECT count(*) FROM statement_start") > 0;
     }

@@ -23,7 +23,7 @@ import java.util.function.ToLongFunction;
  * than 400 days older are deleted.
  */
 final class WorkHistory {
-    /** In the place of an account: all of them together. No account has it. */
+    /** The pseudo account ID for the sum of all accounts. No real account has it. */
     static final long WHOLE_POOL = 0;
 
     private static final String CELLS = "SELECT account_id, bucket, work_hi, work_lo, shares FROM work";
@@ -46,7 +46,8 @@ final class WorkHistory {
         Optional<Long> stored = sql.first("SELECT newest_millis FROM history", row -> row.getLong(1));
         long before = stored.orElse(0L);
         long newest = newestCorroborated(before, rows);
-        if (newest > before || (stored.isEmpty() && !rows.isEmpty())) { // PostgreSQL's view joins that row
+        // PostgreSQL's view joins the history row, so it must exist.
+        if (newest > before || (stored.isEmpty() && !rows.isEmpty())) {
             age(before, newest);
         }
         List<Cell> cells = new ArrayList<>();
@@ -75,14 +76,18 @@ final class WorkHistory {
         return newest;
     }
 
-    /** @param added the buckets of this batch that come before it, which the table does not have yet */
+    /**
+     * Returns whether other work corroborates the bucket's time.
+     *
+     * @param added the preceding buckets of this batch, which are not in the table yet
+     */
     private boolean isCorroborated(long millis, NavigableSet<Long> added) throws SQLException {
         long from = StoredWork.corroboratedFrom(millis);
         long end = StoredWork.corroboratedTo(millis) + StoredWork.BUCKET_MILLIS;
         return !added.subSet(from, end).isEmpty() || firstBucket(from, end).isPresent();
     }
 
-    /** As the table counts it. */
+    /** Converts a time to the bucket number used in the table. */
     static long bucket(long millis) {
         return millis / StoredWork.BUCKET_MILLIS;
     }
@@ -92,7 +97,7 @@ final class WorkHistory {
     }
 
     /**
-     * A row of the table.
+     * Converts a table row to a {@code StoredWork}.
      *
      * @param newest the start of the newest corroborated bucket
      */
@@ -145,7 +150,10 @@ final class WorkHistory {
         return new Cell(row.getLong(1), new StoredWork("", millis(row.getLong(2)), work, row.getLong(5)));
     }
 
-    /** No database has 128-bit sums: reads what is there and writes the sum. */
+    /**
+     * Adds the cells to the table. Neither database has 128-bit sums, so this reads the existing rows and writes the
+     * totals.
+     */
     private void write(List<Cell> cells) throws SQLException {
         Map<Long, Map<Long, StoredWork>> buckets = new TreeMap<>();
         for (Cell cell : cells) {

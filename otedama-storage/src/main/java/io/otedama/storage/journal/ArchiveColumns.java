@@ -43,7 +43,7 @@ final class ArchiveColumns {
     static final int TARGETS = 9;
     static final int COUNT = 10;
 
-    /** What a block begins with: the length of each column. */
+    /** The size of the table of column lengths at the start of a block. */
     static final int LENGTHS_BYTES = Integer.BYTES * COUNT;
 
     private static final int JOB = 1;
@@ -61,14 +61,17 @@ final class ArchiveColumns {
     private static final int TARGET_BYTES = 28;
     private static final int BITS_AT = 100;
 
-    /** Length, type and format of a share, read as one number. */
+    /** The length, type and format fields of a share record, read as one {@code long}. */
     private static final long SHARE = ShareRecord.BYTES | (long) RecordType.SHARE.code() << 32 | 1L << 40;
 
     private static final int WORKERS = 1 << 16;
 
     private final Column[] columns = new Column[COUNT];
 
-    /** The target that each worker had last, 0: none. Workers whose numbers end alike share a place. */
+    /**
+     * The index of each worker's last target, or 0 if it has none. Workers whose IDs have the same low 16 bits share a
+     * slot.
+     */
     private final int[] lastTargets = new int[WORKERS];
 
     private final Map<ByteBuffer, Integer> targets = new HashMap<>();
@@ -86,13 +89,13 @@ final class ArchiveColumns {
         return worker & WORKERS - 1;
     }
 
-    /** Where in a block the columns of shares begin. */
+    /** Returns the offset in a block at which the share columns start. */
     static int sharesAt(byte[] block) {
         ByteBuffer lengths = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
         return LENGTHS_BYTES + lengths.getInt(Integer.BYTES * RUNS) + lengths.getInt(Integer.BYTES * RECORDS);
     }
 
-    /** Takes a record; true when it was a share. */
+    /** Adds a record and returns whether it was a share. */
     boolean add(ByteBuffer bytes, int at) {
         if (bytes.getLong(at) == SHARE) {
             addShare(bytes, at);
@@ -159,7 +162,7 @@ final class ArchiveColumns {
         return TARGET;
     }
 
-    /** Bytes of all columns so far, about. */
+    /** Returns the approximate size of all columns so far, in bytes. */
     int size() {
         int size = LENGTHS_BYTES;
         for (Column column : columns) {
@@ -168,7 +171,10 @@ final class ArchiveColumns {
         return size;
     }
 
-    /** Everything since the last call: the length of each column, then the columns. Begins anew. */
+    /**
+     * Returns the block of all records added since the last call (the length of each column, then the columns) and
+     * resets the columns.
+     */
     byte[] take() {
         columns[RUNS].putNumber(run);
         ByteBuffer all = ByteBuffer.allocate(size()).order(ByteOrder.LITTLE_ENDIAN);
@@ -203,8 +209,8 @@ final class ArchiveColumns {
         private long sequence;
 
         /**
-         * @param block what {@link ArchiveColumns#take} gave
-         * @param first sequence of its first record
+         * @param block a block returned by {@link ArchiveColumns#take}
+         * @param first the sequence of the block's first record
          */
         Reader(byte[] block, long first) {
             all = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
@@ -219,7 +225,7 @@ final class ArchiveColumns {
             run = Column.number(columns[RUNS]);
         }
 
-        /** Points {@code record} at the next one; the caller knows how many there are. */
+        /** Points {@code record} at the next record. The caller must not read more records than the block contains. */
         void next(RecordView record) {
             sequence++;
             if (run > 0) {
@@ -235,10 +241,10 @@ final class ArchiveColumns {
         }
 
         /**
-         * Passes over the shares before the next other record; those behind them cannot be read any more.
+         * Skips the shares up to the next non-share record. Later shares of this block can then no longer be decoded.
          *
-         * @param most as many records are left
-         * @return how many
+         * @param most the number of records left in the block
+         * @return the number of shares skipped
          */
         int passShares(int most) {
             int passed = (int) Math.min(run, most);
@@ -303,7 +309,7 @@ final class ArchiveColumns {
             length += count;
         }
 
-        /** Small numbers take the least; a negative one takes 10 bytes. */
+        /** Writes a varint. Small values take the fewest bytes; a negative value takes 10. */
         void putNumber(long value) {
             makeRoom(MAX_NUMBER_BYTES);
             long left = value;
@@ -314,7 +320,7 @@ final class ArchiveColumns {
             bytes[length++] = (byte) left;
         }
 
-        /** A number near zero, of either sign. */
+        /** Writes a zigzag-encoded varint, which is short for values near zero of either sign. */
         void putDifference(long value) {
             putNumber(value << 1 ^ value >> 63);
         }

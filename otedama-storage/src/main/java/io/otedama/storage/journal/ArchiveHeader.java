@@ -20,7 +20,7 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
     static final int BYTES = 96;
     static final int FORMAT = 1;
 
-    /** "OTEDARCH", first letter in the lowest byte. */
+    /** "OTEDARCH" in ASCII, little-endian. */
     private static final long MAGIC = 0x484352414445544fL;
 
     private static final int CRC = 92;
@@ -35,9 +35,12 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
     }
 
     /**
-     * @param name as messages have it
-     * @throws JournalDamagedException when it is not what was written; a file gets its name after all of it is on disk
-     * @throws JournalException when a newer Otedama wrote it
+     * Reads and validates the header of an archive.
+     *
+     * @param name the file name to use in messages
+     * @throws JournalDamagedException if the header is corrupt. It cannot be a torn write, because an archive gets its
+     *     final name only after it is fully on disk
+     * @throws JournalException if a newer version of Otedama wrote the file
      */
     static ArchiveHeader read(JournalFile file, String name) throws IOException {
         ByteBuffer bytes = LittleEndian.bytes(BYTES);

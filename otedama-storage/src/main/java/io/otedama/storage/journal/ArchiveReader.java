@@ -23,9 +23,7 @@ final class ArchiveReader implements RecordFile {
     private long next;
     private int left;
 
-    /**
-     * @param name as messages have it
-     */
+    /** @param name the file name to use in messages */
     ArchiveReader(JournalFile file, String name) throws IOException {
         this.file = file;
         this.name = name;
@@ -68,7 +66,7 @@ final class ArchiveReader implements RecordFile {
         ArchiveColumns.Reader now = current(true);
         try {
             now.next(record);
-        } catch (RuntimeException e) { // whatever bytes can do that nobody has written
+        } catch (RuntimeException e) { // Malformed input can cause any unchecked exception in the decoder.
             throw damaged("record " + next + " cannot be decoded: " + e);
         }
         left--;
@@ -76,7 +74,7 @@ final class ArchiveReader implements RecordFile {
         return true;
     }
 
-    /** The block that has the next record. */
+    /** Returns the reader of the block that contains the next record, loading the block if necessary. */
     private ArchiveColumns.Reader current(boolean withShares) throws IOException {
         return left == 0 || records == null ? readBlock(withShares) : records;
     }
@@ -111,7 +109,9 @@ final class ArchiveReader implements RecordFile {
     }
 
     /**
-     * @param withShares else only what comes before them is unpacked
+     * Reads, verifies and decompresses the next block.
+     *
+     * @param withShares if false, only the columns before the share columns are decompressed
      */
     private ArchiveColumns.Reader readBlock(boolean withShares) throws IOException {
         readBlockHeader();

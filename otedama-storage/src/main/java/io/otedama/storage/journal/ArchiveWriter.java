@@ -10,12 +10,15 @@ import java.util.zip.Deflater;
 
 /** Compresses the records of a journal segment into an archive, block by block. Not thread-safe. */
 final class ArchiveWriter implements AutoCloseable {
-    /** 0 CRC32C of what follows 4 | 4 packed bytes 4 | 8 bytes 4 | 12 records 4 | 16 first sequence 8 | 24 end. */
+    /**
+     * The size of a block header. Its fields, by byte offset: 0, CRC32C of the rest of the block; 4, compressed size;
+     * 8, uncompressed size; 12, record count; 16, first sequence (8 bytes).
+     */
     static final int BLOCK_HEADER_BYTES = 24;
 
     static final int MAX_BLOCK_RECORDS = 1 << 16;
 
-    /** No block is longer, whatever its header says. */
+    /** The maximum block size. A header that claims more is invalid. */
     static final int MAX_BLOCK_BYTES = 8 << 20;
 
     private static final int FIRST_BYTES = 1 << 16;
@@ -41,7 +44,7 @@ final class ArchiveWriter implements AutoCloseable {
         this.next = segment.first();
     }
 
-    /** Takes the next record. */
+    /** Appends the next record. */
     void add(ByteBuffer bytes, int at) throws IOException {
         lastMillis = record.wrap(bytes, at).epochMillis();
         firstMillis = next == segment.first() ? lastMillis : firstMillis;
@@ -80,7 +83,7 @@ final class ArchiveWriter implements AutoCloseable {
         return length;
     }
 
-    /** Ends the file and forces it to the disk. */
+    /** Writes the last block and the header, and fsyncs the file. */
     void finish() throws IOException {
         if (inBlock > 0) {
             endBlock();

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * lock.
  */
 final class DiskFailure {
-    /** Between two tries to make a new segment. */
+    /** The delay between attempts to create a new segment. */
     static final long RETRY_NANOS = 500_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskFailure.class);
@@ -27,7 +27,7 @@ final class DiskFailure {
         this.clock = clock;
     }
 
-    /** Null when there is none. Thread-safe. */
+    /** Returns a description of the current failure, or null if there is none. Thread-safe. */
     @Nullable
     String sentence() {
         return sentence;
@@ -37,7 +37,7 @@ final class DiskFailure {
         return sentence == null || clock.nanoTime() - retryAt >= 0;
     }
 
-    /** No segment could be made. */
+    /** Records that a segment could not be created, and schedules the next attempt. */
     void begins(IOException cause) {
         String found = describe(cause);
         if (sentence == null) {

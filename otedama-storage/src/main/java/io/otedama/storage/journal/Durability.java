@@ -32,7 +32,7 @@ public sealed interface Durability {
     }
 
     /**
-     * Reads {@code batch}, {@code interval:100ms}, {@code interval:2s} or {@code os}.
+     * Parses {@code batch}, {@code interval:100ms}, {@code interval:2s} or {@code os}.
      *
      * @throws ConfigurationException for anything else
      */

@@ -44,7 +44,7 @@ final class DurableMark implements Closeable {
     /** The last acknowledged and last fsynced sequence, and the salt of the last segment. */
     record Position(long acknowledged, long forced, int salt) {}
 
-    /** Null when there is none, or none that can be read. */
+    /** Reads the mark. Returns null if the file is missing or corrupt. */
     static @Nullable Position read(JournalDisk disk) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
         int length;
@@ -59,7 +59,7 @@ final class DurableMark implements Closeable {
                 : null;
     }
 
-    /** A failure only holds up those who follow from another process; it is logged once. */
+    /** Updates the mark. A failure only delays readers in other processes, so it is just logged, once. */
     void write(long acknowledged, long forced, int salt) {
         bytes.putLong(0, acknowledged).putLong(8, forced).putInt(16, salt);
         crc.reset();

@@ -144,7 +144,7 @@ public final class FileJournal implements ShareJournal {
         commit.flush(retained);
     }
 
-    /** The background thread, in interval mode. */
+    /** Fsyncs the acknowledged records. In interval mode, the background thread calls this periodically. */
     synchronized void forceKept() {
         if (!closed) {
             commit.forceKept();
@@ -185,7 +185,7 @@ public final class FileJournal implements ShareJournal {
         archiver.upTo(sequence);
     }
 
-    /** As {@link #archiveBefore}, on this thread, and waits. */
+    /** Like {@link #archiveBefore}, but runs synchronously on the calling thread. */
     void archiveNow(long before) throws IOException {
         archiver.archive(before);
     }
@@ -212,7 +212,10 @@ public final class FileJournal implements ShareJournal {
         return new SegmentCursor(disk, commit::acknowledged, chain::catalog, sequence, false);
     }
 
-    /** UP; DEGRADED while its disk has less than {@link FreeSpace#LOW_BYTES} left; DOWN with the reason while appends are refused. */
+    /**
+     * Returns DOWN with the reason while appends are rejected, DEGRADED while the disk has less than
+     * {@link FreeSpace#LOW_BYTES} free, and UP otherwise.
+     */
     @Override
     public ComponentHealth health() {
         String sentence = trouble.sentence();
@@ -257,22 +260,25 @@ public final class FileJournal implements ShareJournal {
         }
     }
 
-    /** Ends the journal's own threads and nothing else: the rest is left as a kill leaves it. */
+    /** Stops the journal's background threads and nothing else, leaving the files as a kill would. */
     void abandon() {
         archiver.close();
         if (background != null) {
-            Threads.finish(background, Long.MAX_VALUE); // an interrupt would close the file
+            // Waits instead of interrupting, because an interrupt would close the file channel.
+            Threads.finish(background, Long.MAX_VALUE);
         }
     }
 
-    /** Calls {@code force} in even distances on a thread of its own, whatever it throws. */
+    /** Runs {@code force} periodically on a dedicated thread, which keeps running even if the task throws. */
     static ScheduledExecutorService repeat(Duration window, Runnable force) {
         RepeatLog log = new RepeatLog(LoggerFactory.getLogger(FileJournal.class));
         Runnable guarded = () -> {
             try {
                 force.run();
             } catch (RuntimeException
-                    | Error e) { // without this thread a power loss could cost hours instead of moments
+                    | Error
+                            e) { // The task must survive, or a power loss could lose hours of shares instead of one
+                                 // interval.
                 log.error("force", "Journal fsync failed and will be retried shortly: " + e.getMessage(), e);
             }
         };

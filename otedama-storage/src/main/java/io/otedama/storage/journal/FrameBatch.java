@@ -11,12 +11,12 @@ import java.nio.ByteOrder;
  * followed by the <em>pending</em> frames, which were appended since the last flush.
  */
 final class FrameBatch {
-    /** More than this is not taken before a flush. */
+    /** The maximum number of bytes buffered between flushes. */
     static final int MAX_BYTES = 64 << 20;
 
     private static final int INITIAL_BYTES = 64 << 10;
 
-    /** A buffer that one large batch has blown up beyond this is given back. */
+    /** A buffer that a large batch has grown beyond this size is shrunk again once it is nearly empty. */
     private static final int IDLE_BYTES = 4 << 20;
 
     private ByteBuffer bytes = allocate(INITIAL_BYTES);
@@ -28,7 +28,7 @@ final class FrameBatch {
         return ByteBuffer.allocateDirect(capacity).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** False when there is no room for it; nothing was added. */
+    /** Appends a record. Returns false and adds nothing if the batch has no room for it. */
     boolean add(RecordView record, long sequence) {
         int length = record.length();
         int frame = FrameFormat.bytes(length);
@@ -38,7 +38,7 @@ final class FrameBatch {
         if (end + frame > bytes.capacity()) {
             resize(Math.min(MAX_BYTES, Math.max(2 * bytes.capacity(), end + frame)));
         }
-        bytes.putLong(end + frame - FrameFormat.ALIGNMENT, 0); // the padding
+        bytes.putLong(end + frame - FrameFormat.ALIGNMENT, 0); // Zeroes the padding.
         record.copyTo(bytes, end + FrameFormat.PREFIX_BYTES, sequence);
         end += frame;
         return true;
@@ -63,12 +63,18 @@ final class FrameBatch {
         return kept;
     }
 
-    /** The pending frames, completed for a segment; valid until the next call. */
+    /**
+     * Returns the pending frames, with their lag and checksum filled in for a segment. The buffer is valid until the
+     * next call.
+     */
     ByteBuffer pending(FrameFormat format, long forced) {
         return sealed(format, kept, end, forced);
     }
 
-    /** The kept frames, completed for a segment; valid until the next call. */
+    /**
+     * Returns the kept frames, with their lag and checksum filled in for a segment. The buffer is valid until the next
+     * call.
+     */
     ByteBuffer kept(FrameFormat format, long forced) {
         return sealed(format, 0, kept, forced);
     }
@@ -78,7 +84,7 @@ final class FrameBatch {
         return view.limit(to).position(from);
     }
 
-    /** The pending frames are acknowledged, but not forced. */
+    /** Turns the pending frames into kept frames: acknowledged, but not yet fsynced. */
     void keepPending() {
         kept = end;
     }
@@ -87,13 +93,13 @@ final class FrameBatch {
         end = kept;
     }
 
-    /** All is on disk. */
+    /** Discards all frames. Call once they have all been fsynced. */
     void clear() {
         kept = end;
         releaseKept();
     }
 
-    /** A force has covered the kept frames. */
+    /** Discards the kept frames. Call once they have been fsynced. */
     void releaseKept() {
         bytes.put(0, bytes, kept, end - kept);
         end -= kept;

@@ -18,14 +18,14 @@ import java.util.zip.CRC32C;
 final class FrameFormat {
     static final int NEWEST = 3;
 
-    /** Answer of {@link #check} for bytes that are no frame. */
+    /** The result of {@link #check} for bytes that are not a valid frame. */
     static final int BROKEN = 0;
 
     static final int PREFIX_BYTES = 8;
     static final int ALIGNMENT = 8;
     static final int CLOSE_BYTES = PREFIX_BYTES + RecordView.HEADER_BYTES;
 
-    /** The lag of a frame so far ahead that 32 bits do not hold it. */
+    /** The lag stored when a frame is too far ahead of the last fsync for the distance to fit in 32 bits. */
     private static final int PROVES_NOTHING = -1;
 
     private static final int LAG = 4;
@@ -39,19 +39,20 @@ final class FrameFormat {
         this.salt = salt;
     }
 
-    /** Bytes of the frame of a record. */
+    /** Returns the size of the frame for a record of the given length. */
     static int bytes(int recordLength) {
         return PREFIX_BYTES + (recordLength + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
     /**
-     * Looks for a frame.
+     * Validates the frame at an offset.
      *
-     * @param bytes little-endian
-     * @param view a duplicate of {@code bytes}, whose position and limit this call moves
-     * @param at where the frame begins
-     * @param end where what was read of the file ends
-     * @return length of the whole, valid frame; or {@link #BROKEN}; or the negative number of bytes that it takes to say
+     * @param bytes a little-endian buffer
+     * @param view a duplicate of {@code bytes}, whose position and limit this call changes
+     * @param at the offset at which the frame starts
+     * @param end the end of the data read from the file
+     * @return the length of the frame if it is complete and valid; {@link #BROKEN} if it is invalid; or the negated
+     *     number of bytes needed to decide
      */
     int check(ByteBuffer bytes, ByteBuffer view, int at, int end) {
         if (end - at < CLOSE_BYTES) {
@@ -79,21 +80,24 @@ final class FrameFormat {
         return bytes.getLong(at + SEQUENCE);
     }
 
-    /** Sequence up to which everything was forced when the frame was written; at least the frame's own for a close. */
+    /**
+     * Returns the last sequence that had been fsynced when the frame was written. For a close marker, this is at least
+     * the frame's own sequence.
+     */
     long forced(ByteBuffer bytes, int at) {
         int lag = bytes.getInt(at + LAG);
         return lag == PROVES_NOTHING ? 0 : sequence(bytes, at) - Integer.toUnsignedLong(lag);
     }
 
-    /** A frame that marks a clean close and is no record. */
+    /** Returns whether the frame is a clean-shutdown marker rather than a record. */
     boolean isClose(ByteBuffer bytes, int at) {
         return bytes.getInt(at + LAG) == 0;
     }
 
     /**
-     * Completes the frames between two offsets, whose records are there already.
+     * Fills in the lag and checksum of the frames between two offsets, whose records are already in place.
      *
-     * @param forced sequence up to which everything is forced at this moment
+     * @param forced the last sequence fsynced so far
      */
     void seal(ByteBuffer bytes, ByteBuffer view, int from, int to, long forced) {
         for (int at = from; at < to; ) {
@@ -109,7 +113,7 @@ final class FrameFormat {
         return lag < Integer.toUnsignedLong(PROVES_NOTHING) ? (int) lag : PROVES_NOTHING;
     }
 
-    /** The frame of a clean close. */
+    /** Returns the frame that marks a clean shutdown. */
     ByteBuffer close(long lastSequence) {
         ByteBuffer frame = LittleEndian.bytes(CLOSE_BYTES);
         frame.putInt(LAG, 0).putInt(LENGTH, RecordView.HEADER_BYTES).putLong(SEQUENCE, lastSequence);

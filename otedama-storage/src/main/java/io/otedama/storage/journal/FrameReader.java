@@ -38,7 +38,7 @@ final class FrameReader implements RecordFile {
         return ByteBuffer.allocateDirect(capacity).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Where frames end is known only when all before them are read. */
+    /** Skips nothing, because frame boundaries can only be found by reading from the start. */
     @Override
     public long skipTowards(long sequence) {
         return first;
@@ -54,7 +54,10 @@ final class FrameReader implements RecordFile {
         return true;
     }
 
-    /** Moves past the current frame. False when no valid frame begins there; the offset then stays at that place. */
+    /**
+     * Advances to the next frame. Returns false if no valid frame starts there, in which case the offset stays at that
+     * position.
+     */
     boolean nextFrame() throws IOException {
         at += frame;
         frame = 0;
@@ -69,7 +72,7 @@ final class FrameReader implements RecordFile {
         return found > 0;
     }
 
-    /** Makes at least this many bytes available from the current offset on; false when the file ends before. */
+    /** Buffers at least this many bytes from the current offset. Returns false if the file ends first. */
     private boolean read(int needed) throws IOException {
         blockOffset += at;
         at = 0;
@@ -84,7 +87,7 @@ final class FrameReader implements RecordFile {
         return filled >= needed;
     }
 
-    /** The next frame is read anew. */
+    /** Discards the read-ahead data, so that the next frame is read from the file again. */
     @Override
     public void forgetAhead() {
         blockOffset += at + frame;
@@ -94,7 +97,7 @@ final class FrameReader implements RecordFile {
         readAhead = FIRST_BLOCK_BYTES;
     }
 
-    /** Goes to another place of the file; {@link #nextFrame()} then looks at the frame that begins there. */
+    /** Moves to a file offset, so that {@link #nextFrame()} reads the frame that starts there. */
     void seek(long offset) {
         long inBlock = offset - blockOffset;
         frame = 0;
@@ -107,7 +110,7 @@ final class FrameReader implements RecordFile {
         }
     }
 
-    /** The 8 bytes at the current offset; 0 beyond the end of the file. */
+    /** Returns the 8 bytes at the current offset, or 0 beyond the end of the file. */
     long peek() throws IOException {
         if (filled - at < Long.BYTES && !read(Long.BYTES)) {
             return 0;
@@ -120,7 +123,7 @@ final class FrameReader implements RecordFile {
         return blockOffset + at;
     }
 
-    /** Where the current frame ends. */
+    /** Returns the file offset at which the current frame ends. */
     long endOffset() {
         return blockOffset + at + frame;
     }

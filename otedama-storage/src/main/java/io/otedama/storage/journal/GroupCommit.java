@@ -16,13 +16,16 @@ import org.slf4j.LoggerFactory;
  * <em>kept</em> frames. Later records, up to {@code lastAppended}, are <em>pending</em>: they exist only in memory
  * until the next flush.
  *
- * <p>A batch with a record that affects money ({@link #isMoney}) is fsynced in every durability mode, together with
+ * <p>A batch with a record that affects money (see {@link #isMoney}) is fsynced in every durability mode, together with
  * everything before it.
  */
 final class GroupCommit {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
 
-    /** Acknowledged frames that wait in memory for a force, whatever the mode; with more, a flush forces at once. */
+    /**
+     * The limit on acknowledged frames that wait in memory for an fsync. Above it, a flush fsyncs immediately in every
+     * durability mode.
+     */
     private static final int MAX_KEPT_BYTES = FrameBatch.MAX_BYTES / 2;
 
     private final JournalDisk disk;
@@ -48,12 +51,12 @@ final class GroupCommit {
         acknowledged = lastAppended;
     }
 
-    /** Thread-safe. */
+    /** Returns the last acknowledged sequence. Thread-safe. */
     long acknowledged() {
         return acknowledged;
     }
 
-    /** As {@code ShareJournal.append}; the length was checked. */
+    /** Implements {@code ShareJournal.append}. The caller has already validated the record's length. */
     long append(RecordView record) {
         if (chain.writer() == null) {
             resume();
@@ -66,9 +69,9 @@ final class GroupCommit {
     }
 
     /**
-     * As {@code ShareJournal.flush}.
+     * Implements {@code ShareJournal.flush}.
      *
-     * @param retained from here on no old segment may go
+     * @param retained the first sequence that the retention policy must not delete
      */
     void flush(long retained) {
         if (!batch.hasPending()) {
@@ -116,7 +119,7 @@ final class GroupCommit {
             batch.releaseKept();
         }
         chain.end();
-        boolean isEmpty = full.segment().first() == acknowledged + 1; // the next one takes its place
+        boolean isEmpty = full.segment().first() == acknowledged + 1; // The new segment replaces an empty one.
         SegmentWriter next =
                 chain.begin(acknowledged + 1, isEmpty ? full.segment().voidFrom() : 0, batch, forced);
         chain.applyRetention(retained);
@@ -128,7 +131,10 @@ final class GroupCommit {
         mark.write(acknowledged, forced, chain.catalog().last().salt());
     }
 
-    /** The pending batch never was; whoever reads the disk later will know it. */
+    /**
+     * Rolls back the pending batch, records the rollback on disk for later readers if possible, and returns the
+     * exception to throw.
+     */
     private JournalException takenBack(IOException cause) {
         long count = lastAppended - acknowledged;
         batch.dropPending();
@@ -163,7 +169,10 @@ final class GroupCommit {
         }
     }
 
-    /** The next segment after a failure: it takes over what no force has covered and takes back the rest. */
+    /**
+     * Starts the segment that follows a failure. It rewrites the acknowledged records that were not yet fsynced and
+     * voids all later ones.
+     */
     private void beginVoiding() {
         long first = forced + 1;
         try {
@@ -178,7 +187,7 @@ final class GroupCommit {
         mark.write(acknowledged, forced, chain.catalog().last().salt());
     }
 
-    /** Forces what was acknowledged and is not forced; or tries again to go on after a failure. */
+    /** Fsyncs the acknowledged records that are not yet durable or, after a failure, retries starting a new segment. */
     void forceKept() {
         SegmentWriter writer = chain.writer();
         if (writer == null) {
@@ -198,15 +207,15 @@ final class GroupCommit {
         }
     }
 
-    /** Whether everything acknowledged survives a power loss. */
+    /** Returns whether all acknowledged records would survive a power loss. */
     boolean isForced() {
         return forced >= acknowledged;
     }
 
     /**
-     * Drops what was not flushed, forces what was acknowledged and marks a clean end. Closes nothing.
+     * Drops the unflushed records, fsyncs the acknowledged ones and marks a clean shutdown. Does not close any file.
      *
-     * @throws JournalException when something acknowledged could not be forced
+     * @throws JournalException if acknowledged records could not be fsynced
      */
     void finish() {
         batch.dropPending();
@@ -243,8 +252,9 @@ final class GroupCommit {
     }
 
     /**
-     * Tells records that decide about money from those of which a power loss may cost the last ones, if the operator chose so.
-     * What follows from them is out in the world at once: a transaction, a coinbase.
+     * Returns whether a record affects money. Such a record has immediate external effects, such as a transaction or a
+     * coinbase, so it must not be lost. The most recent records of other types may be lost in a power loss if the
+     * operator chose a weaker durability mode.
      */
     private boolean isMoney(RecordView record) {
         return switch (record.type()) {

@@ -29,7 +29,7 @@ public record JournalConfig(
         checks.throwIfAny();
     }
 
-    /** Without whole hashes. */
+    /** Creates a configuration in which archives do not keep full header hashes. */
     public JournalConfig(long segmentBytes, int preallocationBytes, Durability durability, Retention retention) {
         this(segmentBytes, preallocationBytes, durability, retention, false);
     }

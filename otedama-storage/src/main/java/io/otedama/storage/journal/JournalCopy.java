@@ -80,13 +80,13 @@ public final class JournalCopy {
         copy.makeDirectory();
         for (int attempt = 1; ; attempt++) {
             try (JournalReader reader = JournalReader.open(journal)) {
-                var unused = reader.lastSequence(); // throws when the end is damaged
+                var unused = reader.lastSequence(); // Throws if the end of the journal is damaged.
                 List<JournalSegment> segments = reader.segments();
                 List<JournalSegment> unchanging = segments.subList(0, segments.size() - 1);
                 copy(last ? segments : unchanging, progress);
                 unchanging.forEach(segment -> closed.add(nameOf(segment)));
                 return;
-            } catch (NoSuchFileException e) { // archived or deleted meanwhile
+            } catch (NoSuchFileException e) { // A segment was archived or deleted during the copy.
                 if (attempt == ATTEMPTS) {
                     throw e;
                 }
@@ -116,7 +116,7 @@ public final class JournalCopy {
         return Path.of(segment.file()).getFileName().toString();
     }
 
-    /** Whether a copy has all of a file. */
+    /** Returns whether the given copy already contains the complete file. */
     private boolean isWholeIn(NioDisk other, String name) throws IOException {
         ByteBuffer expected = head(journal, name);
         try {
@@ -126,13 +126,15 @@ public final class JournalCopy {
         } catch (NoSuchFileException e) {
             return false;
         }
-        return Segment.isArchiveName(name) // of which there are thousands: the names are not listed for each
+        return Segment.isArchiveName(
+                        name) // An archive is always complete. There can be thousands, so this avoids listing the
+                              // directory for each.
                 || other.list().stream()
                         .filter(one -> Segment.isName(one) || Segment.isArchiveName(one))
                         .anyMatch(one -> Segment.firstOf(one) > Segment.firstOf(name));
     }
 
-    /** What tells a file from any other of its name. */
+    /** Returns the file's header, which distinguishes it from any other file of the same name. */
     private static ByteBuffer head(JournalDisk disk, String name) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(Segment.HEADER_BYTES);
         try (JournalFile file = disk.open(name, false)) {

@@ -11,9 +11,9 @@ public class JournalDamagedException extends JournalException {
     private final String what;
 
     /**
-     * @param segment path of the file
-     * @param offset in bytes from its beginning
-     * @param what one sentence
+     * @param segment the path of the damaged file
+     * @param offset the position of the damage, in bytes from the start of the file
+     * @param what a one-sentence description of the damage
      */
     public JournalDamagedException(String segment, long offset, String what) {
         super("journal segment " + segment + " is damaged at offset " + offset + ": " + what

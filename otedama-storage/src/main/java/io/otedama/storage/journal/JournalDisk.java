@@ -9,17 +9,22 @@ import java.util.List;
  * tests can simulate disk failures. Implementations are thread-safe.
  */
 public interface JournalDisk {
-    /** Makes the directory if it is missing. */
+    /** Creates the directory if it does not exist. */
     void makeDirectory() throws IOException;
 
-    /** Names of the files in the directory, in no order; empty when the directory does not exist. */
+    /**
+     * Returns the names of the files in the directory, in no particular order, or an empty list if the directory does
+     * not exist.
+     */
     List<String> list() throws IOException;
 
     /** Creates an empty file for reading and writing, truncating an existing one. */
     JournalFile create(String name) throws IOException;
 
     /**
-     * @throws java.nio.file.NoSuchFileException when there is none
+     * Opens an existing file.
+     *
+     * @throws java.nio.file.NoSuchFileException if the file does not exist
      */
     JournalFile open(String name, boolean writable) throws IOException;
 
@@ -44,7 +49,7 @@ public interface JournalDisk {
     /**
      * Reads a whole file.
      *
-     * @throws IllegalArgumentException when it has more than {@code most} bytes
+     * @throws IllegalArgumentException if the file is larger than {@code maxBytes}
      */
     default byte[] readAll(String name, long most) throws IOException {
         try (JournalFile file = open(name, false)) {

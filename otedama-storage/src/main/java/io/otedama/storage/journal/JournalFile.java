@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 
 /** An open file of a {@link JournalDisk}. Not thread-safe. */
 public interface JournalFile extends Closeable {
-    /** Writes all that remains in {@code bytes}. When it fails, any part may have been written. */
+    /** Writes all remaining bytes of the buffer. After a failure, any part of them may have been written. */
     void write(ByteBuffer bytes, long position) throws IOException;
 
     /**

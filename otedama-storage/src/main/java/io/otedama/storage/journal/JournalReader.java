@@ -29,7 +29,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     private boolean live;
     private long limit;
 
-    /** The furthest that a mark has said, of what may be read. A pool never takes that back. */
+    /** The highest readable sequence that the durable mark has reported as acknowledged. A pool never rolls it back. */
     private long acknowledged;
 
     private boolean hasGoneBack;
@@ -37,8 +37,10 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     private SegmentCatalog catalog;
 
     /**
-     * @throws JournalException when there is no journal in the directory, or a newer Otedama wrote it
-     * @throws JournalDamagedException when a segment's header cannot be read
+     * Opens the journal in a directory for reading.
+     *
+     * @throws JournalException if the directory contains no journal, or a newer version of Otedama wrote it
+     * @throws JournalDamagedException if a segment header is unreadable
      */
     public static JournalReader open(Path directory) {
         return open(new NioDisk(directory));
@@ -67,7 +69,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
                 return false;
             }
             if (segments.size() > 1 || segments.get(0).first() > 1) {
-                return true; // a file begins behind a record
+                return true; // A later segment is only started after a record has been written.
             }
             try (RecordFile records = RecordFile.open(disk, segments.get(0))) {
                 return records.next();
@@ -102,7 +104,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
                 torn = tail.tornBytes() == 0 ? null : new TornTail(file, tail.endOffset(), tail.tornBytes());
             } catch (JournalDamagedException e) {
                 found = e;
-                limit = Long.MAX_VALUE - 1; // a cursor reads up to the place and says so there
+                limit = Long.MAX_VALUE - 1; // Lets a cursor read up to the damage and report it there.
             }
         }
         acknowledged = markAtOpen == null ? 0 : Math.min(limit, markAtOpen.acknowledged());
@@ -119,7 +121,10 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         }
     }
 
-    /** What may be read now. A mark that was there before says nothing unless a pool runs. */
+    /**
+     * Refreshes and returns the last readable sequence. A mark that is unchanged since this reader was opened is
+     * ignored unless a pool is running.
+     */
     private synchronized long follow() {
         try {
             DurableMark.Position mark = damage == null ? DurableMark.read(disk) : null;
@@ -146,7 +151,10 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return catalog;
     }
 
-    /** The first sequence still held; a running pool may have deleted some since this reader was opened. */
+    /**
+     * Returns the first sequence still in the journal. A running pool may have deleted records since this reader was
+     * opened.
+     */
     @Override
     public synchronized long firstSequence() {
         try {
@@ -166,9 +174,9 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     }
 
     /**
-     * The last sequence that may be read now; one before the first when there is none.
+     * Returns the last sequence that can be read now, or the first sequence minus one if the journal is empty.
      *
-     * @throws JournalDamagedException when the end of the journal cannot be read
+     * @throws JournalDamagedException if the end of the journal is unreadable
      */
     public long lastSequence() {
         if (damage != null) {
@@ -178,10 +186,10 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     }
 
     /**
-     * A cursor that gives {@code sequence} first and follows a running pool. It throws {@link JournalDamagedException} at a
-     * place that cannot be read.
+     * Returns a cursor that starts at {@code sequence} and follows a running pool. The cursor throws
+     * {@link JournalDamagedException} when it reaches unreadable data.
      *
-     * @throws JournalException when the journal does not hold that sequence
+     * @throws JournalException if the journal does not contain that sequence
      */
     @Override
     public JournalCursor readFrom(long sequence) {
@@ -193,12 +201,15 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return new SegmentCursor(disk, this::follow, this::current, sequence, false);
     }
 
-    /** Whether a pool is writing to the journal, as of this reader's last check. */
+    /** Returns whether a pool is writing to the journal, as of this reader's last check. */
     public synchronized boolean isLive() {
         return live;
     }
 
-    /** Returns the incomplete batch at the end, if any. Always empty while a pool is running, when one is normal. */
+    /**
+     * Returns the incomplete batch at the end of the journal, if any. Always empty while a pool is running, since an
+     * incomplete batch is normal then.
+     */
     public Optional<TornTail> tornTail() {
         return Optional.ofNullable(tornTail);
     }
@@ -234,7 +245,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         }
     }
 
-    /** The segment, or the archive that it has become since this reader looked. */
+    /** Returns the segment, or its archive if it has been archived since the catalog was read. */
     private Segment present(Segment segment) throws IOException {
         try {
             disk.open(segment.name(), false).close();
@@ -286,9 +297,9 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return found;
     }
 
-    /** Nothing is held open; cursors are closed by whoever opened them. */
+    /** Does nothing, because the reader holds no open files. Callers must close the cursors that they open. */
     @Override
     public void close() {
-        // each cursor owns its file
+        // Each cursor owns its file.
     }
 }

@@ -64,7 +64,10 @@ final class JournalRecovery {
         return new Recovered(chain, last, mark);
     }
 
-    /** After a kill, what can be read may still be in memory only: it is forced before anybody relies on it. */
+    /**
+     * Reopens the last segment for appending. After a kill, readable data may exist only in the page cache, so it is
+     * fsynced before anything relies on it.
+     */
     private SegmentWriter reopen(Segment segment, SegmentTail tail) throws IOException {
         JournalFile file = disk.open(segment.name(), true);
         try {
@@ -86,7 +89,10 @@ final class JournalRecovery {
         }
     }
 
-    /** What a kill has left: files that were never whole, and segments whose archive is. */
+    /**
+     * Deletes the files that a kill left behind: incomplete temporary files, and segments that already have a complete
+     * archive.
+     */
     private void deleteLeftovers() throws IOException {
         Set<String> names = new HashSet<>(disk.list());
         for (String name : names) {

@@ -31,7 +31,7 @@ public class NioDisk implements JournalDisk {
 
     private final Path directory;
 
-    /** Identity of the directory that was locked; null before, and where directories have none. */
+    /** The file key of the locked directory. Null before locking, and on file systems without file keys. */
     private volatile @Nullable Object locked;
 
     public NioDisk(Path directory) {
@@ -86,7 +86,7 @@ public class NioDisk implements JournalDisk {
                 view.setOwner(old.owner());
                 view.setGroup(old.group());
             } catch (FileSystemException e) {
-                // only the administrator may give files away
+                // Only root may change a file's owner.
             }
             view.setPermissions(old.permissions());
         }
@@ -115,7 +115,7 @@ public class NioDisk implements JournalDisk {
     @Override
     public void makeDirectory() throws IOException {
         if (Files.isDirectory(directory)) {
-            return; // older Java 17 makes none where a link to one is
+            return; // Early Java 17 releases fail in createDirectories if the path is a symlink to a directory.
         }
         List<Path> changed = changedBy(directory);
         Files.createDirectories(directory);
@@ -124,7 +124,7 @@ public class NioDisk implements JournalDisk {
         }
     }
 
-    /** The directories that get a name when this one is made. */
+    /** Returns the parent directories that gain an entry when the missing directory is created. */
     static List<Path> changedBy(Path missing) {
         List<Path> changed = new ArrayList<>();
         Path made = missing;
@@ -188,7 +188,10 @@ public class NioDisk implements JournalDisk {
         }
     }
 
-    /** A channel closes when its thread is interrupted inside an operation; before one, the interrupt waits. */
+    /**
+     * Restores the interrupt flag. An interrupt during an operation closes the channel, so a pending one is cleared
+     * first and restored afterwards.
+     */
     private static void restore(boolean interrupted) {
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -238,7 +241,10 @@ public class NioDisk implements JournalDisk {
         return HeldFile.isHeld(directory.resolve(LOCK));
     }
 
-    /** The other process that writes here, where the system tells this user; empty else. */
+    /**
+     * Returns the other process that holds the write lock; empty if there is none or the operating system does not
+     * reveal it to this user.
+     */
     Optional<ProcessHandle> holder() throws IOException {
         return HeldFile.holder(directory.resolve(LOCK));
     }

@@ -9,9 +9,9 @@ import java.nio.file.NoSuchFileException;
 /** Reads the records of one journal file, segment or archive, in order. Not thread-safe. */
 interface RecordFile extends Closeable {
     /**
-     * Opens the file of a segment, or its archive when it has become one meanwhile.
+     * Opens a segment's file, or its archive if it has been archived in the meantime.
      *
-     * @throws java.nio.file.NoSuchFileException when neither is there
+     * @throws java.nio.file.NoSuchFileException if neither exists
      */
     static RecordFile open(JournalDisk disk, Segment segment) throws IOException {
         if (!segment.isArchive()) {
@@ -26,32 +26,33 @@ interface RecordFile extends Closeable {
     }
 
     /**
-     * Goes towards a record without reading more than it must.
+     * Skips as close to a record as possible without decoding the records before it.
      *
-     * @return sequence of the record that comes next: this one or an earlier one
+     * @return the sequence of the next record, which is the requested one or an earlier one
      */
     long skipTowards(long sequence) throws IOException;
 
     /**
-     * Passes over shares that come next, if that is quicker than to read them. Whoever begins with it reads no share any more.
+     * Skips the upcoming shares if that is faster than reading them. After the first call, the caller must not read any
+     * more shares.
      *
-     * @return how many
+     * @return the number of shares skipped
      */
     default long passShares() throws IOException {
         return 0;
     }
 
-    /** Moves to the next record; false when there is none, or none that can be read. */
+    /** Advances to the next record. Returns false if there is none or it is unreadable. */
     boolean next() throws IOException;
 
     long sequence();
 
-    /** The current one; valid until the next move. */
+    /** Returns the current record, which is valid until the reader advances. */
     RecordView record();
 
-    /** Where the current record begins, or what it is packed in, from the beginning of the file. */
+    /** Returns the file offset of the current record's frame, or of the archive block that contains it. */
     long offset();
 
-    /** What was read ahead may have changed on disk since; an archive never does. */
+    /** Discards read-ahead data, which may have changed on disk. Archives are immutable and need not do anything. */
     default void forgetAhead() {}
 }

@@ -22,9 +22,9 @@ final class RestoreMarker {
     }
 
     /**
-     * Returns the marked sequence; 0 without a marker.
+     * Returns the sequence stored in the marker, or 0 if there is no marker.
      *
-     * @param lastSequence the journal's last record, which an empty marker stands for
+     * @param lastSequence the journal's last record, which is used if the marker is empty
      */
     static long read(JournalDisk disk, long lastSequence) throws IOException {
         if (!disk.list().contains(FILE)) {
@@ -39,7 +39,7 @@ final class RestoreMarker {
         }
     }
 
-    /** Like {@link #read}, and stores the result, so that it stays the same as the journal grows. */
+    /** Like {@link #read}, but also stores the result, so that it does not change as the journal grows. */
     static long pin(JournalDisk disk, long lastSequence) throws IOException {
         long marked = read(disk, lastSequence);
         if (marked != read(disk, Long.MAX_VALUE)) {

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param age a segment is also kept while its last record may be younger than this
  */
 public record Retention(int newerSegments, Duration age) {
-    /** Nothing is ever deleted. */
+    /** Keeps all segments forever. */
     public static final Retention KEEP_ALL = new Retention(Integer.MAX_VALUE, Duration.ZERO);
 
     public Retention {

@@ -23,7 +23,7 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
     static final String UNFINISHED = ".new";
     static final int HEADER_BYTES = 64;
 
-    /** "OTEDJRNL", first letter in the lowest byte. */
+    /** "OTEDJRNL" in ASCII, little-endian. */
     private static final long MAGIC = 0x4c4e524a4445544fL;
 
     private static final int VERSION_AT = 8;
@@ -32,7 +32,7 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
     private static final int ARCHIVE = 0;
     private static final int DIGITS = 20;
 
-    /** Of which only the name is known. */
+    /** Returns a placeholder for an archive whose header has not been read, so that only its name is known. */
     static Segment archive(long first) {
         return archive(first, 0, 0, false);
     }
@@ -41,7 +41,10 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
         return new Segment(ARCHIVE, 0, first, voidFrom, createdMillis, cutsHashes);
     }
 
-    /** Its first bytes; drawn in this package's description. The same in every format version. */
+    /**
+     * Encodes the segment header, whose layout is described in the package documentation and is the same in every
+     * format version.
+     */
     ByteBuffer header() {
         ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES);
         bytes.putLong(MAGIC).putInt(version).putInt(salt);
@@ -53,8 +56,9 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
     /**
      * Reads the header of the file called {@code name}.
      *
-     * @throws JournalDamagedException when it is not what was written; a file gets its name after its header is on disk
-     * @throws JournalException when a newer Otedama wrote it
+     * @throws JournalDamagedException if the header is corrupt. It cannot be a torn write, because a segment gets its
+     *     final name only after its header is on disk
+     * @throws JournalException if a newer version of Otedama wrote the file
      */
     static Segment read(JournalDisk disk, String name) throws IOException {
         ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES);
@@ -85,7 +89,10 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
         return segment;
     }
 
-    /** With all that its header says: of an archive a catalog knows the name alone. */
+    /**
+     * Returns this segment with all header fields filled in. For an archive this reads the file, because the catalog
+     * knows only its name.
+     */
     Segment withHeader(JournalDisk disk) throws IOException {
         if (!isArchive()) {
             return this;
@@ -126,7 +133,7 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
                 && name.chars().limit(DIGITS).allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** The first sequence that a file's name says. */
+    /** Parses the first sequence from a file name. */
     static long firstOf(String name) {
         return Long.parseLong(name.substring(0, DIGITS));
     }

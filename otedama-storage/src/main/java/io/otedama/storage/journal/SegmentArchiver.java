@@ -52,7 +52,7 @@ final class SegmentArchiver implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Everything before that sequence may be archived. Thread-safe; returns at once. */
+    /** Allows all segments before the sequence to be archived in the background. Thread-safe; returns immediately. */
     synchronized void upTo(long sequence) {
         before = sequence;
         if (thread == null && !stopped) {
@@ -61,16 +61,16 @@ final class SegmentArchiver implements AutoCloseable {
         }
     }
 
-    /** As {@link #archive}; what fails is for the next round. */
+    /** Runs {@link #archive} and logs any failure, which is retried on the next run. */
     void round(long sequence) {
         try {
             archive(sequence);
-        } catch (IOException | RuntimeException | Error e) { // any would end the thread
+        } catch (IOException | RuntimeException | Error e) { // Any uncaught throwable would cancel the scheduled task.
             repeats.warn("archive", "Failed to archive an old journal segment; will retry later: " + e.getMessage());
         }
     }
 
-    /** Archives every closed segment before a sequence. One thread. */
+    /** Archives every closed segment before a sequence. Call from one thread only. */
     void archive(long sequence) throws IOException {
         for (Segment segment = next(sequence); segment != null; segment = next(sequence)) {
             String unfinished = Segment.archive(segment.first()).name() + Segment.UNFINISHED;
@@ -83,7 +83,7 @@ final class SegmentArchiver implements AutoCloseable {
                 unreadable.add(segment);
                 disk.delete(unfinished);
             } catch (IOException e) {
-                disk.delete(unfinished); // it may be what fills the disk
+                disk.delete(unfinished); // The temporary file may be what filled the disk.
                 throw e;
             }
         }
@@ -95,7 +95,7 @@ final class SegmentArchiver implements AutoCloseable {
         }
     }
 
-    /** False when it was stopped, or the segment was deleted meanwhile. */
+    /** Archives one segment. Returns false if the archiver was stopped or the segment was deleted in the meantime. */
     private boolean archive(Segment segment, String unfinished) throws IOException {
         long last;
         boolean cuts;
@@ -126,7 +126,10 @@ final class SegmentArchiver implements AutoCloseable {
         void accept(long sequence) throws IOException;
     }
 
-    /** Puts each record into {@link #record} as its archive has it, until it is stopped. */
+    /**
+     * Copies each record into {@link #record} in the form that the archive stores, and calls the step. Returns early if
+     * the archiver is stopped.
+     */
     private void forEach(Segment segment, Segment kept, long last, Step step) throws IOException {
         BackgroundPause courtesy = new BackgroundPause();
         record = LittleEndian.bytes(RecordView.MAX_BYTES);
@@ -162,7 +165,7 @@ final class SegmentArchiver implements AutoCloseable {
         }
     }
 
-    /** Ends the thread within moments; what it was writing begins anew at the next start. */
+    /** Stops the background thread promptly. A partly written archive is started again after the next restart. */
     @Override
     public void close() {
         ScheduledExecutorService running;

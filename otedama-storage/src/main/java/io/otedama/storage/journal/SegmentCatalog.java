@@ -22,8 +22,9 @@ record SegmentCatalog(List<Segment> segments) {
     }
 
     /**
-     * Reads the headers of segments, and of archives the names; again when a file was deleted meanwhile, or when the names that the
-     * disk gave lack a segment: it may give neither of the two while one becomes an archive.
+     * Reads the segment headers and the archive names. Retries if a file is deleted during the read, or if a second
+     * listing shows a segment that the first one missed: while a segment is being archived, a listing may contain
+     * neither of its two files.
      */
     static SegmentCatalog read(JournalDisk disk) throws IOException {
         for (int attempt = 1; ; attempt++) {
@@ -71,15 +72,15 @@ record SegmentCatalog(List<Segment> segments) {
         return segments.get(segments.size() - 1);
     }
 
-    /** 1 when there is none. */
+    /** Returns the first sequence of the oldest segment, or 1 if the catalog is empty. */
     long firstSequence() {
         return segments.isEmpty() ? 1 : segments.get(0).first();
     }
 
     /**
-     * The segment that holds or will hold a sequence.
+     * Returns the segment that contains or will contain a sequence.
      *
-     * @throws JournalException when it was deleted
+     * @throws JournalException if that segment has been deleted
      */
     Segment holding(long sequence) {
         for (int i = segments.size() - 1; i >= 0; i--) {
@@ -91,13 +92,16 @@ record SegmentCatalog(List<Segment> segments) {
                 "the journal no longer holds sequence " + sequence + ", its first one is " + firstSequence());
     }
 
-    /** Last sequence of a segment, {@code Long.MAX_VALUE} of the last one. */
+    /** Returns the last sequence of a segment, or {@code Long.MAX_VALUE} for the newest segment. */
     long lastOf(Segment segment) {
         int next = segments.indexOf(segment) + 1;
         return next == segments.size() ? Long.MAX_VALUE : segments.get(next).first() - 1;
     }
 
-    /** With one more; it replaces those that begin at its first sequence or later, which hold nothing that counts. */
+    /**
+     * Returns a catalog with the segment appended. It replaces any segments that start at or after its first sequence,
+     * which contain no valid records.
+     */
     SegmentCatalog with(Segment added) {
         List<Segment> all = new ArrayList<>(segments);
         all.removeIf(segment -> segment.first() >= added.first());
@@ -105,7 +109,7 @@ record SegmentCatalog(List<Segment> segments) {
         return new SegmentCatalog(all);
     }
 
-    /** With the archive of a segment in its place. */
+    /** Returns a catalog in which the segment is replaced by its archive. */
     SegmentCatalog withArchive(Segment archived) {
         List<Segment> all = new ArrayList<>(segments);
         all.replaceAll(segment -> segment.equals(archived) ? Segment.archive(archived.first()) : segment);

@@ -21,7 +21,10 @@ import org.slf4j.LoggerFactory;
 final class SegmentChain {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentChain.class);
 
-    /** Records wait while old segments are deleted; when a limit is new there may be thousands. */
+    /**
+     * The maximum number of segments deleted per rollover. Appends wait during deletion, and a new retention limit may
+     * expire thousands at once.
+     */
     static final int MOST_DELETED = 16;
 
     private final JournalDisk disk;
@@ -37,28 +40,28 @@ final class SegmentChain {
         this.catalog = catalog;
     }
 
-    /** Thread-safe. */
+    /** Returns the current catalog. Thread-safe. */
     SegmentCatalog catalog() {
         return catalog;
     }
 
-    /** Null while no segment can be written. */
+    /** Returns the writer of the active segment, or null while no segment is writable. */
     @Nullable
     SegmentWriter writer() {
         return writer;
     }
 
-    /** Goes on with a segment that exists. */
+    /** Resumes appending to an existing segment. */
     void continueWith(SegmentWriter existing) {
         writer = existing;
     }
 
     /**
-     * Makes the next segment, with the batch's kept frames in it, safe on disk.
+     * Creates the next segment, writes the batch's kept frames to it and makes it durable.
      *
-     * @param first its first sequence
-     * @param voidFrom 0, or the same when the segment before ended by a failure
-     * @param forced as far as everything is safe without it
+     * @param first the segment's first sequence
+     * @param voidFrom equal to {@code first} if the previous segment ended with a failure, otherwise 0
+     * @param forced the last sequence that is already durable without this segment
      */
     SegmentWriter begin(long first, long voidFrom, FrameBatch batch, long forced) throws IOException {
         Segment segment = new Segment(
@@ -91,12 +94,15 @@ final class SegmentChain {
         return next;
     }
 
-    /** A directory stays as it was begun, but that whoever wants whole hashes has them from then on. */
+    /**
+     * Returns whether new archives truncate share hashes. A journal keeps its original mode, except that once whole
+     * hashes are configured it keeps them from then on.
+     */
     boolean cutsHashes() {
         return !config.wholeHashes() && (catalog.isEmpty() || catalog.last().cutsHashes());
     }
 
-    /** The current segment is not written any more. */
+    /** Closes the active segment, which is never written again. */
     void end() {
         SafeClose.close(writer);
         writer = null;
@@ -110,14 +116,19 @@ final class SegmentChain {
         }
     }
 
-    /** Deletes the oldest segments that hold nothing from {@code sequence} on; the newest always stays. */
+    /**
+     * Deletes the oldest segments that contain only records before {@code sequence}. The newest segment is always kept.
+     */
     void deleteBefore(long sequence) throws IOException {
         while (oldestMayGo(sequence)) {
             deleteOldest();
         }
     }
 
-    /** Deletes what the policy of the configuration no longer keeps, up to the given sequence; the rest with the next segments. */
+    /**
+     * Deletes segments before the given sequence that have expired under the retention policy. Any beyond the per-call
+     * limit are deleted at later rollovers.
+     */
     void applyRetention(long sequence) {
         Retention policy = config.retention();
         long youngest = clock.epochMillis() - policy.age().toMillis();
@@ -130,17 +141,20 @@ final class SegmentChain {
                     deleted++) {
                 deleteOldest();
             }
-        } catch (IOException | JournalException e) { // a damaged archive must not refuse new records
+        } catch (IOException | JournalException e) { // A damaged archive must not cause new records to be rejected.
             LOG.warn("Failed to delete old journal segments: {}", e.getMessage());
         }
     }
 
-    /** The oldest segment behind which everything is complete that is no archive yet and none of those; null: there is none. */
+    /**
+     * Returns the oldest unarchived segment that ends before {@code before} and is not excluded, or null if there is
+     * none.
+     */
     @Nullable
     Segment toArchive(long before, Set<Segment> except) {
         SegmentCatalog now = catalog;
         if (now.last().version() != FrameFormat.NEWEST) {
-            return null; // an older version would take archives for deleted
+            return null; // An older version of Otedama would treat archived segments as deleted.
         }
         for (Segment segment : now.segments()) {
             if (now.lastOf(segment) >= before) {
@@ -154,9 +168,9 @@ final class SegmentChain {
     }
 
     /**
-     * Gives an archive its name, from which on it counts.
+     * Renames a finished archive into place, from which point it supersedes its segment.
      *
-     * @return false when its segment was deleted meanwhile
+     * @return false if the segment was deleted in the meantime
      */
     boolean replace(Segment archived, String unfinished) throws IOException {
         if (!catalog.segments().contains(archived)) {
@@ -171,11 +185,14 @@ final class SegmentChain {
         return catalog.segments().size() > 1 && catalog.segments().get(1).first() <= sequence;
     }
 
-    /** One at a time: a power loss must not leave a hole between those that are left. */
+    /**
+     * Deletes the oldest segment and fsyncs the directory. Segments are deleted one at a time, so that a power loss
+     * cannot leave a gap.
+     */
     private void deleteOldest() throws IOException {
         Segment oldest = catalog.segments().get(0);
         disk.delete(oldest.name());
-        disk.delete(Segment.name(oldest.first())); // of an archive that was just made
+        disk.delete(Segment.name(oldest.first())); // A newly created archive may still have its segment file.
         disk.forceDirectory();
         catalog = catalog.withoutFirst();
         LOG.info("journal segment {} deleted", disk.describe(oldest.name()));

@@ -24,10 +24,10 @@ final class SegmentCursor implements JournalCursor {
     private @Nullable RecordFile reader;
 
     /**
-     * @param readable the last sequence that may be read; never falls
-     * @param catalogs asked after that: says where everything up to it is
-     * @param withShares else it passes over them, which in archives is quick
-     * @throws JournalException when the journal does not hold {@code from}, and it is not the next one
+     * @param readable supplies the last readable sequence, which never decreases
+     * @param catalogs supplies the catalog, which covers every sequence that {@code readLimit} has returned so far
+     * @param withShares if false, shares are skipped, which is fast in archives
+     * @throws JournalException if {@code from} is neither in the journal nor the next sequence to be written
      */
     SegmentCursor(
             JournalDisk disk, LongSupplier readable, Supplier<SegmentCatalog> catalogs, long from, boolean withShares) {
@@ -78,7 +78,7 @@ final class SegmentCursor implements JournalCursor {
         return true;
     }
 
-    /** False when there is nothing new. */
+    /** Refreshes the read limit. Returns false if there are no new records. */
     private boolean refresh() throws IOException {
         long last = readable.getAsLong();
         if (last < next) {
@@ -115,9 +115,12 @@ final class SegmentCursor implements JournalCursor {
         return records;
     }
 
-    /** A segment that ended by a failed force may lose what it held; all that counts was written again into the next one. */
+    /**
+     * Finds the next record in the following segment. A segment whose fsync failed may lose data, but all its
+     * acknowledged, unsynced records were rewritten to the next one.
+     */
     private RecordFile openMoved(RecordFile broken) throws IOException {
-        limit = readable.getAsLong(); // the catalog is as new as the limit asked for last
+        limit = readable.getAsLong(); // The catalog is only guaranteed to be as recent as the last limit that was read.
         SegmentCatalog catalog = catalogs.get();
         if (catalog.holding(next).equals(segment)) {
             throw damaged(broken, next);
@@ -129,12 +132,15 @@ final class SegmentCursor implements JournalCursor {
         return records;
     }
 
-    /** False when the record is not there. */
+    /** Advances by one record. Returns false if the expected record is not there. */
     private static boolean advance(RecordFile records, long expected) throws IOException {
         return records.next() && records.sequence() == expected;
     }
 
-    /** Everything up to the limit was durable once, so what is not there is damage. */
+    /**
+     * Returns the exception for a missing record. Every record up to the limit was once durable, so its absence means
+     * damage.
+     */
     private JournalDamagedException damaged(RecordFile records, long expected) {
         String name = segment == null ? "" : segment.name();
         return new JournalDamagedException(

@@ -14,11 +14,11 @@ record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
     private static final int ALIGNMENT = FrameFormat.ALIGNMENT;
 
     /**
-     * Reads a whole segment, or its archive.
+     * Scans a whole segment, or its archive.
      *
-     * @param forced sequence that is known to have been durable, from elsewhere; 0 when nothing is known
-     * @param lastExpected reads no further than this sequence
-     * @throws JournalDamagedException when a frame cannot be read that was durable once
+     * @param forced the last sequence that another source shows to have been durable; 0 if unknown
+     * @param lastExpected the sequence at which to stop reading
+     * @throws JournalDamagedException if a previously durable frame is unreadable
      */
     static SegmentTail scan(JournalDisk disk, Segment segment, long forced, long lastExpected) throws IOException {
         String name = disk.describe(segment.name());
@@ -40,11 +40,15 @@ record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
             SegmentTail whole = new SegmentTail(last, end, 0);
             return last == lastExpected ? whole : whole.withTorn(reader, file.size(), forced, name);
         } catch (NoSuchFileException e) {
-            return ofArchive(disk, Segment.archive(segment.first()), lastExpected); // it has become one
+            // The segment was archived in the meantime.
+            return ofArchive(disk, Segment.archive(segment.first()), lastExpected);
         }
     }
 
-    /** Looks at what lies behind the last frame that can be read. */
+    /**
+     * Examines the data after the last valid frame, and either measures the torn write or throws if it proves that
+     * durable records are damaged.
+     */
     private SegmentTail withTorn(FrameReader reader, long size, long forced, String name) throws IOException {
         long proof = forced;
         long torn = size % ALIGNMENT == 0 ? 0 : size - endOffset;

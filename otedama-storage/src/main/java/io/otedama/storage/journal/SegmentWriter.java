@@ -18,9 +18,7 @@ final class SegmentWriter implements Closeable {
     private long position;
     private long allocated;
 
-    /**
-     * @param position where the next frame goes
-     */
+    /** @param position the file offset of the next frame */
     SegmentWriter(JournalFile file, Segment segment, JournalConfig config, long position) throws IOException {
         this.file = file;
         this.segment = segment;
@@ -38,7 +36,7 @@ final class SegmentWriter implements Closeable {
         return format;
     }
 
-    /** Whether this many more bytes belong into the next segment. */
+    /** Returns whether a write of this size must go to a new segment. */
     boolean isFullFor(int bytes) {
         return position > Segment.HEADER_BYTES && position + bytes > config.segmentBytes();
     }
@@ -50,7 +48,7 @@ final class SegmentWriter implements Closeable {
         position += length;
     }
 
-    /** Nothing of this is safe before a force. */
+    /** Extends the file with zeros to at least the given size. The new space is not durable until the next fsync. */
     void makeRoom(long needed) throws IOException {
         if (needed <= allocated) {
             return;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * bytes per worker. Synced state survives a kill and a power loss. A damaged file is renamed and reported. Thread-safe.
  */
 public final class FileSessionStore implements SessionStore {
-    /** Longest file that is read; more than 6 million workers with the longest names. */
+    /** The maximum file size that is read, enough for over 6 million workers with names of maximum length. */
     private static final long MAX_BYTES = 1L << 30;
 
     private final Path path;
@@ -47,7 +47,7 @@ public final class FileSessionStore implements SessionStore {
         this.workers = Files.exists(path) ? read() : new LinkedHashMap<>();
     }
 
-    /** Nothing when the file is damaged: it is set aside then. */
+    /** Loads the workers from the file. If it is damaged, it is renamed and the result is empty. */
     private Map<String, WorkerState> read() throws IOException {
         try {
             long bytes = Files.size(path);
@@ -62,7 +62,7 @@ public final class FileSessionStore implements SessionStore {
         }
     }
 
-    /** Opens with room for {@link SessionStore#DEFAULT_MAX_WORKERS}. */
+    /** Opens the store with a capacity of {@link SessionStore#DEFAULT_MAX_WORKERS}. */
     public static FileSessionStore open(Path file) {
         return open(file, DEFAULT_MAX_WORKERS);
     }
@@ -156,14 +156,14 @@ public final class FileSessionStore implements SessionStore {
     static final class WorkerFileFormat {
         static final CheckedFile FILE = new CheckedFile("OTEDSESS", 1, Integer.BYTES);
 
-        /** The longest entry: length, name, state. */
+        /** The maximum size of an entry: name length, name and state. */
         static final int MAX_ENTRY_BYTES = 1 + SessionStore.MAX_NAME_CHARS + WorkerState.BYTES;
 
         private static final int CHUNK_BYTES = 1 << 16;
 
         private WorkerFileFormat() {}
 
-        /** Writes all of it in pieces of about {@value #CHUNK_BYTES} bytes. */
+        /** Writes the whole file in chunks of about {@value #CHUNK_BYTES} bytes. */
         static void write(Map<String, WorkerState> workers, WritableByteChannel channel) throws IOException {
             CheckedOutputStream stream = new CheckedOutputStream(
                     new BufferedOutputStream(Channels.newOutputStream(channel), CHUNK_BYTES), new CRC32C());
@@ -182,9 +182,9 @@ public final class FileSessionStore implements SessionStore {
         }
 
         /**
-         * Reads all of it.
+         * Decodes a whole file.
          *
-         * @throws IllegalArgumentException as {@link CheckedFile#open}
+         * @throws IllegalArgumentException if the file is invalid; see {@link CheckedFile#open}
          */
         static Map<String, WorkerState> read(byte[] file) {
             ByteBuffer bytes = FILE.open(file);

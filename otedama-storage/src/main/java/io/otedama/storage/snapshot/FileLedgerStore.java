@@ -34,12 +34,12 @@ import java.util.regex.Pattern;
  * be deleted before it is loaded. Thread-safe.
  */
 public final class FileLedgerStore implements LedgerStore {
-    /** Longest file that is read or written: the ledger of about four million miners. */
+    /** The maximum file size that is read or written, enough for the ledger of about four million miners. */
     static final long MAX_BYTES = 1L << 30;
 
     static final String UNFINISHED = "snapshot.new";
 
-    /** Digits of any writing: earlier versions wrote those of the system's language. */
+    /** Matches digits of any script, because earlier versions formatted the name in the system locale. */
     private static final Pattern NAME = Pattern.compile("(\\p{Nd}{20})\\.snap");
 
     private final JournalDisk disk;
@@ -58,7 +58,7 @@ public final class FileLedgerStore implements LedgerStore {
         return String.format(Locale.ROOT, "%020d.snap", sequence);
     }
 
-    /** What is there, by sequence, newest first. */
+    /** Returns the names of the snapshot files by sequence, newest first. */
     private SortedMap<Long, String> names() throws IOException {
         SortedMap<Long, String> names = new TreeMap<>(Collections.reverseOrder());
         for (String name : disk.list()) {
@@ -155,17 +155,20 @@ public final class FileLedgerStore implements LedgerStore {
         /** The format for a ledger without merge-mined coins, which every version reads. */
         static final int VERSION = 1;
 
-        /** The format with merge-mined coins. Versions that do not know their ledgers must not start from it. */
+        /**
+         * The format with merge-mined coins. It stops versions that do not support their ledgers from loading the
+         * snapshot.
+         */
         static final int VERSION_WITH_COINS = 2;
 
-        /** Of the content before the name. */
+        /** The size of the fixed fields before the pool name. */
         private static final int FIXED_BYTES = 100;
 
         private static final CheckedFile FILE = new CheckedFile("OTEDBOOK", VERSION_WITH_COINS, FIXED_BYTES);
 
         private SnapshotFileFormat() {}
 
-        /** The whole file, ready to be written. */
+        /** Encodes a snapshot as a complete file. */
         static ByteBuffer encode(LedgerSnapshot snapshot) {
             byte[] name = snapshot.poolName().getBytes(StandardCharsets.US_ASCII);
             byte[] state = snapshot.state();
@@ -204,10 +207,10 @@ public final class FileLedgerStore implements LedgerStore {
         }
 
         /**
-         * Reads all of it.
+         * Decodes a whole file.
          *
-         * @throws IllegalArgumentException when the bytes are no undamaged snapshot of that sequence, or of a newer format; the
-         *     message says what is wrong
+         * @throws IllegalArgumentException if the bytes are not an intact snapshot of that sequence, or have a newer
+         *     format; the message describes the problem
          */
         static LedgerSnapshot decode(byte[] file, long sequence) {
             ByteBuffer bytes = FILE.open(file);
