@@ -24,7 +24,7 @@ import java.nio.charset.StandardCharsets;
  * the client reconnects with a new key.
  */
 enum FirstBytes {
-    /** Not enough has come to tell. */
+    /** Too few bytes have arrived to decide. */
     UNDECIDED,
     TLS,
     V1,
@@ -32,10 +32,10 @@ enum FirstBytes {
     V2_NOISE,
     PROXY_HEADER;
 
-    /** Bytes that are looked at, at most: those of the longest header. */
+    /** The maximum number of bytes examined, which is the length of the longest header. */
     private static final int HEAD_BYTES = 12;
 
-    /** Bytes of JSON that are looked at: no request of Stratum V1 is shorter. */
+    /** The number of JSON bytes examined. No Stratum V1 request is shorter. */
     private static final int TEXT_BYTES = 8;
 
     private static final String PLAIN_HEADER = "\0\0\0";
@@ -49,8 +49,10 @@ enum FirstBytes {
     private static final int CLIENT_HELLO = 1;
 
     /**
-     * @param tls whether the client may begin with TLS
-     * @param v2 whether it may speak Stratum V2
+     * Detects the protocol from the bytes received so far.
+     *
+     * @param tls whether the client may start with TLS
+     * @param v2 whether the client may use Stratum V2
      */
     static FirstBytes of(ByteBuf bytes, boolean tls, boolean v2) {
         int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
@@ -77,7 +79,7 @@ enum FirstBytes {
         return head.charAt(0) == '{' ? json(head) : V2_NOISE;
     }
 
-    /** Whether the bytes can be the start of a JSON object, and so of a Stratum V1 request. */
+    /** Returns whether the bytes can be the start of a JSON object, and so of a Stratum V1 request. */
     static boolean mayBeJson(ByteBuf bytes) {
         int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
         String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1)
@@ -85,7 +87,7 @@ enum FirstBytes {
         return head.isEmpty() || (head.charAt(0) == '{' && json(head) != V2_NOISE);
     }
 
-    /** Whether the bytes begin with an HTTP request line. */
+    /** Returns whether the bytes start with an HTTP request line. */
     static boolean isHttp(ByteBuf bytes) {
         int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
         String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1);
@@ -97,12 +99,12 @@ enum FirstBytes {
         return false;
     }
 
-    /** True when what has come is the header, or the beginning of it, or nothing. */
+    /** Returns whether the received bytes start with the header or are a prefix of it. */
     private static boolean begins(String head, String header) {
         return head.startsWith(header) || header.startsWith(head);
     }
 
-    /** True when what has come is the beginning of a ClientHello, or may become it. */
+    /** Returns whether the received bytes match the start of a TLS ClientHello so far. */
     private static boolean isHello(String head) {
         return head.charAt(0) == HANDSHAKE_RECORD
                 && (head.length() < 2 || head.charAt(1) == TLS_MAJOR)

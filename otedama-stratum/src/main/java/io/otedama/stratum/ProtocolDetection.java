@@ -49,7 +49,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private final InetAddress address;
     private final ServerContext terms;
 
-    /** Null where the server or this port does not speak it. */
+    /** Null if the server or this port does not serve Stratum V2. */
     private final ProtocolStack.@Nullable V2 v2;
 
     private boolean encrypted;
@@ -57,7 +57,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
 
     private @Nullable ScheduledFuture<?> timeout;
 
-    /** The protocol has it, and tells the gate when it ends; never before that is sure. */
+    /**
+     * Whether a protocol service has taken over the connection, and with it the duty to notify the gate when it closes.
+     * Set only after the handover has succeeded.
+     */
     private boolean handedOver;
 
     private boolean shaking;
@@ -78,13 +81,19 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         timeout = channel.eventLoop().schedule(this::timedOut, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** A peer that sent nothing is not logged: it is a port scan or a health check. */
+    /**
+     * Closes the connection on timeout. A peer that sent nothing is not logged, since it is a port scan or a health
+     * check.
+     */
     private void timedOut() {
         String reason = encrypted || first != null ? "timed out during the handshake" : null;
         refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE, reason);
     }
 
-    /** Some miners verify the host name only after the TLS handshake, and then just leave. */
+    /**
+     * Logs a disconnect right after the TLS handshake. Some miners verify the host name only then, and disconnect
+     * without an error.
+     */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (encrypted && first == null && !refused && !channel.eventLoop().isShuttingDown()) {
@@ -112,10 +121,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes the connection. Only the first reason is counted and logged.
+     * Rejects and closes the connection. Only the first reason is counted and logged.
      *
-     * @param kind what to report to the guard, or null
-     * @param reason what to log, or null
+     * @param kind the misbehaviour to report to the guard, or null
+     * @param reason the reason to log, or null
      */
     private void refuse(Counter counter, @Nullable Misbehaviour kind, @Nullable String reason) {
         if (!refused) {
@@ -131,7 +140,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         close();
     }
 
-    /** The peer left a handshake that was worked on; not said of those whom the server itself ends. */
+    /**
+     * Reports a peer that abandoned a handshake after the server had spent CPU time on it. Connections that the server
+     * itself closes are not reported.
+     */
     private void abandoned(String reason) {
         if (!refused && !handedOver && !channel.eventLoop().isShuttingDown()) {
             refused = true;
@@ -141,7 +153,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         close();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved tells the end
+    @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved cleans up after the close.
     private void close() {
         channel.close();
     }
@@ -151,7 +163,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         close();
     }
 
-    // ---- the first bytes
+    // ---- protocol detection
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
@@ -184,12 +196,12 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
                                         + " proxy. If it is your load balancer, add proxies: [" + from + "]");
                 failed(null);
             }
-            default -> {} // the time-out decides
+            default -> {} // Waits for more bytes or the timeout.
         }
         deliver(ctx);
     }
 
-    /** From here on what comes is decrypted first. */
+    /** Starts the TLS handshake, after which all input is decrypted before detection. */
     private void encrypt(ChannelHandlerContext ctx, ByteBuf hello) {
         TlsHandshakes tls = stack.tls();
         if (tls == null || port.tls() == TlsUse.OFF) {
@@ -205,7 +217,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         encrypted = true;
         first = null;
         handler.handshakeFuture().addListener(end -> {
-            if (end.cause() instanceof IOException cause) { // anything else is the server's own fault
+            if (end.cause() instanceof IOException cause) { // Any other failure is the server's fault.
                 String detail = cause instanceof SSLException ? cause.getMessage() : "the peer closed the connection";
                 abandoned("TLS handshake failed (" + detail + "); " + CHECK_CERTIFICATE);
             }
@@ -216,13 +228,16 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
 
     private static ByteBuf gather(ByteBuf before, ByteBuf more) {
         try {
-            return before.writeBytes(more); // at most the few bytes that were too few before, and one read
+            return before.writeBytes(more); // Bounded by the few undecided bytes plus one read.
         } finally {
             more.release();
         }
     }
 
-    /** Also takes what is no known protocol, so that the peer gets a Stratum V1 error. */
+    /**
+     * Hands the connection to the Stratum V1 service. Unknown protocols go there too, so that the peer gets a Stratum
+     * V1 error.
+     */
     private void serveV1(ByteBuf bytes) {
         String foreign = foreignProtocol(bytes);
         if (!port.speaks(Protocol.V1)) {
@@ -258,7 +273,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
 
     private void noise(ChannelHandlerContext ctx, ByteBuf all) {
         if (shaking || all.readableBytes() > NoiseResponder.ACT1_BYTES) {
-            // a client must wait for the second handshake message before it sends more
+            // A client must wait for the second handshake message before it sends more.
             failed("the peer sent neither a Stratum V1 request nor a Stratum V2 handshake");
         } else if (all.readableBytes() == NoiseResponder.ACT1_BYTES) {
             shaking = true;
@@ -271,9 +286,9 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ---- the handshake
+    // ---- Noise handshake
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
     private void agreed(ChannelHandlerContext ctx, NoiseResponder.Answer answer) {
         if (v2 == null || refused) {
             return;
@@ -286,7 +301,9 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         NoiseKeys keys = answer.keys();
         try {
             v2.service().serve(channel, address, port.difficulty(), keys.receiving(), keys.sending());
-        } catch (RuntimeException e) { // from the handshake's task, and not from the pipeline
+        } catch (
+                RuntimeException
+                        e) { // This runs in the handshake's task, so the pipeline would not catch the exception.
             exceptionCaught(ctx, e);
             return;
         }
@@ -298,14 +315,20 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         refuse(terms.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE, reason);
     }
 
-    /** The wrong protocol for this port is usually a misconfiguration, so the guard does not count it. */
+    /**
+     * Rejects a protocol that this port does not serve. That is usually a misconfiguration, so the guard does not count
+     * it.
+     */
     private void mismatch(String reason) {
         refuse(terms.metrics().malformed, null, reason);
     }
 
-    // ---- what follows
+    // ---- handover
 
-    /** Steps aside; what has come already is for the protocol. */
+    /**
+     * Passes any buffered bytes to the protocol's handlers and removes this handler, if the connection has been handed
+     * over.
+     */
     private void deliver(ChannelHandlerContext ctx) {
         if (!handedOver) {
             return;
@@ -316,6 +339,6 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
             ctx.fireChannelRead(bytes);
             ctx.fireChannelReadComplete();
         }
-        ctx.pipeline().remove(this); // releases what has been used up
+        ctx.pipeline().remove(this); // Also releases the buffer if it has been fully consumed.
     }
 }

@@ -58,7 +58,7 @@ final class ProtocolStack implements AutoCloseable {
         this.tls = tls;
     }
 
-    /** Opens the services and starts them. */
+    /** Creates and starts the protocol services. */
     static ProtocolStack open(
             StratumConfig config, MinerIngress engine, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
         ConnectionGate gate = new ConnectionGate(config.limits(), networks(config.exemptNetworks()));
@@ -122,7 +122,10 @@ final class ProtocolStack implements AutoCloseable {
         }
     }
 
-    /** Unencrypted Stratum V2 is allowed from localhost, or from anywhere if the operator trusts the network. */
+    /**
+     * Returns whether unencrypted Stratum V2 is allowed: from localhost, or from anywhere if the operator trusts the
+     * network.
+     */
     static boolean allowsPlaintext(boolean anywhere, InetAddress address) {
         return anywhere || address.isLoopbackAddress();
     }
@@ -135,18 +138,18 @@ final class ProtocolStack implements AutoCloseable {
         return v1;
     }
 
-    /** Whether a coin family's own protocol, which need not be JSON, takes the place of Stratum V1. */
+    /** Returns whether a coin family's own protocol, which need not be JSON, replaces Stratum V1. */
     boolean servesFamilyProtocol() {
         return v1 instanceof FamilyService;
     }
 
-    /** Null if Stratum V2 is disabled. */
+    /** Returns the Stratum V2 components, or null if Stratum V2 is disabled. */
     @Nullable
     V2 v2() {
         return v2;
     }
 
-    /** Null if the server has no certificate. */
+    /** Returns the TLS handshake support, or null if the server has no certificate. */
     @Nullable
     TlsHandshakes tls() {
         return tls;
@@ -156,7 +159,7 @@ final class ProtocolStack implements AutoCloseable {
         return v2 == null ? List.of(v1) : List.of(v1, v2.service());
     }
 
-    /** Adds how many connections speak each protocol. */
+    /** Adds the number of connections of each protocol to a health status. */
     ComponentHealth facts(ComponentHealth health) {
         ComponentHealth known = health.with("connectionsV1", v1.connections());
         return v2 == null ? known : known.with("connectionsV2", v2.service().connections());

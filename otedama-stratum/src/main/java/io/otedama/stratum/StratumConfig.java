@@ -41,12 +41,10 @@ public record StratumConfig(
         @Nullable TlsFiles tls,
         StratumLimits limits,
         @Nullable Sv2Config sv2) {
-    /** Ports of one server. */
+    /** The maximum number of ports per server. */
     public static final int MAX_PORTS = 64;
 
-    /**
-     * @throws ConfigurationException listing every value that is invalid
-     */
+    /** @throws ConfigurationException listing every invalid value */
     public StratumConfig {
         exemptNetworks = List.copyOf(exemptNetworks);
         proxies = List.copyOf(proxies);
@@ -59,7 +57,7 @@ public record StratumConfig(
             checkHost(checks, "sv2.listen", own);
         }
         if (tls != null) {
-            // a record that was partly read when reading stopped comes whole, with what was read last
+            // A TLS record that was partly read when reading paused is delivered whole, together with the last read.
             int least = limits.maxLineBytes() + 2 * StratumLimits.MAX_READ_BYTES;
             checks.atLeast("limits.maxPendingInboundBytes", limits.maxPendingInboundBytes(), least);
         }
@@ -73,12 +71,12 @@ public record StratumConfig(
         checks.throwIfAny();
     }
 
-    /** Starts from the defaults. */
+    /** Returns a builder initialized with the defaults. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** The server's own address: that of the first port. */
+    /** Returns the server's primary address, which is that of the first port. */
     public InetSocketAddress listen() {
         return ports.get(0).listen();
     }
@@ -151,7 +149,7 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default 2. */
+        /** Sets the number of threads that accept connections. Default 2. */
         public Builder acceptThreads(int value) {
             acceptThreads = value;
             return this;
@@ -169,7 +167,7 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default true. */
+        /** Sets whether to use epoll where it is available. Default true. */
         public Builder nativeTransport(boolean value) {
             nativeTransport = value;
             return this;
@@ -189,13 +187,16 @@ public record StratumConfig(
             return this;
         }
 
-        /** Default: none, so every connection that sends a PROXY header is rejected. */
+        /**
+         * Sets the networks of trusted load balancers, in CIDR notation. Default: none, so every connection that sends
+         * a PROXY header is rejected.
+         */
         public Builder proxies(List<String> value) {
             proxies = List.copyOf(value);
             return this;
         }
 
-        /** Default: no TLS. */
+        /** Sets the TLS certificate and key. Default: no TLS. */
         public Builder tls(TlsFiles value) {
             tls = value;
             return this;
@@ -214,7 +215,9 @@ public record StratumConfig(
         }
 
         /**
-         * @throws ConfigurationException listing every value that is invalid
+         * Builds the configuration.
+         *
+         * @throws ConfigurationException listing every invalid value
          */
         public StratumConfig build() {
             return new StratumConfig(

@@ -70,7 +70,9 @@ public final class StratumServer implements FrontEnd {
     }
 
     /**
-     * @throws io.otedama.error.ConfigurationException when an address cannot be used; nothing runs then
+     * Binds the ports and starts serving.
+     *
+     * @throws io.otedama.error.ConfigurationException if an address cannot be bound; nothing is left running then
      */
     @Override
     public synchronized void start() {
@@ -112,25 +114,25 @@ public final class StratumServer implements FrontEnd {
         return new Running(loops, stack, certificate, listener, ports);
     }
 
-    /** The same port with the address that is in use. */
+    /** Binds a port and returns it with its actual address. */
     private static StratumPort open(TcpListener listener, ProtocolStack stack, StratumPort port) {
         InetSocketAddress address = listener.bind(port.listen(), (channel, from) -> stack.accept(port, channel, from));
         return new StratumPort(address, port.tls(), port.protocols(), port.difficulty());
     }
 
     /**
-     * The first bound address, with its actual port.
+     * Returns the first bound address, with its actual port.
      *
-     * @throws IllegalStateException when the server is not running
+     * @throws IllegalStateException if the server is not running
      */
     public InetSocketAddress localAddress() {
         return localAddresses().get(0);
     }
 
     /**
-     * The bound addresses with their actual ports, in configuration order.
+     * Returns the bound addresses with their actual ports, in configuration order.
      *
-     * @throws IllegalStateException when the server is not running
+     * @throws IllegalStateException if the server is not running
      */
     public List<InetSocketAddress> localAddresses() {
         return addresses(running());
@@ -178,7 +180,7 @@ public final class StratumServer implements FrontEnd {
         return now;
     }
 
-    /** Connections open now. */
+    /** Returns the number of open connections. */
     public int connections() {
         Running now = running;
         return now == null ? 0 : now.stack().terms().gate().open();

@@ -16,7 +16,10 @@ final class AcceptScanner {
     private long id;
     private boolean accepted;
 
-    /** The id of the accepted request, or -1 when the line is something else. Moves no index of the buffer. */
+    /**
+     * Returns the ID of the accepted request, or -1 if the line is any other message. Does not change the buffer's
+     * indexes.
+     */
     long scan(ByteBuf text) {
         line = text;
         at = text.readerIndex();
@@ -75,7 +78,7 @@ final class AcceptScanner {
         return true;
     }
 
-    /** The next character that is no blank, or -1 at the end. */
+    /** Skips whitespace and returns the next character without consuming it, or -1 at the end of the line. */
     private int next() {
         while (at < line.writerIndex()) {
             byte c = line.getByte(at);

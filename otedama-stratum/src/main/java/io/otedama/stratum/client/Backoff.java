@@ -21,7 +21,7 @@ public final class Backoff {
                 seed == null ? new SplittableRandom() : new SplittableRandom(seed));
     }
 
-    /** Delay before the next attempt in ms, or -1 when there is to be none. */
+    /** Returns the delay before the next attempt in milliseconds, or -1 if no attempts remain. */
     public long nextDelayMs() {
         if (failures >= policy.maxAttempts()) {
             return -1;
@@ -30,7 +30,7 @@ public final class Backoff {
         return (pauses.failed() + NS_PER_MS - 1) / NS_PER_MS;
     }
 
-    /** Counts from the first delay again. */
+    /** Resets the delay and the failure count. */
     public void reset() {
         failures = 0;
         pauses.succeeded();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings of one client, with their defaults. {@link StratumClientBuilder} fills them in; each client has a copy that never changes. */
 final class ClientConfig implements Cloneable {
-    /** Encrypts the connection; null: it is not encrypted. */
+    /** The TLS context, or null for an unencrypted connection. */
     @Nullable
     SSLContext tls;
 
@@ -19,7 +19,7 @@ final class ClientConfig implements Cloneable {
     String password = "x";
     String userAgent = "otedama/0.1";
 
-    /** Bits of the version the client would like to roll; 0: does not ask. */
+    /** The version rolling mask to request; 0 disables version rolling. */
     int versionMask;
 
     boolean extranonceSubscription;

@@ -45,9 +45,10 @@ import org.jspecify.annotations.Nullable;
  *   set_version_mask                 counts at once: the current job is replaced by one with the new mask
  * </pre>
  *
- * The answer to configure is taken whenever it comes, and its absence delays nothing: some old servers never answer it.
+ * The response to {@code mining.configure} is processed whenever it arrives and is never waited for, because some
+ * old servers do not send one.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // failed writes show as the end of the connection
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection, which is reported.
 final class ClientConnection extends ClientLink {
     /** How long a rejected login without a reason waits for the {@code client.show_message} that may explain it. */
     private static final long EXPLANATION_MS = 500;
@@ -70,7 +71,7 @@ final class ClientConnection extends ClientLink {
     private boolean authorized;
     private boolean ready;
 
-    /** True once version rolling was agreed: every submit then has a sixth parameter. */
+    /** True once version rolling has been negotiated, after which every submit has a sixth parameter. */
     private volatile boolean rolling;
 
     private int versionMask;
@@ -107,7 +108,7 @@ final class ClientConnection extends ClientLink {
         SSLEngine engine = tls.createSSLEngine(server().getHostString(), server().getPort());
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS"); // the certificate is for this host
+        parameters.setEndpointIdentificationAlgorithm("HTTPS"); // Enables host name verification.
         engine.setSSLParameters(parameters);
         return new SslHandler(engine);
     }
@@ -139,7 +140,7 @@ final class ClientConnection extends ClientLink {
         pending.expire(nowNs);
     }
 
-    /** Encodes and sends one submit; the listener hears exactly once. Thread-safe. */
+    /** Encodes and sends one submit. The listener is called exactly once. Thread-safe. */
     void submit(
             long token,
             StratumJob job,
@@ -159,7 +160,7 @@ final class ClientConnection extends ClientLink {
         open.writeAndFlush(line, open.voidPromise());
     }
 
-    /** Sends bytes as they are; false when there is no connection or its send buffer is full. Thread-safe. */
+    /** Sends raw bytes. Returns false if there is no connection or its send buffer is full. Thread-safe. */
     boolean sendRaw(byte[] bytes) {
         Channel open = channel();
         if (open == null || !open.isActive() || !open.isWritable()) {
@@ -176,7 +177,10 @@ final class ClientConnection extends ClientLink {
         }
     }
 
-    /** Skips the response while the send buffer is full: a server that asks and never reads would exhaust the memory. */
+    /**
+     * Responds to a server request, unless the send buffer is full: a server that sends requests but never reads would
+     * otherwise exhaust memory.
+     */
     private void respond(JsonNode id, @Nullable String result) {
         Channel open = channel();
         if (open != null && open.isWritable()) {
@@ -217,7 +221,8 @@ final class ClientConnection extends ClientLink {
             return Fields.JSON.readTree(in);
         } catch (JsonProcessingException e) {
             throw new ProtocolException("not JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException | NumberFormatException e) { // Jackson throws the latter for an exponent beyond 32 bits
+        } catch (IOException
+                | NumberFormatException e) { // Jackson throws NumberFormatException for an exponent beyond 32 bits.
             throw new ProtocolException("cannot read a message from the server: " + e.getMessage(), e);
         }
     }
@@ -238,7 +243,7 @@ final class ClientConnection extends ClientLink {
             end(
                     DisconnectReason.UNTRUSTED,
                     "its certificate is not trusted: " + deepest(refusal).getMessage());
-        } else if (cause.getCause() instanceof NotSslRecordException) { // its message is a dump of the bytes
+        } else if (cause.getCause() instanceof NotSslRecordException) { // Its message is a hex dump, so it is replaced.
             end(DisconnectReason.CLOSED_BY_SERVER, "the server responded without TLS");
         } else {
             super.failed(cause);
@@ -266,7 +271,7 @@ final class ClientConnection extends ClientLink {
         }
     }
 
-    // ---- what the server says
+    // ---- server messages
 
     private void onCall(String method, JsonNode message) {
         JsonNode params = message.path("params");
@@ -300,7 +305,10 @@ final class ClientConnection extends ClientLink {
         }
     }
 
-    /** Some pools reject a login with a bare {@code false}, and give the reason in a message before or after it. */
+    /**
+     * Handles a rejected login. Some pools respond with a bare {@code false}, and give the reason in a message before
+     * or after it.
+     */
     private void onLoginRejected(String method, Refusal refusal) {
         if (loginRejection != null) {
             return;
@@ -321,7 +329,7 @@ final class ClientConnection extends ClientLink {
             case RequestEncoder.CONFIGURE -> onConfigured(message.path("result"));
             case RequestEncoder.SUBSCRIBE -> onSubscribed(message);
             case RequestEncoder.AUTHORIZE -> onAuthorized(message);
-            default -> {} // whether suggest_difficulty or extranonce.subscribe was liked changes nothing
+            default -> {} // The responses to suggest_difficulty and extranonce.subscribe have no effect.
         }
     }
 

@@ -29,10 +29,10 @@ public final class ClientLife<L extends ClientLink> {
 
     /** The client whose lifecycle is managed. Called on the event loop. */
     public interface Owner<L extends ClientLink> {
-        /** A connection that is not opened yet. */
+        /** Creates a connection without opening it. */
         L connect(long number, InetSocketAddress server, EventLoop loop);
 
-        /** There will be no further connection. Once, last. */
+        /** Called once, as the last call, when the client will make no further connections. */
         void stopped();
     }
 
@@ -65,7 +65,7 @@ public final class ClientLife<L extends ClientLink> {
         this.owner = owner;
     }
 
-    /** Begins to connect. Calling it again changes nothing. */
+    /** Starts connecting. Further calls have no effect. */
     public void start() {
         onLoop(() -> {
             if (state == ClientState.NEW) {
@@ -99,12 +99,12 @@ public final class ClientLife<L extends ClientLink> {
         return state;
     }
 
-    /** The current connection or connection attempt; null between two. */
+    /** Returns the current connection or connection attempt, or null if there is none. */
     public @Nullable L link() {
         return link;
     }
 
-    /** Runs a task on the event loop; false when the loop has ended and the task will not run. */
+    /** Runs a task on the event loop. Returns false if the loop has shut down and the task will not run. */
     public boolean onLoop(Runnable task) {
         return Threads.offer(loop, task);
     }
@@ -137,14 +137,14 @@ public final class ClientLife<L extends ClientLink> {
         }
     }
 
-    // ---- reports of the connection
+    // ---- connection events
 
     /** Reports that the TCP connection is established. */
     public void active() {
         state = ClientState.HANDSHAKE;
     }
 
-    /** Shares can be submitted. */
+    /** Reports that the handshake is complete and shares can be submitted. */
     public void ready() {
         state = ClientState.READY;
     }
@@ -160,7 +160,8 @@ public final class ClientLife<L extends ClientLink> {
     }
 
     /**
-     * Reports that the listeners know of the disconnect. The client then reconnects after its delay, or stops.
+     * Reports that the listeners have been notified of the disconnect. The client then reconnects after its delay, or
+     * stops.
      *
      * @param redirect the address to use for the next connection only; null for the configured server
      */
@@ -176,7 +177,7 @@ public final class ClientLife<L extends ClientLink> {
         retry = loop.schedule(this::connectAgain, waitMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Follows no redirect to a host other than the configured one. Thread-safe. */
+    /** Ignores redirects to any host other than the configured one from now on. Thread-safe. */
     void stayOnHost() {
         staysOnHost = true;
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * One TCP connection of a client of any protocol: connects, applies timeouts, and reports its end exactly once with a
  * reason. Confined to the event loop, except for {@link #channel} and {@link #number}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // Failed writes and closes are reported through channelInactive.
 public abstract class ClientLink {
     /** Name of the last handler of the pipeline. */
     protected static final String TAIL = "tail";
@@ -60,7 +60,7 @@ public abstract class ClientLink {
         this.timeouts = timeouts;
     }
 
-    // ---- what a protocol does
+    // ---- protocol hooks
 
     /** Adds the protocol's handlers to a new channel. */
     protected abstract void prepare(ChannelPipeline pipeline);
@@ -68,10 +68,10 @@ public abstract class ClientLink {
     /** Called when the TCP connection is established. */
     protected abstract void active();
 
-    /** True once the handshake is complete and shares can be submitted. */
+    /** Returns whether the handshake is complete and shares can be submitted. */
     protected abstract boolean isUsable();
 
-    /** Names what the handshake is waiting for, for the timeout message. */
+    /** Returns what the handshake is waiting for, for the timeout message. */
     protected abstract String awaited();
 
     /** Expires overdue requests. Called several times within the shortest timeout. */
@@ -83,7 +83,7 @@ public abstract class ClientLink {
      */
     protected void probe() {}
 
-    /** A handler threw; by default the connection ends. */
+    /** Called when a handler throws. The default implementation closes the connection. */
     protected void failed(Throwable cause) {
         end(DisconnectReason.CLOSED_BY_SERVER, cause.toString());
     }
@@ -93,7 +93,7 @@ public abstract class ClientLink {
      */
     protected abstract void closed(DisconnectReason why, String words);
 
-    // ---- what it has
+    // ---- connection state
 
     public final long number() {
         return number;
@@ -103,7 +103,7 @@ public abstract class ClientLink {
         return server;
     }
 
-    /** The channel while it is connected. Thread-safe. */
+    /** Returns the channel, or null while it is not connected. Thread-safe. */
     protected final @Nullable Channel channel() {
         return channel;
     }
@@ -118,12 +118,12 @@ public abstract class ClientLink {
         probed = false;
     }
 
-    /** The deadline for the response to a request sent now, as a {@link System#nanoTime} value. Thread-safe. */
+    /** Returns the deadline for the response to a request sent now, as a {@link System#nanoTime} value. Thread-safe. */
     protected final long replyDeadlineNs() {
         return System.nanoTime() + timeouts.reply().toNanos();
     }
 
-    /** Starts the attempt. */
+    /** Starts the connection attempt. */
     final void open() {
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
@@ -144,7 +144,8 @@ public abstract class ClientLink {
         attempt.addListener(done -> {
             if (!done.isSuccess()) {
                 Throwable cause = done.cause();
-                boolean isPlain = cause instanceof ConnectException; // the name of its class is netty's
+                // Omits the exception's class name, which is internal to Netty.
+                boolean isPlain = cause instanceof ConnectException;
                 String why = isPlain ? cause.getMessage() : String.valueOf(cause);
                 end(DisconnectReason.CONNECT_FAILED, String.valueOf(why));
                 finish();
@@ -152,7 +153,10 @@ public abstract class ClientLink {
         });
     }
 
-    /** Drops the connection, or the attempt to make it; {@link #closed} follows. The first reason counts. */
+    /**
+     * Closes the connection or aborts the connection attempt, after which {@link #closed} is called. Only the first
+     * reason is kept.
+     */
     protected final void end(DisconnectReason why, String words) {
         if (ended) {
             return;
@@ -193,7 +197,8 @@ public abstract class ClientLink {
             end(DisconnectReason.HANDSHAKE_TIMEOUT, "timed out waiting for " + awaited());
         } else if (nowNs - heardNs >= timeouts.idle().toNanos()) {
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server sent nothing");
-        } else if (nowNs - writableNs >= timeouts.idle().toNanos()) { // unsent shares would pile up without end
+        } else if (nowNs - writableNs
+                >= timeouts.idle().toNanos()) { // Otherwise unsent shares would accumulate without limit.
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server does not read what is sent to it");
         } else {
             probeIfSilent(nowNs);

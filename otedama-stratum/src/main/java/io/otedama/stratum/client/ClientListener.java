@@ -3,8 +3,8 @@ package io.otedama.stratum.client;
 import io.otedama.chain.Difficulty;
 
 /**
- * Observes a {@link StratumClient}. All calls come from the client's event loop, one at a time, and must not block; what a
- * listener throws is logged and otherwise ignored.
+ * Observes a {@link StratumClient}. All calls come from the client's event loop, one at a time, and must not block;
+ * an exception from a listener is logged and otherwise ignored.
  *
  * <pre>
  *   onConnected (onDifficulty | onJob | onVersionMask | onMessage | onError)* onDisconnected    per connection
@@ -16,31 +16,31 @@ import io.otedama.chain.Difficulty;
  * only the last of each.
  */
 public interface ClientListener {
-    /** The server has accepted subscribe and authorize. */
+    /** Called when the server has accepted the subscribe and authorize requests. */
     default void onConnected(ClientSession session) {}
 
-    /** New work. */
+    /** Called when a new job arrives. */
     default void onJob(StratumJob job) {}
 
-    /** The server has set a new difficulty, which applies from the next job. */
+    /** Called when the server sets a new difficulty, which applies from the next job. */
     default void onDifficulty(Difficulty difficulty) {}
 
-    /** The version mask has changed; {@link StratumClient#currentJob} already has the new one. */
+    /** Called when the version mask changes; {@link StratumClient#currentJob} already has the new one. */
     default void onVersionMask(int mask) {}
 
-    /** The server has sent a message for the user ({@code client.show_message}). */
+    /** Called when the server sends a message for the user ({@code client.show_message}). */
     default void onMessage(String text) {}
 
-    /** The server sent something that is not understood; onDisconnected follows. */
+    /** Called when the server sends an invalid message; {@link #onDisconnected} follows. */
     default void onError(ProtocolException error) {}
 
     /**
-     * A connection ended, or an attempt failed.
+     * Called when a connection closes or a connection attempt fails.
      *
-     * @param detail for a log
+     * @param detail a description for the log
      */
     default void onDisconnected(DisconnectReason reason, String detail) {}
 
-    /** The client was closed or has given up; it will not connect again. */
+    /** Called when the client has been closed or has given up. It will not connect again. */
     default void onStopped() {}
 }

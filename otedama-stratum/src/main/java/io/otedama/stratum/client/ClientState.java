@@ -2,16 +2,16 @@ package io.otedama.stratum.client;
 
 /** The connection state of a {@link StratumClient}. */
 public enum ClientState {
-    /** Made, not started. */
+    /** Created but not started. */
     NEW,
     /** Opening a TCP connection. */
     CONNECTING,
-    /** Connected; configure, subscribe and authorize are under way. */
+    /** Connected; the configure, subscribe and authorize requests are in progress. */
     HANDSHAKE,
     /** Authorized: jobs arrive, shares can be submitted. */
     READY,
-    /** Without connection, until the reconnect delay is over. */
+    /** Disconnected, and waiting for the reconnect delay to elapse. */
     WAITING,
-    /** Closed, or given up: will not connect again. */
+    /** Closed, or out of reconnect attempts. The client will not connect again. */
     STOPPED
 }

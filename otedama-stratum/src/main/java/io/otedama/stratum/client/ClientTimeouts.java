@@ -15,9 +15,7 @@ public record ClientTimeouts(Duration connect, Duration handshake, Duration repl
     public static final ClientTimeouts DEFAULT = new ClientTimeouts(
             Duration.ofSeconds(10), Duration.ofSeconds(20), Duration.ofSeconds(30), Duration.ofMinutes(5));
 
-    /**
-     * @throws IllegalArgumentException when one is not between 1 ms and 1 day
-     */
+    /** @throws IllegalArgumentException if a timeout is not between 1 ms and 1 day */
     public ClientTimeouts {
         check("connect", connect);
         check("handshake", handshake);

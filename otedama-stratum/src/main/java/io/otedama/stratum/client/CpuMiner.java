@@ -46,7 +46,7 @@ public final class CpuMiner implements AutoCloseable {
         return new CpuMinerBuilder(source, proofOfWork);
     }
 
-    /** Starts the threads; they mine as soon as the client has a job. Calling it again changes nothing. */
+    /** Starts the mining threads, which begin hashing as soon as the client has a job. Further calls have no effect. */
     public synchronized void start() {
         if (started || closed) {
             return;
@@ -57,14 +57,14 @@ public final class CpuMiner implements AutoCloseable {
         workers.forEach(Thread::start);
     }
 
-    /** The miner's counters so far. */
+    /** Returns a snapshot of the miner's counters. */
     public MinerCounts counts() {
         return tally.snapshot();
     }
 
     /**
-     * Stops mining and waits until the threads have ended. Replies to what was submitted are still counted while the
-     * client is open.
+     * Stops mining and waits for the threads to exit. Responses to earlier submits are still counted while the client
+     * is open.
      */
     @Override
     public void close() {
@@ -128,7 +128,7 @@ public final class CpuMiner implements AutoCloseable {
                     held = slot.awaitNext(held);
                 }
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the miner is being closed
+                Thread.currentThread().interrupt(); // The miner is being closed.
             } catch (RuntimeException e) {
                 LOG.error("mining thread {} failed and has stopped", index, e);
             } finally {
@@ -148,8 +148,8 @@ public final class CpuMiner implements AutoCloseable {
         }
 
         /**
-         * Tries every subset of the mask; false when a newer job is waiting. Where no extranonce can be chosen, it goes on where
-         * the job before was left: that may have been the same work.
+         * Tries every subset of the version mask, and returns false if a newer job has arrived. For a job without an
+         * extranonce, it resumes where the previous job stopped, because the two may be the same work.
          */
         private boolean rollVersions(JobSlot.Held held, WorkUnit unit) throws InterruptedException {
             int mask = unit.job().versionMask();
@@ -192,7 +192,7 @@ public final class CpuMiner implements AutoCloseable {
             return true;
         }
 
-        /** Headers with the next nonces of this thread, as many as are hashed at once. */
+        /** Fills the header batch with this thread's next nonces, one for each hashing lane. */
         private void lay(WorkUnit unit, long first) {
             for (int i = 0; i < headers.length; i++) {
                 unit.nonce((int) (first + (long) i * threads));

@@ -21,7 +21,7 @@ public final class CpuMinerBuilder {
         this.proofOfWork = proofOfWork;
     }
 
-    /** Default 1. */
+    /** Sets the number of mining threads. Default 1. */
     public CpuMinerBuilder threads(int count) {
         threads = count;
         return this;
@@ -33,19 +33,25 @@ public final class CpuMinerBuilder {
         return this;
     }
 
-    /** Limits the submits that await a response; a thread with a further share waits. Default 64. */
+    /** Limits the submits that await a response. At the limit, a thread that finds another share waits. Default 64. */
     public CpuMinerBuilder maxOutstanding(int submits) {
         maxOutstanding = submits;
         return this;
     }
 
-    /** Nonces that are tried before the version or extranonce2 changes: 0 to this, exclusive. Default all 2^32. */
+    /**
+     * Sets how many nonces, starting from 0, are tried before the version or extranonce2 changes. Default: all 2^32.
+     */
     public CpuMinerBuilder nonceSpan(long nonces) {
         nonceSpan = nonces;
         return this;
     }
 
-    /** @throws ConfigurationException listing every error */
+    /**
+     * Builds the miner.
+     *
+     * @throws ConfigurationException listing every error
+     */
     public CpuMiner build() {
         new ConfigChecks("")
                 .range("threads", threads, 1, MAX_THREADS)

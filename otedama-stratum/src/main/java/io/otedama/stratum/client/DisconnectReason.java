@@ -2,7 +2,7 @@ package io.otedama.stratum.client;
 
 /** Why a connection, or the attempt to make one, ended. */
 public enum DisconnectReason {
-    /** The client was closed, or told to disconnect. */
+    /** The caller closed or disconnected the client. */
     CLOSED_BY_CALLER,
     /** The server or the network closed the connection. */
     CLOSED_BY_SERVER,
@@ -12,14 +12,14 @@ public enum DisconnectReason {
     REFUSED,
     /** The server failed authentication. */
     UNTRUSTED,
-    /** The handshake, or a request that is part of it, was not answered in time. */
+    /** The handshake, or one of its requests, timed out. */
     HANDSHAKE_TIMEOUT,
     /** The server sent nothing within the idle timeout. */
     IDLE_TIMEOUT,
     /** The server violated the protocol: a line or frame was too long, or a message was malformed or unexpected. */
     PROTOCOL_ERROR,
-    /** The server asked to reconnect. */
+    /** The server requested a reconnect. */
     RECONNECT_REQUESTED,
-    /** The TLS handshake failed for another reason than the server's certificate. */
+    /** The TLS handshake failed for a reason other than the server's certificate. */
     TLS_FAILED
 }

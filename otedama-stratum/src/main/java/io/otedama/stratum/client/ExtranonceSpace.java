@@ -10,10 +10,10 @@ import java.util.Locale;
  * @param extranonce2Size bytes that the client chooses itself, 0 to {@value #MAX_BYTES}
  */
 public record ExtranonceSpace(String extranonce1, int extranonce2Size) {
-    /** Largest size of either part, in bytes; a coinbase script has room for 100 in all. */
+    /** The maximum size of either part, in bytes. A coinbase script is limited to 100 bytes in total. */
     public static final int MAX_BYTES = 32;
 
-    /** @throws IllegalArgumentException when the text is not hex, or a size is out of range */
+    /** @throws IllegalArgumentException if {@code extranonce1} is not hex, or a size is out of range */
     public ExtranonceSpace {
         int size = Hex.decode(extranonce1).length;
         if (size > MAX_BYTES || extranonce2Size < 0 || extranonce2Size > MAX_BYTES) {
@@ -23,12 +23,12 @@ public record ExtranonceSpace(String extranonce1, int extranonce2Size) {
         extranonce1 = extranonce1.toLowerCase(Locale.ROOT);
     }
 
-    /** The bytes of {@link #extranonce1}; a fresh array. */
+    /** Returns {@link #extranonce1} as a new byte array. */
     public byte[] extranonce1Bytes() {
         return Hex.decode(extranonce1);
     }
 
-    /** How many different values {@code extranonce2} has; {@link Long#MAX_VALUE} when that does not fit. */
+    /** Returns the number of possible {@code extranonce2} values, capped at {@link Long#MAX_VALUE}. */
     public long extranonce2Count() {
         return extranonce2Size >= 8 ? Long.MAX_VALUE : 1L << (8 * extranonce2Size);
     }

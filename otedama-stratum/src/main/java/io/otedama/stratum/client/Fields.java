@@ -44,7 +44,7 @@ final class Fields {
         }
     }
 
-    /** One to eight hex digits, most significant first. */
+    /** Parses one to eight hex digits, most significant first. */
     static int hexInt(JsonNode node, String name) {
         Integer value = node.isTextual() ? Ascii.hexWord(node.textValue()) : null;
         if (value == null) {
@@ -53,7 +53,7 @@ final class Fields {
         return value;
     }
 
-    /** A whole number, also when it is written as a string. */
+    /** Parses an integer, which may be encoded as a string. */
     static long integer(JsonNode node, String name) {
         if (node.isIntegralNumber() && node.canConvertToLong()) {
             return node.longValue();
@@ -65,7 +65,10 @@ final class Fields {
         }
     }
 
-    /** The id of a reply, also when the server made a string of it; 0 when it is none of ours. */
+    /**
+     * Parses the ID of a response, which the server may have encoded as a string. Returns 0 if it cannot be one of this
+     * client's IDs.
+     */
     static long requestId(JsonNode node) {
         if (node.isIntegralNumber() && node.canConvertToLong()) {
             return Math.max(0, node.longValue());
@@ -75,7 +78,7 @@ final class Fields {
         return digits ? Long.parseLong(text) : 0;
     }
 
-    /** The exact decimal that the server wrote, also when it is written as a string. */
+    /** Parses a difficulty as an exact decimal, which may be encoded as a string. */
     static Difficulty difficulty(JsonNode node) {
         try {
             if (node.isNumber()) {

@@ -20,9 +20,9 @@ final class HashThrottle {
     private long windowHashes;
 
     /**
-     * @param hashesPerSecond 0: no limit
+     * @param hashesPerSecond the rate limit; 0 for unlimited
      * @param clockNs a monotonic clock
-     * @param parkNs waits for about so many ns; may return early
+     * @param parkNs waits for about the given number of nanoseconds; may return early
      */
     HashThrottle(long hashesPerSecond, LongSupplier clockNs, LongConsumer parkNs) {
         this.hashesPerSecond = hashesPerSecond;
@@ -31,20 +31,23 @@ final class HashThrottle {
         restart();
     }
 
-    /** How many hashes to compute between two calls of {@link #pace}. */
+    /** Returns the number of hashes to compute between two calls of {@link #pace}. */
     int batch() {
         return hashesPerSecond == 0
                 ? MAX_BATCH
                 : (int) Math.max(1, Math.min(MAX_BATCH, hashesPerSecond / BATCHES_PER_SECOND));
     }
 
-    /** Counts from now on; after a pause. */
+    /** Restarts the schedule from the current time. Call after a pause. */
     void restart() {
         windowStartNs = clockNs.getAsLong();
         windowHashes = 0;
     }
 
-    /** Returns when {@code hashes} more may have been computed, or at once when the thread is interrupted. */
+    /**
+     * Accounts for {@code hashes} more hashes and waits until the rate limit allows them. Returns immediately if the
+     * thread is interrupted.
+     */
     void pace(long hashes) {
         if (hashesPerSecond == 0) {
             return;

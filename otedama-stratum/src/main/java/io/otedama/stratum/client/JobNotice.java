@@ -19,8 +19,10 @@ record JobNotice(String id, JobParts parts, boolean clean) {
     static final int MAX_ID_CHARS = 128;
 
     /**
+     * Parses a {@code mining.notify}.
+     *
      * @param params the {@code params} array of the notification
-     * @throws ProtocolException when a field is missing or cannot be read
+     * @throws ProtocolException if a field is missing or malformed
      */
     static JobNotice read(JsonNode params) {
         if (!params.isArray() || params.size() < 8) {
@@ -35,7 +37,7 @@ record JobNotice(String id, JobParts parts, boolean clean) {
             int version = Fields.hexInt(params.path(5), "version");
             int bits = Fields.hexInt(params.path(6), "nbits");
             int time = Fields.hexInt(params.path(7), "ntime");
-            Target.ofCompact(bits); // refuses bits that are no target
+            Target.ofCompact(bits); // Throws if the bits are not a valid target.
             BlockHeader header = new BlockHeader(version, previous, Hash256.ZERO, time, bits, 0);
             return new JobNotice(
                     id,

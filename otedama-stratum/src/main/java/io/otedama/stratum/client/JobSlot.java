@@ -3,7 +3,7 @@ package io.otedama.stratum.client;
 import org.jspecify.annotations.Nullable;
 
 /** Hands the newest job from the event loop to the mining threads; empty while there is no connection. Thread-safe. */
-@SuppressWarnings("ReferenceEquality") // see Held
+@SuppressWarnings("ReferenceEquality") // Entries are deliberately compared by identity.
 final class JobSlot {
     /**
      * A wrapper for the job that the slot currently holds. It is compared by identity, so setting the same job twice
@@ -30,7 +30,7 @@ final class JobSlot {
         set(null);
     }
 
-    /** True while nothing newer was set; one volatile read, for the mining loop. */
+    /** Returns whether no newer job has been set. Costs one volatile read, so it can be called in the mining loop. */
     boolean isCurrent(Held content) {
         return held == content;
     }
@@ -38,8 +38,8 @@ final class JobSlot {
     /**
      * Waits for a job that was set after {@code last}.
      *
-     * @param last what the caller had before, or {@code null} at first
-     * @return {@code null} when the slot was closed
+     * @param last the caller's previous entry, or {@code null} on the first call
+     * @return the new entry, or {@code null} if the slot has been closed
      */
     synchronized @Nullable Held awaitNext(@Nullable Held last) throws InterruptedException {
         while (!closed && (held == null || held == last)) {

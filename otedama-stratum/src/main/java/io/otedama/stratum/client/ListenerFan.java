@@ -20,7 +20,9 @@ public final class ListenerFan<L> {
     private final List<L> listeners = new CopyOnWriteArrayList<>();
 
     /**
-     * @throws IllegalStateException when there are {@value #MAX_LISTENERS} already
+     * Adds a listener.
+     *
+     * @throws IllegalStateException if there are already {@value #MAX_LISTENERS} listeners
      */
     public void add(L listener) {
         if (listeners.size() >= MAX_LISTENERS) {

@@ -20,12 +20,12 @@ public record MinerCounts(
         rejected = Map.copyOf(rejected);
     }
 
-    /** The number of rejected shares, over all error codes. */
+    /** Returns the number of rejected shares, over all error codes. */
     public long rejectedTotal() {
         return rejected.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** The number of submitted shares that await a response. */
+    /** Returns the number of submitted shares that await a response. */
     public long outstanding() {
         return submitted - accepted - rejectedTotal() - lost;
     }

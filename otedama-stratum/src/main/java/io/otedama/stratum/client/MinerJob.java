@@ -10,54 +10,57 @@ import org.jspecify.annotations.Nullable;
  * Unsigned 32-bit fields are {@code int}s with the same bits.
  */
 public interface MinerJob {
-    /** Number of the connection it came over; shares for it can be submitted over that one only. */
+    /**
+     * Returns the number of the connection that delivered this job. Its shares can only be submitted on that
+     * connection.
+     */
     long connection();
 
     Hash256 previousBlock();
 
-    /** The block version before any bit is rolled. */
+    /** Returns the block version before version rolling. */
     int version();
 
-    /** Bits of the version that may be rolled; 0 when none. */
+    /** Returns the version bits that may be rolled, or 0 if none may. */
     int versionMask();
 
-    /** Compact network target. */
+    /** Returns the network target in compact form (nBits). */
     int bits();
 
-    /** Seconds since 1970, unsigned 32 bit, as the server proposed it. */
+    /** Returns the header time that the server proposed, in unsigned 32-bit epoch seconds. */
     int time();
 
-    /** The share target. */
+    /** Returns the share target. */
     Target target();
 
-    /** The network target; a hash that meets it is a block. */
+    /** Returns the network target. A hash that meets it is a block. */
     Target networkTarget();
 
-    /** The fixed merkle root, or null if it is computed from the coinbase. */
+    /** Returns the fixed merkle root, or null if it is computed from the coinbase. */
     @Nullable
     Hash256 merkleRoot();
 
-    /** Bytes of the coinbase that the miner chooses; 0 when there are none. */
+    /** Returns the number of coinbase bytes that the miner chooses, which may be 0. */
     int extranonceSize();
 
     /**
-     * The coinbase without witness, with the miner's extranonce set to zero. A new array; empty if the merkle root is
-     * fixed.
+     * Returns the coinbase without witness, with the miner's extranonce set to zero. The array is new, and empty if the
+     * merkle root is fixed.
      */
     byte[] coinbaseFrame();
 
-    /** The offset of the miner's extranonce in the coinbase. */
+    /** Returns the offset of the miner's extranonce in the coinbase. */
     int extranonceOffset();
 
-    /** The coinbase's merkle branch, from the leaves up. */
+    /** Returns the coinbase's merkle branch, from the leaves up. */
     List<Hash256> merkleBranch();
 
-    /** The version of a header that carries {@code versionBits}; bits outside the mask are ignored. */
+    /** Returns the header version with {@code versionBits} applied. Bits outside the mask are ignored. */
     default int rolledVersion(int versionBits) {
         return (version() & ~versionMask()) | (versionBits & versionMask());
     }
 
-    /** How many different extranonces there are; {@link Long#MAX_VALUE} when that does not fit. */
+    /** Returns the number of possible extranonces, capped at {@link Long#MAX_VALUE}. */
     default long extranonceCount() {
         return extranonceSize() >= 8 ? Long.MAX_VALUE : 1L << (8 * extranonceSize());
     }

@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The live counters of a miner, and the permits that bound its outstanding submits. Thread-safe. */
 final class MinerTally implements SubmitListener {
-    /** Different error codes that are counted apart; further ones count as {@link SubmitReply#OTHER}. */
+    /**
+     * The maximum number of distinct error codes counted separately. Further codes count as {@link SubmitReply#OTHER}.
+     */
     static final int MAX_CODES = 64;
 
     final LongAdder hashes = new LongAdder();

@@ -4,12 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A source of jobs and a destination for shares: a client of either protocol. Thread-safe. */
 public interface MiningSource {
-    /** The newest job, null while there is none to work on. */
+    /** Returns the newest job, or null while there is none to work on. */
     @Nullable
     MinerJob currentJob();
 
     /**
-     * @throws IllegalStateException when there are {@value ListenerFan#MAX_LISTENERS} already
+     * Adds a listener for new jobs.
+     *
+     * @throws IllegalStateException if there are already {@value ListenerFan#MAX_LISTENERS} listeners
      */
     void addWorkListener(WorkListener listener);
 
@@ -18,17 +20,19 @@ public interface MiningSource {
     /**
      * Submits a share. The values are sent without validation.
      *
-     * @param token handed back to the listener
-     * @param job one of this source's
-     * @param extranonce the bytes chosen by the miner, as many as the job asks for; read before this method returns
-     * @param time seconds since 1970, unsigned 32 bit
-     * @param versionBits the rolled bits in their place within the version
-     * @param listener receives the outcome exactly once; {@link SubmitOutcome#NOT_SENT} on the calling thread
-     * @throws IllegalArgumentException for a job of another protocol
+     * @param token an opaque value that is passed back to the listener
+     * @param job a job from this source
+     * @param extranonce the bytes chosen by the miner, of the size that the job requires; read before this method
+     *     returns
+     * @param time the header time, in unsigned 32-bit epoch seconds
+     * @param versionBits the rolled bits, at their positions in the version
+     * @param listener receives the outcome exactly once; {@link SubmitOutcome#NOT_SENT} is reported on the calling
+     *     thread
+     * @throws IllegalArgumentException if the job belongs to another protocol
      */
     void submit(
             long token, MinerJob job, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener);
 
-    /** At most this many submits can be outstanding. */
+    /** Returns the maximum number of submits that can await a response. */
     int maxOutstanding();
 }

@@ -18,10 +18,12 @@ import java.util.concurrent.Executor;
  * other connections.
  */
 final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
-    /** Connections that wait for a lookup at once; a further one fails. */
+    /** The maximum number of queued lookups. Further connection attempts fail. */
     private static final int MAX_WAITING = 100_000;
 
-    /** Java keeps what it has found, failures too, so those that queue are quick. */
+    /**
+     * A few threads are enough, because the JVM caches results, including failures, so queued lookups finish quickly.
+     */
     private static final int THREADS = 4;
 
     static final NameLookup SHARED =

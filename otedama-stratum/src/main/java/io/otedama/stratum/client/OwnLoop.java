@@ -12,7 +12,7 @@ import io.otedama.stratum.transport.LoopGroup;
 public final class OwnLoop {
     private final LoopGroup group;
 
-    /** @param threadName of its one thread */
+    /** @param threadName the name of the loop's thread */
     public OwnLoop(String threadName) {
         Libraries.requireNetty(OwnLoop.class);
         group = new LoopGroup(threadName, 1, NioIoHandler.newFactory());
@@ -23,9 +23,10 @@ public final class OwnLoop {
     }
 
     /**
-     * Ends the thread.
+     * Stops the thread.
      *
-     * @param waitSeconds how long to wait for that; 0 does not wait, and is required on the thread itself
+     * @param waitSeconds how long to wait for it to exit; 0 does not wait, and is required when calling from the thread
+     *     itself
      */
     public void close(long waitSeconds) {
         group.end(waitSeconds);

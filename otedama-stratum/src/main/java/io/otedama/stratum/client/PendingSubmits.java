@@ -24,8 +24,8 @@ public final class PendingSubmits {
     private boolean closed;
 
     /**
-     * @param capacity a power of two
-     * @param firstId at least 1
+     * @param capacity the maximum number of pending submits, a power of two
+     * @param firstId the first request ID, at least 1
      */
     public PendingSubmits(int capacity, long firstId) {
         mask = capacity - 1;
@@ -87,7 +87,7 @@ public final class PendingSubmits {
         answeredThrough = Math.max(answeredThrough, lastId);
     }
 
-    /** The last id that was assigned; initially one less than the first. */
+    /** Returns the last ID that was assigned; initially one less than the first. */
     public synchronized long newestId() {
         return nextId - 1;
     }
@@ -120,7 +120,7 @@ public final class PendingSubmits {
         return ids[slot];
     }
 
-    /** The id in that slot, if its deadline has passed; else 0, which no submit has. */
+    /** Returns the ID in a slot if its deadline has passed, otherwise 0, which is never a valid ID. */
     private synchronized long overdue(int slot, long nowNs) {
         return nowNs - deadlinesNs[slot] >= 0 ? ids[slot] : 0;
     }

@@ -30,7 +30,7 @@ public abstract class ReceivedJob implements MinerJob {
     private final Target networkTarget;
     private final int versionMask;
 
-    /** @throws IllegalArgumentException when the bits are not a valid target */
+    /** @throws IllegalArgumentException if the header's bits are not a valid target */
     protected ReceivedJob(long connection, JobParts parts, ExtranonceSpace extranonce, Target target, int versionMask) {
         this.connection = connection;
         this.parts = parts;
@@ -105,9 +105,9 @@ public abstract class ReceivedJob implements MinerJob {
     }
 
     /**
-     * The serialised coinbase transaction without witness.
+     * Returns the serialized coinbase transaction without witness.
      *
-     * @throws IllegalArgumentException when {@code extranonce2} has not exactly the size that the server asked for
+     * @throws IllegalArgumentException if {@code extranonce2} does not have the size that the server requires
      */
     public byte[] coinbase(byte[] extranonce2) {
         if (extranonce2.length != extranonceSize()) {
@@ -118,7 +118,7 @@ public abstract class ReceivedJob implements MinerJob {
                 parts.coinbasePrefix(), extranonce.extranonce1Bytes(), extranonce2, parts.coinbaseSuffix());
     }
 
-    /** Root of the block's merkle tree when the coinbase carries {@code extranonce2}. */
+    /** Returns the block's merkle root for the coinbase with this {@code extranonce2}. */
     public Hash256 merkleRoot(byte[] extranonce2) {
         byte[] coinbase = coinbase(extranonce2);
         Hash256 fixed = merkleRoot();
@@ -126,11 +126,11 @@ public abstract class ReceivedJob implements MinerJob {
     }
 
     /**
-     * The header that a submit with these values stands for.
+     * Returns the block header for a submit with these values.
      *
-     * @param time seconds since 1970, unsigned 32 bit
-     * @param versionBits the rolled bits in their place within the version; bits outside the mask are ignored
-     * @throws IllegalArgumentException when the extranonce has not {@link #extranonceSize} bytes
+     * @param time the header time, in unsigned 32-bit epoch seconds
+     * @param versionBits the rolled bits, at their positions in the version; bits outside the mask are ignored
+     * @throws IllegalArgumentException if the extranonce does not have {@link #extranonceSize} bytes
      */
     public BlockHeader header(byte[] extranonce2, int time, int nonce, int versionBits) {
         return new BlockHeader(

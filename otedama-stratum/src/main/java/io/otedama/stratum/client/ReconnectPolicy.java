@@ -24,9 +24,7 @@ public record ReconnectPolicy(
     /** Never reconnects. */
     public static final ReconnectPolicy OFF = new ReconnectPolicy(Duration.ofMillis(1), Duration.ofMillis(1), 0, 0, 0L);
 
-    /**
-     * @throws IllegalArgumentException when a value is out of range
-     */
+    /** @throws IllegalArgumentException if a value is out of range */
     public ReconnectPolicy {
         if (initial.compareTo(Duration.ofMillis(1)) < 0
                 || max.compareTo(initial) < 0
@@ -38,7 +36,7 @@ public record ReconnectPolicy(
         }
     }
 
-    /** {@link #DEFAULT} with other delays. */
+    /** Returns a policy like {@link #DEFAULT} with the given delays. */
     public static ReconnectPolicy exponential(Duration initial, Duration max) {
         return new ReconnectPolicy(initial, max, DEFAULT.jitterPercent, DEFAULT.maxAttempts, null);
     }

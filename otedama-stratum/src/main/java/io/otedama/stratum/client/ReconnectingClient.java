@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * one the client owns a single daemon thread that ends with {@link #close}.
  *
  * @param <L> the protocol's connection
- * @param <S> what was agreed when a connection became ready
+ * @param <S> the session parameters negotiated when a connection becomes ready
  */
 public abstract class ReconnectingClient<L extends ClientLink, S> implements MiningSource, AutoCloseable {
     private final ClientLife<L> life;
@@ -27,22 +27,22 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
     }
 
     /**
-     * Begins to connect. Calling it again changes nothing.
+     * Starts connecting. Further calls have no effect.
      *
-     * @return completes when the client first becomes ready; exceptionally, with {@link IllegalStateException}, when it
-     *     was closed or gave up before
+     * @return a future that completes when the client first becomes ready, or fails with {@link IllegalStateException}
+     *     if it is closed or gives up before that
      */
     public CompletableFuture<S> start() {
         life.start();
         return first.copy();
     }
 
-    /** From now on the server may redirect this client only to another port of the configured host. */
+    /** Restricts redirects from now on to other ports of the configured host. */
     public void ignoreRedirectsToOtherHosts() {
         life.stayOnHost();
     }
 
-    /** Drops the connection, if there is one; the client connects again as its policy says. */
+    /** Drops the current connection, if any. The client then reconnects according to its policy. */
     public void disconnect() {
         life.disconnect();
     }
@@ -70,19 +70,19 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
         life.close();
     }
 
-    // ---- for the protocols
+    // ---- protocol hooks
 
     /** Creates a connection that is not open yet. */
     protected abstract L connect(long number, InetSocketAddress server, EventLoop loop);
 
-    /** Tells the protocol's listeners that there will be no further connection. */
+    /** Notifies the protocol's listeners that there will be no further connections. */
     protected abstract void announceStop();
 
     protected final ClientLife<L> life() {
         return life;
     }
 
-    /** The connection that delivered a job. If it has closed, the listener is notified and the result is null. */
+    /** Returns the connection that delivered a job. If it has closed, notifies the listener and returns null. */
     protected final @Nullable L linkOfJob(long connection, long token, SubmitListener listener) {
         L current = life.link();
         if (current != null && current.number() == connection) {
@@ -101,7 +101,11 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
         return reply;
     }
 
-    /** @param announce tells the protocol's listeners; they are up to date when {@link #start} completes */
+    /**
+     * Marks the client as ready.
+     *
+     * @param announce notifies the protocol's listeners; runs before the future of {@link #start} completes
+     */
     protected final void becomeReady(S agreed, Runnable announce) {
         life.ready();
         announce.run();
@@ -112,7 +116,11 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
         workListeners.forEach(listener -> listener.onWork(job));
     }
 
-    /** @param announce tells the protocol's listeners, before the next attempt is planned */
+    /**
+     * Marks the client as disconnected.
+     *
+     * @param announce notifies the protocol's listeners; runs before the next attempt is scheduled
+     */
     protected final void becomeDisconnected(@Nullable Redirect redirect, Runnable announce) {
         life.closed();
         announceWork(null);

@@ -17,7 +17,7 @@ import java.util.Locale;
 public record Redirect(InetSocketAddress address, long waitMs) {
     public static final int MAX_WAIT_SECONDS = 300;
 
-    /** Reads [], [host], [host, port] or [host, port, wait]; numbers may be strings. */
+    /** Parses the parameters [], [host], [host, port] or [host, port, wait]. Numbers may be encoded as strings. */
     static Redirect read(JsonNode params, InetSocketAddress current) {
         String host = params.path(0).asText("").strip();
         if (host.isEmpty() || !sameOwner(host, current.getHostString())) {
@@ -37,7 +37,7 @@ public record Redirect(InetSocketAddress address, long waitMs) {
         return "the server asked to reconnect to " + HostPorts.text(address.getHostString(), address.getPort());
     }
 
-    /** Whether two host names are equal, or differ only in their first label and share at least two. */
+    /** Returns whether two host names are equal, or differ only in their first label and share at least two. */
     public static boolean sameOwner(String host, String current) {
         String a = host.toLowerCase(Locale.ROOT);
         String b = current.toLowerCase(Locale.ROOT);

@@ -21,7 +21,7 @@ final class RequestEncoder {
     static final int SUGGEST_DIFFICULTY = 4;
     static final int AUTHORIZE = 5;
 
-    /** Ids from here on belong to submits. */
+    /** The first request ID used for submits. Lower IDs are reserved for the handshake. */
     static final int FIRST_SUBMIT = 16;
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -29,7 +29,9 @@ final class RequestEncoder {
     private RequestEncoder() {}
 
     /**
-     * @param mask bits of the version the client would like to roll; 0 when it does not ask
+     * Encodes {@code mining.configure}.
+     *
+     * @param mask the version rolling mask to request; 0 omits version rolling
      */
     static String configure(int mask, @Nullable Difficulty minimum) {
         ArrayNode extensions = NODES.arrayNode();
@@ -63,8 +65,10 @@ final class RequestEncoder {
     }
 
     /**
-     * @param id echoed exactly as it came
-     * @param text null for a method that is not known
+     * Encodes the response to a server request.
+     *
+     * @param id the request's ID, echoed unchanged
+     * @param text the result, or null for an unknown method
      */
     static String answer(JsonNode id, @Nullable String text) {
         ObjectNode reply = NODES.objectNode().set("id", id);
@@ -73,7 +77,7 @@ final class RequestEncoder {
         return reply.put("result", text).set("error", error) + "\n";
     }
 
-    /** The exact plain decimal, without exponent. */
+    /** Encodes a difficulty as an exact decimal without an exponent. */
     private static JsonNode number(Difficulty difficulty) {
         return NODES.rawValueNode(new RawValue(difficulty.toString()));
     }

@@ -29,9 +29,10 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     }
 
     /**
-     * Submits a share. Costs one future and one lambda; load generators use the other form.
+     * Submits a share. This allocates a future and a lambda, so load generators should use the overload with a
+     * listener.
      *
-     * @return completes normally whatever the outcome
+     * @return a future that completes normally whatever the outcome
      * @see #submit(long, MinerJob, byte[], int, int, int, SubmitListener)
      */
     public CompletableFuture<SubmitReply> submit(
@@ -42,12 +43,14 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     /**
      * Submits a share without allocating for it. The values are sent without validation.
      *
-     * @param token handed back to the listener
+     * @param token an opaque value that is passed back to the listener
      * @param extranonce2 read before this method returns
-     * @param time seconds since 1970, unsigned 32 bit
-     * @param versionBits the rolled bits in their place within the version; sent only when version rolling was agreed
-     * @param listener receives the outcome exactly once; {@link SubmitOutcome#NOT_SENT} on the calling thread
-     * @throws IllegalArgumentException for a job of another protocol
+     * @param time the header time, in unsigned 32-bit epoch seconds
+     * @param versionBits the rolled bits, at their positions in the version; sent only if version rolling was
+     *     negotiated
+     * @param listener receives the outcome exactly once; {@link SubmitOutcome#NOT_SENT} is reported on the calling
+     *     thread
+     * @throws IllegalArgumentException if the job belongs to another protocol
      */
     @Override
     public void submit(
@@ -81,7 +84,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
      */
     public void requestMinimumDifficulty(Difficulty minimum) {
         if (session != null) {
-            // With the version mask, because some servers forget the extensions that a later request leaves out.
+            // Repeats the version mask, because some servers disable the extensions that a later request omits.
             sendRaw(RequestEncoder.configure(config.versionMask, minimum).getBytes(StandardCharsets.UTF_8));
         }
     }
@@ -92,9 +95,9 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     }
 
     /**
-     * Sends bytes as they are: for tests of servers.
+     * Sends raw bytes, for testing servers.
      *
-     * @return false when there is no connection, or it takes no more at the moment
+     * @return false if there is no connection or its send buffer is full
      */
     public boolean sendRaw(byte[] bytes) {
         ClientConnection current = life().link();
@@ -102,7 +105,9 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     }
 
     /**
-     * @throws IllegalStateException when there are {@value ListenerFan#MAX_LISTENERS} already
+     * Adds a listener.
+     *
+     * @throws IllegalStateException if there are already {@value ListenerFan#MAX_LISTENERS} listeners
      */
     public void addListener(ClientListener listener) {
         listeners.add(listener);
@@ -112,19 +117,22 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         listeners.remove(listener);
     }
 
-    /** What was agreed on the current connection; {@code null} unless {@link ClientState#READY}. */
+    /**
+     * Returns the parameters negotiated on the current connection; {@code null} unless the state is
+     * {@link ClientState#READY}.
+     */
     public @Nullable ClientSession session() {
         return session;
     }
 
-    /** The newest job of the current connection; {@code null} unless {@link ClientState#READY}. */
+    /** Returns the newest job of the current connection; {@code null} unless the state is {@link ClientState#READY}. */
     @Override
     public @Nullable StratumJob currentJob() {
         ClientConnection current = life().link();
         return current == null || session == null ? null : current.currentJob();
     }
 
-    /** The number of submits on the current connection that await a response. */
+    /** Returns the number of submits on the current connection that await a response. */
     public int outstanding() {
         ClientConnection current = life().link();
         return current == null ? 0 : current.outstanding();
@@ -145,7 +153,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         listeners.forEach(ClientListener::onStopped);
     }
 
-    // ---- reports of the connection, on the event loop: the client is up to date before its listeners hear
+    // ---- connection events, on the event loop; the client's state is updated before listeners are notified
 
     void tell(Consumer<ClientListener> event) {
         listeners.forEach(event);
@@ -167,7 +175,11 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         tell(listener -> listener.onVersionMask(mask));
     }
 
-    /** @param redirect where the server wants the client to go, if it said so */
+    /**
+     * Handles a closed connection.
+     *
+     * @param redirect the address to which the server redirected the client, or null
+     */
     void onClosed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
         session = null;
         becomeDisconnected(redirect, () -> tell(listener -> listener.onDisconnected(reason, detail)));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class StratumClientBuilder {
-    /** Bits that may be rolled without a risk to consensus (BIP320). */
+    /** The version bits that BIP 320 reserves for version rolling. */
     public static final int BIP320_MASK = 0x1fffe000;
 
     private static final int MAX_TEXT_CHARS = 1024;
@@ -44,9 +44,10 @@ public final class StratumClientBuilder {
     }
 
     /**
-     * The server as {@code stratum+tcp://host:port} or {@code stratum+ssl://host:port}; the latter with {@link #tls()}.
+     * Sets the server from a URL, either {@code stratum+tcp://host:port} or {@code stratum+ssl://host:port}. The latter
+     * also enables {@link #tls()}.
      *
-     * @throws IllegalArgumentException when it is neither
+     * @throws IllegalArgumentException if the URL has neither form
      */
     public StratumClientBuilder url(String text) {
         URI uri = URI.create(text);
@@ -71,13 +72,13 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Source address of the connection; port 0 lets the system choose. Default: the system chooses both. */
+    /** Sets the connection's source address; port 0 lets the system choose a port. Default: the system chooses both. */
     public StratumClientBuilder localAddress(InetSocketAddress address) {
         config.localAddress = address;
         return this;
     }
 
-    /** A group to share, with NIO handlers; the client never shuts it down. Default: a thread of its own. */
+    /** Sets a shared NIO event loop group, which the client never shuts down. Default: a private thread. */
     public StratumClientBuilder group(EventLoopGroup shared) {
         group = shared;
         return this;
@@ -111,7 +112,10 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Tells the server that {@code mining.set_extranonce} is understood (it always is). */
+    /**
+     * Sets whether to send {@code mining.extranonce.subscribe}. The client handles {@code mining.set_extranonce} either
+     * way.
+     */
     public StratumClientBuilder extranonceSubscription(boolean subscribe) {
         config.extranonceSubscription = subscribe;
         return this;
@@ -122,7 +126,7 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** Asks for {@code minimum-difficulty} by {@code mining.configure}. */
+    /** Requests a {@code minimum-difficulty} through {@code mining.configure}. */
     public StratumClientBuilder minimumDifficulty(Difficulty difficulty) {
         config.minimumDifficulty = difficulty;
         return this;
@@ -134,18 +138,21 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** M in target = D1 * M / difficulty. Default 1. */
+    /**
+     * Sets the share multiplier M, where the share target is the difficulty-1 target times M, divided by the
+     * difficulty. Default 1.
+     */
     public StratumClientBuilder shareMultiplier(long multiplier) {
         config.shareMultiplier = multiplier;
         return this;
     }
 
-    /** Takes the share multiplier of an algorithm. */
+    /** Sets the share multiplier to that of an algorithm. */
     public StratumClientBuilder proofOfWork(ProofOfWork algorithm) {
         return shareMultiplier(algorithm.shareMultiplier());
     }
 
-    /** Longest line accepted from the server, in bytes. Default 64 KiB. */
+    /** Sets the maximum length of a line from the server, in bytes. Default 64 KiB. */
     public StratumClientBuilder maxLineBytes(int bytes) {
         config.maxLineBytes = bytes;
         return this;
@@ -167,7 +174,11 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    /** @throws ConfigurationException listing every error */
+    /**
+     * Builds the client.
+     *
+     * @throws ConfigurationException listing every error
+     */
     public StratumClient build() {
         check();
         StratumClient client = new StratumClient(config.copy(), Objects.requireNonNull(server), group);

@@ -26,27 +26,27 @@ public final class StratumJob extends ReceivedJob {
                 new String(JsonStringEncoder.getInstance().quoteAsString(notice.id())).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The same job under another mask: {@code mining.set_version_mask} takes effect at once. */
+    /** Returns a copy with another version mask, since {@code mining.set_version_mask} takes effect immediately. */
     StratumJob withVersionMask(int mask) {
         return new StratumJob(connection(), notice, extranonce(), shareTarget, mask);
     }
 
-    /** The job id that the server assigned. */
+    /** Returns the job ID that the server assigned. */
     public String id() {
         return notice.id();
     }
 
-    /** The job id between JSON quotes, UTF-8. */
+    /** Returns the JSON-escaped job ID in UTF-8, without the surrounding quotes. */
     byte[] idJson() {
         return idJson;
     }
 
-    /** True when shares for earlier jobs are no longer wanted. */
+    /** Returns the {@code clean_jobs} flag: whether shares for earlier jobs are now stale. */
     public boolean clean() {
         return notice.clean();
     }
 
-    /** The difficulty, target and work of a share for this job. */
+    /** Returns the difficulty, target and work of a share for this job. */
     public ShareTarget shareTarget() {
         return shareTarget;
     }

@@ -26,13 +26,15 @@ final class SubmitEncoder {
         afterId = (",\"method\":\"mining.submit\",\"params\":[\"" + quoted + "\",\"").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Upper bound of a line's length in bytes. */
+    /** Returns an upper bound on the length of the line, in bytes. */
     int maxBytes(StratumJob job, byte[] extranonce2) {
         return NUMBERS_CHARS + afterId.length + job.idJson().length + 2 * extranonce2.length;
     }
 
     /**
-     * @param rolling whether the sixth parameter is sent
+     * Writes one submit.
+     *
+     * @param rolling whether to send the version bits as the sixth parameter
      */
     void encode(
             ByteBuf out,

@@ -1,15 +1,18 @@
 package io.otedama.stratum.client;
 
-/** Receives the results of submitted shares. One instance can serve all submits, which their tokens tell apart. */
+/**
+ * Receives the results of submitted shares. One instance can serve all submits, which are distinguished by their
+ * tokens.
+ */
 @FunctionalInterface
 public interface SubmitListener {
     /**
-     * Called exactly once per submit, on the client's event loop, or on the caller's thread when nothing was sent. Must
+     * Called exactly once per submit, on the client's event loop, or on the caller's thread if nothing was sent. Must
      * not block.
      *
-     * @param token what the caller passed to {@code submit}
-     * @param code the server's error code when rejected, otherwise 0
-     * @param message the server's or the client's error message; empty when accepted
+     * @param token the value that the caller passed to {@code submit}
+     * @param code the server's error code if the share was rejected, otherwise 0
+     * @param message the server's or the client's error message; empty if the share was accepted
      */
     void onReply(long token, SubmitOutcome outcome, int code, String message);
 }

@@ -10,6 +10,9 @@ public enum SubmitOutcome {
     CONNECTION_LOST,
     /** The share was sent, but no response arrived within the reply timeout. */
     TIMED_OUT,
-    /** Never sent: no connection, a job of a former connection, or too many submits outstanding. */
+    /**
+     * The share was not sent, because there is no connection, its job is from an earlier connection, or too many
+     * submits are pending.
+     */
     NOT_SENT
 }

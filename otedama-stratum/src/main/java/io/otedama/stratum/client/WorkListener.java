@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface WorkListener {
     /**
-     * Called on the client's event loop; must not block.
+     * Called on the client's event loop when the job changes. Must not block.
      *
-     * @param job replaces what was worked on before; null to pause
+     * @param job the job that replaces the previous one; null to pause mining
      */
     void onWork(@Nullable MinerJob job);
 }

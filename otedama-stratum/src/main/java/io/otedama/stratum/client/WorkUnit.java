@@ -31,7 +31,7 @@ public final class WorkUnit {
         load(job);
     }
 
-    /** Starts on another job; every field goes back to the job's own value or to zero. */
+    /** Loads another job, resetting every field to the job's value or to zero. */
     public void load(MinerJob next) {
         job = next;
         coinbase = next.coinbaseFrame();
@@ -44,20 +44,20 @@ public final class WorkUnit {
         updateRoot();
     }
 
-    /** Sets extranonce2 to the low bytes of {@code counter}, most significant first, zeros before them. */
+    /** Sets extranonce2 to the low bytes of {@code counter}, big-endian and padded with leading zeros. */
     public void extranonce2(long counter) {
         int bytes = Math.min(extranonce2.length, Long.BYTES);
         ByteArrays.putBigEndian(extranonce2, extranonce2.length - bytes, bytes, counter);
         updateRoot();
     }
 
-    /** Sets the rolled bits, in their place within the version; bits outside the job's mask are dropped. */
+    /** Sets the rolled bits, given at their positions in the version. Bits outside the job's mask are ignored. */
     public void versionBits(int bits) {
         versionBits = bits & job.versionMask();
         fields.putInt(0, job.rolledVersion(versionBits));
     }
 
-    /** Sets the header's time: seconds since 1970, unsigned 32 bit. */
+    /** Sets the header time, in unsigned 32-bit epoch seconds. */
     public void time(int seconds) {
         fields.putInt(BlockHeader.TIME_OFFSET, seconds);
     }
@@ -82,12 +82,12 @@ public final class WorkUnit {
         return fields.getInt(BlockHeader.NONCE_OFFSET);
     }
 
-    /** The live extranonce2 bytes, not a copy; read only. */
+    /** Returns the internal extranonce2 array, which must not be modified. */
     public byte[] extranonce2() {
         return extranonce2;
     }
 
-    /** The live 80 header bytes, not a copy; read only. */
+    /** Returns the internal 80-byte header array, which must not be modified. */
     public byte[] header() {
         return header;
     }

@@ -42,7 +42,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     private final LineDecoder decoder;
     private final LineDialog dialog;
 
-    /** By token: verifier threads finish in any order. */
+    /** Shares awaiting a verdict, keyed by token because verifier threads finish in any order. */
     private final Map<Long, PendingShare> pending = new HashMap<>();
 
     private @Nullable MinerSession session;
@@ -208,7 +208,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
             session.onTick();
         }
         if (worker != null && pending.isEmpty() && isWorkWithdrawn()) {
-            drop(); // so that the miner fails over to its backup pool
+            drop(); // Disconnect so that the miner fails over to its backup pool.
             settle();
         }
     }

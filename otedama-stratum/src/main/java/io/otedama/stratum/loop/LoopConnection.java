@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol-independent part of a miner's connection: flow control, rate limits, timeouts and job delivery.
- * Confined to the event loop.
+ * The protocol-independent part of a miner's connection: flow control, rate limits, timeouts and job delivery. Confined
+ * to the event loop.
  *
  * <p>Received bytes go to the protocol's decoder, which calls {@code isReady()} before each message. If that returns
- * false, reading stops and the remaining bytes are kept until {@code settle()} resumes it:
+ * false, reading stops and the remaining bytes are kept until {@code flushAndResume()} resumes it:
  *
  * <ul>
  *   <li>If the engine's ring buffer is full or the request rate is exceeded, reading is retried every millisecond and
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
  *   <li>If the miner is not reading its responses, reading resumes when the socket is writable again.
  * </ul>
  *
- * <p>Jobs for a miner that is not reading are held back, and only the newest is sent once the socket is writable.
- * After a minute without a job, the protocol sends a keep-alive.
+ * <p>Jobs for a miner that is not reading are held back, and only the newest is sent once the socket is writable. After
+ * a minute without a job, the protocol sends a keep-alive.
  */
 public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<J> {
-    /** Miners connect anew after 90 seconds without a word. */
+    /** The keep-alive interval. Miners reconnect after 90 seconds without a message. */
     private static final long MAX_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Place in the loop's list; the loop's business. */
+    /** This connection's index in the loop's list. Maintained by the loop. */
     int index;
 
-    /** Whether the loop retries this connection; the loop's business. */
+    /** Whether this connection is in the loop's retry queue. Maintained by the loop. */
     boolean waiting;
 
     private final MinerLoop<J> loop;
@@ -52,10 +52,13 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private final PeerGuard guard;
     private final ConnectionTimes times;
 
-    /** Submits without a verdict yet. */
+    /** The number of submitted shares that await a verdict. */
     private int underWay;
 
-    /** Whose share waits for room in the ring; at most one, because then nothing more is read. */
+    /**
+     * The session whose share is waiting for a slot in the ring buffer, or null. There is at most one, because reading
+     * pauses meanwhile.
+     */
     private @Nullable MinerSession parked;
 
     private long blockedSinceNs;
@@ -89,12 +92,12 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return address;
     }
 
-    /** IP address of the peer, as text. */
+    /** Returns the peer's IP address as text. */
     public final String remoteAddress() {
         return address.getHostAddress();
     }
 
-    // ---- life
+    // ---- lifecycle
 
     @Override
     public final void handlerAdded(ChannelHandlerContext ctx) {
@@ -113,13 +116,13 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         loop.terms().metrics().closed.increment();
     }
 
-    /** From now on nothing is read; what was read is still answered. */
+    /** Stops reading from the socket. Requests that were already read still get a response. */
     final void stopReading() {
         deaf = true;
         channel.config().setAutoRead(false);
     }
 
-    /** Sends what is ready, then ends. */
+    /** Flushes pending output, then closes the connection. */
     final void close() {
         closing = true;
         writeLast();
@@ -127,7 +130,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         disconnect();
     }
 
-    /** Ends once what is ready has been sent; nothing more is decoded. */
+    /** Stops decoding and marks the connection to be closed after the next flush. */
     public final void drop() {
         closing = true;
     }
@@ -136,7 +139,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return closing;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved tells the end
+    @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
     private void disconnect() {
         channel.close();
     }
@@ -153,9 +156,9 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         fail(cause);
     }
 
-    /** Something went wrong with this connection that must not concern the others of the loop: ends it. */
+    /** Closes this connection after an error, without affecting the loop's other connections. */
     final void fail(Throwable cause) {
-        boolean ours = !(cause instanceof IOException); // else the peer ended it, or the line
+        boolean ours = !(cause instanceof IOException); // An IOException comes from the peer or the network.
         if (ours) {
             loop.terms()
                     .log()
@@ -168,7 +171,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         disconnect();
     }
 
-    /** Each second: time-outs. */
+    /** Checks the timeouts. Called once a second. */
     final void onTick(long nowNs, boolean tickSession) {
         if (tickSession) {
             tickSessions();
@@ -235,7 +238,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         settle();
     }
 
-    /** True while the next message may be decoded. */
+    /** Returns whether the next message may be decoded. */
     public final boolean isReady() {
         return !closing
                 && underWay < limits.maxInFlightSubmits()
@@ -249,7 +252,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return pace.isReady(loop.nowNs()) && guarded.waitNs(loop.nowNs()) == 0;
     }
 
-    /** A message is about to be handled. */
+    /** Counts a message against the timeouts and the rate limit. Call before handling it. */
     protected final void countMessage() {
         times.onMessage();
         pace.onRequest(loop.nowNs());
@@ -257,7 +260,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     // ---- shares
 
-    /** Gives a share to the engine. After {@link ShareVerdict#PENDING} comes {@link #onAnswered} or {@link #forgetSubmits}. */
+    /**
+     * Submits a share to the engine. If the result is {@link ShareVerdict#PENDING}, the caller must later call
+     * {@link #onAnswered} or {@link #forgetSubmits}.
+     */
     public final ShareVerdict submit(MinerSession session, ShareSubmission share) {
         ShareVerdict verdict = loop.shareBatch().submit(session, share, pace, loop.nowNs());
         if (verdict == ShareVerdict.PENDING) {
@@ -267,13 +273,13 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return verdict;
     }
 
-    /** The verdict has come of a submit that was decoded then. */
+    /** Records that the verdict has arrived for a share that was decoded at the given time. */
     public final void onAnswered(long decodedNs) {
         underWay--;
         loop.terms().metrics().shareLatency.record(loop.nowNs() - decodedNs);
     }
 
-    /** The verdicts of so many will not come: their session has ended. */
+    /** Stops waiting for the given number of verdicts, because their session has closed. */
     public final void forgetSubmits(int count) {
         underWay -= count;
     }
@@ -286,7 +292,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return parked != null && !parked.isClosed();
     }
 
-    /** Tries to bring the parked share into the ring; false while it still waits. */
+    /** Tries to put the parked share into the ring buffer. Returns false if it is still waiting. */
     private boolean retryParked() {
         if (parked != null && (parked.isClosed() || loop.lane().retryParked(parked))) {
             parked = null;
@@ -294,7 +300,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return parked == null;
     }
 
-    // ---- pace
+    // ---- flow control
 
     private void decodeAndPace(@Nullable ByteBuf bytes) {
         decode(bytes);
@@ -309,7 +315,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         }
     }
 
-    /** Sends what is ready, goes on decoding if it may, and arranges to be asked again if it may not. */
+    /**
+     * Flushes pending output and resumes decoding if possible. Schedules a retry if the rate limit or a full ring
+     * buffer still prevents it.
+     */
     protected final void settle() {
         flush();
         while (suspended && isReady()) {
@@ -328,9 +337,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     /**
-     * Called by the loop each millisecond and after verdicts, while this connection waits for time or the ring.
+     * Tries to resume reading. The loop calls this every millisecond and after delivering verdicts, while the
+     * connection waits for the rate limit or the ring buffer.
      *
-     * @return true when it no longer does
+     * @return true if no further retry is needed
      */
     final boolean retry() {
         if (closing || !retryParked()) {
@@ -373,9 +383,9 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     /**
-     * A new job has come: writes it, unless this miner does not want it or does not read.
+     * Writes a new job, unless this miner does not need it or is not reading.
      *
-     * @return true when something was written
+     * @return true if something was written
      */
     protected boolean offer(J job) {
         if (!wants(job)) {
@@ -393,7 +403,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         return true;
     }
 
-    /** Writes a job that the miner wants, whether it reads or not. */
+    /** Writes a job that the miner needs, even if the miner is not reading. */
     public final void send(J job) {
         writeJob(job, heldNewBlock || job.isNewBlock());
         held = false;
@@ -401,7 +411,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         spoke();
     }
 
-    /** Work was written: the silence begins anew. */
+    /** Restarts the keep-alive timer. Call after writing a job. */
     public final void spoke() {
         spokeNs = loop.nowNs();
     }

@@ -27,7 +27,7 @@ public class LoopJob extends AbstractReferenceCounted {
         return this;
     }
 
-    /** False for a job that only those want whose difficulty is about to change. */
+    /** Returns false for a job that is only for sessions with a pending difficulty change. */
     public final boolean isForEverybody() {
         return job.purpose() != MiningJob.Purpose.REDIFFICULTY;
     }
@@ -36,7 +36,11 @@ public class LoopJob extends AbstractReferenceCounted {
         return job.purpose() == MiningJob.Purpose.NEW_BLOCK;
     }
 
-    /** @param lastJob number of the last job that the session was sent */
+    /**
+     * Returns whether this job should be sent to the session.
+     *
+     * @param lastJob the number of the last job sent to the session
+     */
     public final boolean isWantedBy(MinerSession session, long lastJob) {
         return job.number() > lastJob && (isForEverybody() || session.hasPendingDifficulty());
     }

@@ -33,15 +33,15 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public abstract class MinerLoop<J extends LoopJob> {
-    /** How often time-outs are looked at. */
+    /** The interval between timeout checks. */
     static final long TICK_MILLIS = 1_000;
 
-    /** How often idle sessions are looked at for an easier difficulty. */
+    /** The interval at which vardiff checks idle sessions for a lower difficulty. */
     static final long SESSION_TICK_NS = 5_000_000_000L;
 
     private static final long RETRY_MILLIS = 1;
 
-    /** How long a loop that ends waits for verdicts. */
+    /** How long a closing loop waits for outstanding verdicts. */
     private static final long LAST_ANSWERS_NS = 1_000_000_000L;
 
     private final EventLoop eventLoop;
@@ -59,7 +59,7 @@ public abstract class MinerLoop<J extends LoopJob> {
     private long sessionTickNs;
     private boolean closed;
 
-    /** The list's size, for others to see. */
+    /** The size of the connection list, readable from other threads. */
     private volatile int openConnections;
 
     protected MinerLoop(EventLoop eventLoop, ServerContext terms) {
@@ -76,7 +76,7 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     private void wakeUp(Runnable drain) {
         if (!execute(drain)) {
-            replies.close(); // the loop has ended: nobody is left to be told
+            replies.close(); // The event loop has shut down, so no verdict can be delivered.
         }
     }
 
@@ -93,7 +93,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         return lane;
     }
 
-    /** The job for everybody, null before the first. */
+    /** Returns the latest job for all sessions, or null before the first job. */
     public final @Nullable J currentJob() {
         return current;
     }
@@ -102,18 +102,18 @@ public abstract class MinerLoop<J extends LoopJob> {
         return shareBatch;
     }
 
-    /** Time of the turn that is being worked on. */
+    /** Returns the time at which the current event loop turn started. */
     public final long nowNs() {
         return nowNs;
     }
 
-    /** A turn begins: reads the clock. */
+    /** Reads the clock at the start of an event loop turn and returns the time. */
     public final long beginTurn() {
         nowNs = terms.clock().nanoTime();
         return nowNs;
     }
 
-    /** Any thread: runs the task on the loop; false when the loop has ended. */
+    /** Runs the task on the event loop. Returns false if the loop has shut down. Thread-safe. */
     public final boolean execute(Runnable task) {
         return Threads.offer(eventLoop, task);
     }
@@ -140,7 +140,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         openConnections = connections.size();
     }
 
-    /** This connection cannot go on until time has passed or the ring has room. */
+    /** Schedules retries for a connection that is paused by the rate limit or a full ring buffer. */
     void retryLater(LoopConnection<J> connection) {
         if (!connection.waiting) {
             connection.waiting = true;
@@ -194,7 +194,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         forEachConnection(connection -> connection.onTick(now, sessions));
     }
 
-    /** Backwards, since a connection may end in its turn. */
+    /** Applies an action to every connection. Iterates backwards, because the action may close the connection. */
     private void forEachConnection(Consumer<LoopConnection<J>> turn) {
         for (int i = connections.size() - 1; i >= 0; i--) {
             LoopConnection<J> connection = connections.get(i);
@@ -208,7 +208,7 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     // ---- jobs
 
-    /** Job thread: hands over one reference of the job. */
+    /** Queues a job for delivery and takes ownership of one reference to it. Called on the job thread. */
     void offer(J job, Runnable written) {
         if (!execute(() -> {
             deliver(job);
@@ -237,10 +237,10 @@ public abstract class MinerLoop<J extends LoopJob> {
         }
     }
 
-    // ---- end
+    // ---- shutdown
 
-    /** Asks every miner to connect again, each after a delay of its own below {@code spreadMillis}. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a miner that is not asked loses nothing
+    /** Asks every miner to reconnect, each after a random delay below {@code spreadMillis}. */
+    @SuppressWarnings("FutureReturnValueIgnored") // A reconnect request that is never sent does no harm.
     void askToReconnect(int spreadMillis) {
         for (LoopConnection<J> connection : connections) {
             int delay = ThreadLocalRandom.current().nextInt(spreadMillis);
@@ -248,16 +248,17 @@ public abstract class MinerLoop<J extends LoopJob> {
         }
     }
 
-    /** Delivers the verdicts that have arrived, then ends all connections. */
+    /** Delivers the verdicts that have arrived, then closes all connections. */
     void dismiss() {
         replies.drain();
         forEachConnection(LoopConnection::close);
     }
 
     /**
-     * Reads nothing more, answers what was read, then ends all connections, then the lane. Thread-safe.
+     * Stops reading, responds to the requests already read, then closes all connections and finally the lane.
+     * Thread-safe.
      *
-     * @return completed when nothing is left
+     * @return a future that completes when everything is closed
      */
     CompletableFuture<Void> close() {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -269,7 +270,10 @@ public abstract class MinerLoop<J extends LoopJob> {
         return alive ? done : CompletableFuture.completedFuture(null);
     }
 
-    /** An expensive hash takes its time. */
+    /**
+     * Waits until the deadline for outstanding verdicts, which expensive hashes can delay, then closes the connections
+     * and the lane.
+     */
     private void finish(CompletableFuture<Void> done, long deadlineNs) {
         drain();
         if (System.nanoTime() - deadlineNs < 0 && connections.stream().anyMatch(LoopConnection::owesAnswer)) {
@@ -295,7 +299,7 @@ public abstract class MinerLoop<J extends LoopJob> {
             lane.close();
             done.complete(null);
         } else {
-            eventLoop.execute(() -> closeLane(done)); // sockets leave their loop a turn after they were closed
+            eventLoop.execute(() -> closeLane(done)); // A closed socket is deregistered one event loop turn later.
         }
     }
 
@@ -306,7 +310,7 @@ public abstract class MinerLoop<J extends LoopJob> {
      * <p>The engine is woken at the end of the turn, or as soon as {@value #MAX_SHARES} shares are queued.
      */
     static final class ShareBatch {
-        /** Shares that wait for one another at most, before the engine hears of them. */
+        /** The maximum number of shares to queue before waking the engine. */
         static final int MAX_SHARES = 64;
 
         private final IngressLane lane;
@@ -316,14 +320,15 @@ public abstract class MinerLoop<J extends LoopJob> {
         private boolean endIsComing;
 
         /**
-         * @param endOfTurn runs a task on the loop when its sockets have been served; false when the loop takes none any more
+         * @param endOfTurn schedules a task to run after the loop has served its sockets; returns false if the loop no
+         *     longer accepts tasks
          */
         ShareBatch(IngressLane lane, Predicate<Runnable> endOfTurn) {
             this.lane = lane;
             this.endOfTurn = endOfTurn;
         }
 
-        /** Gives a share to the engine, and tells the pace of its connection what it was. */
+        /** Submits a share to the engine and reports the outcome to the connection's rate limiter. */
         ShareVerdict submit(MinerSession session, ShareSubmission share, RequestPace pace, long nowNs) {
             next();
             share.aboveLimit = pace.isExceeded();
@@ -334,7 +339,7 @@ public abstract class MinerLoop<J extends LoopJob> {
             return verdict;
         }
 
-        /** A share is about to be submitted. */
+        /** Adds a share to the batch. Call before submitting it. */
         void next() {
             if (shares == 0) {
                 lane.beginTurn();

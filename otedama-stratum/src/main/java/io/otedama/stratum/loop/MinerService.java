@@ -35,10 +35,10 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     private volatile boolean closed;
 
     /**
-     * Opens a lane into the engine for each loop.
+     * Opens a lane into the engine for each event loop.
      *
-     * @param protocol short name in lower case
-     * @param toLoop makes this protocol's loop
+     * @param protocol the protocol's short name, in lower case
+     * @param toLoop creates this protocol's loop for an event loop
      */
     protected MinerService(
             String protocol, ServerContext terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
@@ -49,16 +49,19 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         }
     }
 
-    /** Connections open now that speak this. Thread-safe. */
+    /** Returns the number of open connections that use this protocol. Thread-safe. */
     public final int connections() {
         return loops.values().stream().mapToInt(MinerLoop::openConnections).sum();
     }
 
-    /** Encodes a job for all connections; held once by the caller. */
+    /** Encodes a job once for all connections. The caller owns one reference to the result. */
     protected abstract J encode(MiningJob job);
 
-    /** Gives an admitted connection to the protocol, on its event loop; closes it when the service has ended. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    /**
+     * Hands an admitted connection to the protocol, or closes it if the service is closed. Call on the connection's
+     * event loop.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection that was never served to close.
     protected final void takeOver(Channel channel, InetAddress address, Function<L, LoopConnection<J>> toConnection) {
         L loop = closed ? null : loops.get(channel.eventLoop());
         if (loop == null) {
@@ -95,7 +98,10 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         encoded.release();
     }
 
-    /** Measures from now until each loop has run the result, which says that it has written the job. */
+    /**
+     * Starts timing a job broadcast. Each loop runs the returned callback after writing the job, and the last one
+     * records the latency.
+     */
     @SuppressWarnings("removal")
     private Runnable measureFanOut(MiningJob job) {
         JobBroadcastEvent recording = FlightEvents.begin(JobBroadcastEvent::beginIfWanted);
@@ -107,26 +113,32 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
                 if (recording != null) {
                     recording.end(job.number(), job.height(), job.purpose().name(), loops.size());
                 }
-                terms.metrics().fanOutLatency.record(tookNs); // last: who sees it counted finds it recorded
+                // Done last, so that the flight event exists by the time the metric is visible.
+                terms.metrics().fanOutLatency.record(tookNs);
             }
         };
     }
 
-    /** Asks all miners to connect again, spread evenly over a time so that they do not come all at once. */
+    /** Asks all miners to reconnect, spread evenly over the given period to avoid a reconnect storm. */
     public final void askToReconnect(int spreadMillis) {
         for (L loop : loops.values()) {
             loop.execute(() -> loop.askToReconnect(spreadMillis));
         }
     }
 
-    /** Answers what can be answered, then ends every connection. New ones are served. Thread-safe. */
+    /**
+     * Delivers the available verdicts, then closes every connection. New connections are still accepted. Thread-safe.
+     */
     public final void dismiss() {
         for (L loop : loops.values()) {
             loop.execute(loop::dismiss);
         }
     }
 
-    /** Answers what can be answered, then ends every connection and lane. Called once, from outside the loops. */
+    /**
+     * Delivers the outstanding verdicts that arrive in time, then closes every connection and lane. Call once, from
+     * outside the event loops.
+     */
     @Override
     public final void close() {
         closed = true;

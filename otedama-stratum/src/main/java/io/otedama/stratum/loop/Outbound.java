@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #flush}; buffers shared with other connections are written as views, in order. Confined to the event loop;
  * does not allocate per response.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // void promises: a failed write ends the connection
+@SuppressWarnings("FutureReturnValueIgnored") // Writes use void promises; a failed write closes the connection.
 public class Outbound {
     private static final int FIRST_BYTES = 512;
 
@@ -22,14 +22,17 @@ public class Outbound {
         this.channel = channel;
     }
 
-    /** Sends a shared buffer behind what was gathered; takes over the reference. */
+    /** Writes a shared buffer after the buffered bytes and takes ownership of the reference. */
     public final void shared(ByteBuf bytes) {
         writeGathered();
         unflushed = true;
         channel.write(bytes, channel.voidPromise());
     }
 
-    /** Hands everything to the socket: one system call when it has room, none when there is nothing new. */
+    /**
+     * Flushes everything to the socket. This takes one system call if the socket has room, and none if there is nothing
+     * new.
+     */
     public final void flush() {
         writeGathered();
         if (unflushed) {
@@ -38,14 +41,14 @@ public class Outbound {
         }
     }
 
-    /** Bytes that wait for the miner to read. */
+    /** Returns the number of bytes that are still waiting to be sent to the miner. */
     public final long pendingBytes() {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
         long written = buffer == null ? 0 : buffer.totalPendingWriteBytes();
         return gathered == null ? written : written + gathered.readableBytes();
     }
 
-    /** The connection is gone. */
+    /** Releases the buffer. Call when the connection has closed. */
     public final void release() {
         if (gathered != null) {
             gathered.release();
@@ -62,7 +65,7 @@ public class Outbound {
         }
     }
 
-    /** Where the next bytes belong; use it at once, the next flush takes it away. */
+    /** Returns the buffer to append to. Use it immediately: it is invalid after the next flush. */
     public final ByteBuf gathered() {
         ByteBuf out = gathered;
         if (out == null) {

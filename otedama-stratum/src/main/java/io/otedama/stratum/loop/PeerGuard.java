@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class PeerGuard {
-    /** What a miner is told who is about to be treated worse. */
+    /** The warning sent to a miner before the guard escalates. */
     public static final String WARNING = "too many of your shares or requests are rejected; check this worker";
 
     private static final long STRIKE_FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
@@ -54,7 +54,7 @@ public final class PeerGuard {
     private final LoopConnection<?> connection;
     private final MinerLoop<?> loop;
 
-    private @Nullable StrikeCounter strikes; // few connections ever need it
+    private @Nullable StrikeCounter strikes; // Created lazily, because few connections need it.
 
     PeerGuard(GuardedConnection guarded, LoopConnection<?> connection, MinerLoop<?> loop) {
         this.guarded = guarded;
@@ -62,7 +62,10 @@ public final class PeerGuard {
         this.loop = loop;
     }
 
-    /** Asks the guard, then the pool: a banned worker hears of its ban, whatever else is wrong with its login. */
+    /**
+     * Checks a login against the guard's bans, then authorizes it with the pool. A banned worker is therefore notified
+     * of its ban even if its login is also invalid.
+     */
     public Login login(MinerSession session, String user, String password) {
         String ban = guarded.refusal(user);
         if (ban != null) {
@@ -96,7 +99,7 @@ public final class PeerGuard {
         return new Refused(reason, banned);
     }
 
-    /** Tells the operator: many machines do not show why they cannot mine. */
+    /** Logs a rejected login, because many miners do not display why they cannot mine. */
     public void logRefusal(String user, String reason) {
         loop.terms().log().refusedWorker(MinerPassword.hideIn(user), connection.remoteAddress(), reason);
     }
@@ -106,17 +109,17 @@ public final class PeerGuard {
         Rejections.log(loop.terms().log(), "a connection", connection.address(), reason);
     }
 
-    /** One use of a worker has ended. */
+    /** Releases one use of a worker that was admitted at login. */
     public void forget(GuardedWorker worker) {
         guarded.forget(worker, loop.nowNs());
     }
 
-    /** The connection misbehaved. */
+    /** Reports misbehaviour of the connection and applies the resulting action. */
     public void misbehaved(Misbehaviour kind) {
         act(guarded.onMisbehaviour(kind), null, kind);
     }
 
-    /** A request was not understood; too many lately end the connection. */
+    /** Counts a malformed request. Too many in a short time close the connection. */
     public void strike() {
         loop.terms().metrics().malformed.increment();
         misbehaved(Misbehaviour.MALFORMED);
@@ -129,12 +132,15 @@ public final class PeerGuard {
         }
     }
 
-    /** Counts the malformed requests of one connection, here or at the edge proxy: one is forgotten each minute. */
+    /**
+     * Creates the counter for one connection's malformed requests, at the pool or the edge proxy. One strike expires
+     * each minute.
+     */
     public static StrikeCounter newStrikeCounter(StratumLimits limits, long nowNs) {
         return new StrikeCounter(limits.maxMalformedLines(), limits.maxMalformedLines(), STRIKE_FORGOTTEN_NS, nowNs);
     }
 
-    /** A share of the worker was answered. */
+    /** Reports the verdict on a worker's share and applies the resulting action. */
     public void answered(GuardedWorker worker, ShareVerdict verdict) {
         if (verdict.isAccepted()) {
             worker.onAccepted();
@@ -146,7 +152,7 @@ public final class PeerGuard {
         }
     }
 
-    /** Null where the miner is not to blame. */
+    /** Returns the misbehaviour that a verdict indicates, or null if the miner is not at fault. */
     private static @Nullable Misbehaviour kindOf(ShareVerdict verdict) {
         return switch (verdict.reason()) {
             case STALE -> Misbehaviour.STALE_SHARE;

@@ -8,72 +8,79 @@ import org.jspecify.annotations.Nullable;
 /** The protocol-specific operations that a {@link LoopConnection} needs. Confined to the event loop. */
 abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerAdapter {
     /**
-     * Decodes while {@link LoopConnection#isReady}.
+     * Decodes messages as long as {@link LoopConnection#isReady} is true.
      *
-     * @param bytes what has been read, to be released; null to go on with what is waiting
+     * @param bytes the received bytes, which this method must release; null to resume with the buffered bytes
      */
     protected abstract void decode(@Nullable ByteBuf bytes);
 
-    /** True once the miner may mine: the handshake's time-out no longer counts. */
+    /** Returns true once the miner may mine, after which the handshake timeout no longer applies. */
     protected abstract boolean isStarted();
 
-    /** True for a peer that has shown what it is: when its handshake takes too long it is ended, and not blamed. */
+    /**
+     * Returns whether the peer has identified itself as a miner. Such a peer is disconnected but not penalized if its
+     * handshake times out.
+     */
     protected boolean isMiner() {
         return isStarted();
     }
 
-    /** True for a peer that is not ended for saying nothing. */
+    /** Returns whether the peer is exempt from the idle timeout. */
     protected abstract boolean mayBeSilent();
 
-    /** False while the protocol has enough under way of something of its own. */
+    /** Returns false while the protocol has reached its own limit on requests in flight. */
     protected abstract boolean hasRoom();
 
-    /** Every few seconds: idle sessions get easier. */
+    /** Runs vardiff, which lowers the difficulty of idle sessions. Called every few seconds. */
     protected abstract void tickSessions();
 
-    /** Each second, after the time-outs. */
+    /** Called once a second, after the timeout checks. */
     protected void tick(long nowNs) {}
 
-    /** False for a job that this miner has already, or has no use for. */
+    /** Returns false if this miner already has the job or does not need it. */
     protected abstract boolean wants(J job);
 
     /**
-     * Writes a job that the miner wants.
+     * Writes a job that the miner needs.
      *
-     * @param newBlock a new block has come since the last job that was written
+     * @param newBlock whether the chain tip has changed since the last job that was written
      */
     protected abstract void writeJob(J job, boolean newBlock);
 
-    /** There was no job for long: repeats what is in force, so that the miner does not take the pool for dead. */
+    /** Repeats the current state after a long time without a job, so that the miner does not consider the pool dead. */
     protected abstract void breakSilence();
 
     /**
-     * Makes the peer reconnect: asks it to, or closes what it uses if its firmware cannot handle the request.
+     * Makes the peer reconnect: sends a reconnect request, or closes its connection or channel if its firmware cannot
+     * handle one.
      *
-     * @param culprit the worker that is the reason; null if the whole connection is meant
+     * @param culprit the offending worker, or null for the whole connection
      */
     protected abstract void reconnect(@Nullable GuardedWorker culprit);
 
-    /** Tells the miner that much of what it sends is refused; nothing where the protocol has no words for it. */
+    /**
+     * Warns the miner that many of its shares or requests are rejected. Does nothing if the protocol has no such
+     * message.
+     */
     protected void warn() {}
 
     /**
-     * The miner may have missed its difficulty or its job. The job that it has is not sent again: miners begin it from the
-     * start, and what they find was found before.
+     * Sends a fresh job, because the miner may have missed its difficulty or its job. The current job is not resent:
+     * miners would restart it and submit duplicate shares.
      *
-     * @param culprit whose job; null for all of the connection
+     * @param culprit the worker that needs the job, or null for all workers on the connection
      */
     protected abstract void renewJob(@Nullable GuardedWorker culprit);
 
-    /** Others mine on this connection: ends this worker only. */
+    /** Removes only this worker, because other workers mine on the same connection. */
     protected abstract void expel(GuardedWorker culprit);
 
-    /** True while a message has begun and not ended. */
+    /** Returns whether a message has been partly received. */
     protected abstract boolean isAmidMessage();
 
-    /** The server ends this connection: writes what the miner must still be told. */
+    /** Writes any final messages to the miner before the server closes this connection. */
     protected void writeLast() {}
 
-    /** The connection is gone: ends its sessions, gives back what it holds. */
+    /** Closes the connection's sessions and releases its resources. Called after the connection has closed. */
     protected abstract void release();
 }

@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
  * the rate limit allows another one.
  */
 final class RequestPace {
-    /** So many times the limit may come as honest shares: more than a processor finds where every hash is one. */
+    /**
+     * Valid shares may arrive at this multiple of the rate limit, which is more than a CPU miner finds even if every
+     * hash is a share.
+     */
     static final int SHARE_FACTOR = 100;
 
     private final StratumLimits limits;
     private final TokenBucket requests;
-    private @Nullable TokenBucket sharesAbove; // few connections ever need it
-    private boolean owed; // the last request was above the limit, and is not counted yet
+    private @Nullable TokenBucket sharesAbove; // Created lazily, because few connections need it.
+    private boolean owed; // The last request exceeded the limit and has not been charged yet.
     private boolean mining;
 
     RequestPace(StratumLimits limits, long nowNs) {
@@ -30,28 +33,28 @@ final class RequestPace {
         this.requests = new TokenBucket(limits.requestBurst(), limits.maxRequestsPerSecond(), nowNs);
     }
 
-    /** Whether the next request may be read. */
+    /** Returns whether the next request may be read. */
     boolean isReady(long nowNs) {
         owed = owed && !requests.tryTake(1, nowNs);
         return !owed && (mining || requests.waitNs(1, nowNs) == 0);
     }
 
-    /** A request is about to be handled. */
+    /** Charges a request against the limit. Call before handling it. */
     void onRequest(long nowNs) {
         owed = !requests.tryTake(1, nowNs);
         mining = false;
     }
 
-    /** Whether the request that is being handled is above the limit. */
+    /** Returns whether the current request exceeds the limit. */
     boolean isExceeded() {
         return owed;
     }
 
     /**
-     * That request was a share.
+     * Records that the current request was a share.
      *
-     * @param verdict what the engine has said at once
-     * @param solution it is known to solve a block
+     * @param verdict the engine's immediate verdict
+     * @param solution whether the share is known to solve a block
      */
     void onShare(ShareVerdict verdict, boolean solution, long nowNs) {
         boolean judged = solution || verdict == ShareVerdict.OVERLOADED || verdict.reason() == RejectReason.STALE;

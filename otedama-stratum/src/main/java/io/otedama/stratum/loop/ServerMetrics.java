@@ -20,7 +20,7 @@ public final class ServerMetrics {
     public final Counter slowConsumers;
     public final Counter superseded;
     public final Counter timedOut;
-    /** Of shares that had to wait for their verdict; those refused at once would hide the others. */
+    /** Covers only shares that waited for their verdict; those rejected immediately would skew the distribution. */
     final LatencyRecorder shareLatency;
 
     final LatencyRecorder fanOutLatency;
@@ -51,9 +51,9 @@ public final class ServerMetrics {
     }
 
     /**
-     * Shows how many connections speak a protocol.
+     * Registers a gauge of the open connections that use a protocol.
      *
-     * @return ends it
+     * @return the gauge, to be closed when the service stops
      */
     Gauge open(String protocol, DoubleSupplier count) {
         return sink.gauge("stratum.connections.open." + protocol, "Open connections that use this protocol", count);

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("removal")
 final class Downstream extends ChannelInboundHandlerAdapter implements LineSink {
-    /** Bytes that may wait for a miner that does not read; a whole read of requests is answered before any is sent. */
+    /**
+     * The limit on bytes queued for a miner that is not reading. It must hold the responses to one whole read, which
+     * are all written before the first flush.
+     */
     private static final WriteBufferWaterMark MAX_UNSENT = new WriteBufferWaterMark(1 << 19, 1 << 20);
 
     private static final int MAX_USER_CHARS = 255;
@@ -70,9 +73,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         terms.tally().machines.incrementAndGet();
     }
 
-    /** Each second. */
+    /** Checks the timeouts. Called once a second. */
     void tick() {
-        boolean waits = authorized || authorizing != null; // a slow machine has nothing to say for hours
+        boolean waits = authorized || authorizing != null; // A slow miner may send nothing for hours.
         if (times.late(System.nanoTime(), waits, waits, decoder.pendingBytes() > 0) != ConnectionTimes.Late.NO) {
             logRejection("a connection", "timed out; the proxy serves Stratum V1 without TLS");
             end();
@@ -94,7 +97,8 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        // miners leave a pool that says nothing; without a channel they shall, for their next one
+        // Miners leave a pool that sends nothing. Without an open channel they should, so that they fail over to their
+        // next pool.
         if (event instanceof IdleStateEvent
                 && told != null
                 && last != null
@@ -115,17 +119,17 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         if (!channel.isWritable()) {
             ctx.flush();
             if (!channel.isWritable()) {
-                end(); // it does not read
+                end(); // The miner is not reading.
             }
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved tells the end
+    @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
     private void end() {
         channel.close();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
     private void write(byte[] line) {
         if (line.length > 0) {
             channel.write(channel.alloc().buffer(line.length).writeBytes(line));
@@ -153,7 +157,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public boolean isReady() {
-        return true; // the machines are the operator's own
+        return true; // The miners belong to the operator, so there is no rate limit.
     }
 
     @Override
@@ -194,7 +198,10 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         sendLast();
     }
 
-    /** The first user has the channel, and is answered when it is there; others of the same account mine under that name. */
+    /**
+     * Handles {@code mining.authorize}. The first user owns the upstream channel and gets its response once the channel
+     * is open. Later users of the same account mine under the first user's name.
+     */
     private void authorize(DownstreamRequest request) {
         String user = MinerProfile.userIdentity(request.text(0), request.text(1));
         Uplink known = uplink;
@@ -232,7 +239,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     }
 
     private void refuse(DownstreamRequest login, String why) {
-        logRejection("a login", MinerPassword.hideIn(why)); // it may quote the user name
+        logRejection("a login", MinerPassword.hideIn(why)); // The reason may quote the user name.
         reply(login, V1Replies.error(V1Replies.UNAUTHORIZED, why));
     }
 
@@ -241,7 +248,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         return hasPlace;
     }
 
-    // ---- what the uplink tells, on some event loop, one call at a time
+    // ---- uplink callbacks, from any event loop, one at a time
 
     void opened() {
         onLoop(() -> {
@@ -250,11 +257,11 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         });
     }
 
-    /** Every pool has refused this user. */
+    /** Called when every pool has rejected this user. */
     void refused(String why) {
         onLoop(() -> {
             answerLogin(V1Replies.error(V1Replies.UNAUTHORIZED, why));
-            if (authorized) { // it would go on with work that no pool takes
+            if (authorized) { // Otherwise the miner would keep mining a job that no pool accepts.
                 write(NotifyEncoder.message(why));
                 channel.flush();
                 end();
@@ -269,7 +276,11 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         }
     }
 
-    /** @param line number of the connection that the job came over; never used twice */
+    /**
+     * Sends a new upstream job to the miner.
+     *
+     * @param line the ID of the upstream connection that delivered the job; never reused
+     */
     void job(Sv2Job job, long line) {
         onLoop(() -> {
             ProxyJob before = last;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record DownstreamRequest(JsonNode id, String method, JsonNode params) {
     private static final ObjectMapper JSON = Ascii.requestMapper();
 
-    /** Null when the line is no request. */
+    /** Parses a line. Returns null if it is not a request. */
     static @Nullable DownstreamRequest parse(byte[] line, int length) {
         try {
             JsonNode root = JSON.readTree(line, 0, length);
@@ -27,12 +27,15 @@ record DownstreamRequest(JsonNode id, String method, JsonNode params) {
         }
     }
 
-    /** A parameter as text; empty when it is missing or no scalar. */
+    /** Returns a parameter as text, or an empty string if it is missing or not a scalar. */
     String text(int index) {
         return params.path(index).asText("");
     }
 
-    /** A parameter as bytes written in hex; null when it is not exactly so many. Leading zeros may be blanks: some firmware pads so. */
+    /**
+     * Decodes a hex parameter, or returns null unless it has exactly {@code count} bytes. Spaces are accepted in place
+     * of leading zeros, because some firmware pads that way.
+     */
     byte @Nullable [] paddedBytes(int index, int count) {
         String text = text(index);
         String digits = text.stripLeading();
@@ -40,16 +43,16 @@ record DownstreamRequest(JsonNode id, String method, JsonNode params) {
         return fits ? Hex.decode("0".repeat(text.length() - digits.length()) + digits) : null;
     }
 
-    /** A parameter of eight hex digits; null when it is none. */
+    /** Parses a parameter of eight hex digits, or returns null if it has any other form. */
     @Nullable
     Integer word(int index) {
         return text(index).length() == 2 * Integer.BYTES ? Ascii.hexWord(text(index)) : null;
     }
 
     /**
-     * The line that answers it; empty for a notification, which wants none.
+     * Encodes the response line. It is empty for a notification, which expects no response.
      *
-     * @param reply what follows the id, from {@link V1Replies}
+     * @param reply the part after the ID, from {@link V1Replies}
      */
     byte[] answer(byte[] reply) {
         if (id.isMissingNode() || id.isNull()) {

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * pool in a short batch. Confined to the miner's event loop.
  */
 final class DownstreamShares {
-    /** Jobs that shares may still come for. */
+    /** The number of recent jobs for which shares are accepted. */
     static final int MAX_JOBS = 64;
 
-    /** Bits that a miner may roll at most: the sixteen that every pool knows. */
+    /** The version bits that a miner may roll: the sixteen of BIP 320, which every pool supports. */
     static final int WIDEST_MASK = Sv2ClientBuilder.BIP320_MASK;
 
     private final ProxyConfig config;
@@ -42,9 +42,9 @@ final class DownstreamShares {
     private final List<Runnable> batch = new ArrayList<>();
     private final byte[] hash = new byte[Hash256.BYTES];
     private int mask;
-    private int told = WIDEST_MASK; // what the machine rolls when it never asks
+    private int told = WIDEST_MASK; // A miner that never negotiates a mask rolls these bits.
 
-    private boolean withoutTransactions; // the last job
+    private boolean withoutTransactions; // Whether the last job had no transactions.
 
     DownstreamShares(ProxyContext terms, EventLoop loop) {
         this.config = terms.config();
@@ -53,7 +53,7 @@ final class DownstreamShares {
         this.hasher = config.algorithm().newHasher();
     }
 
-    /** The result of {@code mining.configure}, as JSON: miners may roll versions, and nothing else. */
+    /** Returns the JSON result of {@code mining.configure}. Version rolling is the only supported extension. */
     String configure(DownstreamRequest request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         for (JsonNode extension : request.params().path(0)) {
@@ -69,12 +69,14 @@ final class DownstreamShares {
         return Ascii.json(answer);
     }
 
-    /** Some miners roll and never ask. */
+    /**
+     * Returns the negotiated version mask, or the widest one, because some miners roll the version without negotiating.
+     */
     private int agreed() {
         return mask == 0 ? WIDEST_MASK : mask;
     }
 
-    /** The version bits that the miner must be told before it gets this job; null when it knows them. */
+    /** Returns the version mask to send to the miner before this job, or null if it is unchanged. */
     @Nullable
     Integer newMask(ProxyJob job) {
         int rollable = agreed() & job.upstream().versionMask();
@@ -86,8 +88,8 @@ final class DownstreamShares {
     }
 
     /**
-     * Keeps a job; on a new block, or on another channel, the older ones are of no use. As soon as there are transactions, a miner is to
-     * leave work without them, and what it has done on that counts.
+     * Adds a job. A new block or a different channel invalidates the older jobs. The first job with transactions makes
+     * the miner abandon a coinbase-only job, but shares for that job still count.
      */
     ProxyJob add(long number, Sv2Job job, long line, MinerProfile machine, boolean newBlock) {
         if (newBlock) {
@@ -101,7 +103,7 @@ final class DownstreamShares {
         return made;
     }
 
-    /** Checks a share and passes it on; returns the answer for the miner. */
+    /** Validates and forwards a share, and returns the response for the miner. */
     byte[] submit(DownstreamRequest request, @Nullable Uplink uplink) {
         byte[] refusal = take(request, uplink);
         if (refusal != null) {
@@ -110,7 +112,7 @@ final class DownstreamShares {
         return request.answer(refusal == null ? V1Replies.TRUE : refusal);
     }
 
-    /** The reply that refuses it; null when it is taken. */
+    /** Returns the error reply for a share, or null if it is accepted. */
     private byte @Nullable [] take(DownstreamRequest request, @Nullable Uplink uplink) {
         if (uplink == null) {
             return V1Replies.error(ShareVerdict.NOT_SUBSCRIBED.code(), "authorize first");
@@ -124,7 +126,7 @@ final class DownstreamShares {
         }
         byte[] extranonce2 = request.paddedBytes(2, ProxyJob.EXTRANONCE2_BYTES);
         Integer time = request.word(3);
-        Integer nonce = Ascii.hexWord(request.text(4)); // some firmware leaves out leading zeros
+        Integer nonce = Ascii.hexWord(request.text(4)); // Some firmware omits leading zeros.
         boolean rolled = !request.params().path(5).asText("").isEmpty();
         Integer bits = rolled ? request.word(5) : Integer.valueOf(0);
         if (extranonce2 == null || time == null || nonce == null || bits == null) {
@@ -141,7 +143,8 @@ final class DownstreamShares {
 
     private byte @Nullable [] check(Uplink uplink, ProxyJob job, byte[] extranonce, int time, int nonce, int bits) {
         Sv2Job upstream = job.upstream();
-        int rolled = (job.version() | bits) & upstream.versionMask(); // the job's own have room for the machine's
+        // Combine the job's version bits with those that the miner rolled.
+        int rolled = (job.version() | bits) & upstream.versionMask();
         BlockHeader header = upstream.header(extranonce, time, nonce, rolled);
         hasher.hash(header.toBytes(), 0, hash, 0);
         if (!job.told().target().isMetBy(hash, 0) && !upstream.networkTarget().isMetBy(hash, 0)) {
@@ -156,9 +159,9 @@ final class DownstreamShares {
         return null;
     }
 
-    // ---- the batch
+    // ---- batching
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a loop that has ended has no machines
+    @SuppressWarnings("FutureReturnValueIgnored") // If the loop has shut down, it has no miners left.
     private void pass(Runnable share) {
         batch.add(share);
         if (batch.size() == 1) {
@@ -166,7 +169,7 @@ final class DownstreamShares {
         }
     }
 
-    /** Sends what has gathered. */
+    /** Forwards the batched shares to the pool. */
     void send() {
         batch.forEach(Runnable::run);
         batch.clear();

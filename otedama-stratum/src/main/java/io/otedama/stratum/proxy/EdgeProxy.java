@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EdgeProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeProxy.class);
-    /** Machines leave after a minute and a half without a word. */
+    /** The keep-alive interval. Miners disconnect after 90 seconds without a message. */
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
     private static final Duration LOOK_BACK = Duration.ofMinutes(5);
@@ -52,7 +52,10 @@ public final class EdgeProxy implements AutoCloseable {
         this(config, limits(config), SILENCE, LOOK_BACK);
     }
 
-    /** Those of a pool's port: whoever has not logged in yet takes no miner's place, and one address never all. */
+    /**
+     * Returns limits like those of a pool's port. Connections that have not logged in do not count towards the miner
+     * limit, and one address can never use all connections.
+     */
     private static StratumLimits limits(ProxyConfig config) {
         StratumLimits usual = StratumLimits.defaults();
         int perAddress = Math.max(usual.maxConnectionsPerAddress(), config.maxMachines());
@@ -63,9 +66,9 @@ public final class EdgeProxy implements AutoCloseable {
     }
 
     /**
-     * @param limits of connections
-     * @param silence after which a miner is told its difficulty again
-     * @param lookBack about how often pools are tried that come before the one that has a miner
+     * @param limits the connection limits
+     * @param silence the idle time after which a miner's difficulty is resent as a keep-alive
+     * @param lookBack the approximate interval between attempts to fail back to a pool with higher priority
      */
     EdgeProxy(ProxyConfig config, StratumLimits limits, Duration silence, Duration lookBack) {
         Libraries.requireNetty(EdgeProxy.class);
@@ -78,9 +81,9 @@ public final class EdgeProxy implements AutoCloseable {
     }
 
     /**
-     * Listens for miners; a pool is connected to when the first of them authorizes.
+     * Starts listening for miners. The proxy connects to a pool when the first miner authorizes.
      *
-     * @throws ConfigurationException when the address cannot be used; nothing runs then
+     * @throws ConfigurationException if the address cannot be bound, in which case nothing is left running
      */
     public synchronized void start() {
         EventLoops loops = new EventLoops("edge-proxy", 0, Runtime.getRuntime().availableProcessors(), false);
@@ -115,9 +118,9 @@ public final class EdgeProxy implements AutoCloseable {
     }
 
     /**
-     * The bound address, with its actual port.
+     * Returns the bound address, with its actual port.
      *
-     * @throws IllegalStateException when the proxy is not running
+     * @throws IllegalStateException if the proxy is not running
      */
     public synchronized InetSocketAddress localAddress() {
         if (running == null) {

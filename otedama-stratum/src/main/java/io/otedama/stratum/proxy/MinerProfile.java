@@ -20,21 +20,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Stratum V1 miner has told the proxy about its device and difficulty, translated for Stratum V2. Immutable.
+ * The device and difficulty that a Stratum V1 miner has reported to the proxy, translated for Stratum V2. Immutable.
  *
- * @param userAgent of {@code mining.subscribe}; empty when it gave none
- * @param asked the difficulty that it asked for; null: none
+ * @param userAgent the user agent from {@code mining.subscribe}, or empty if there was none
+ * @param asked the requested difficulty, or null if there is none
  * @param fixed whether that difficulty is fixed rather than a starting value
- * @param minimum its minimum difficulty
+ * @param minimum the miner's minimum difficulty
  */
 @SuppressWarnings("removal")
 record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed, Difficulty minimum) {
     static final MinerProfile UNKNOWN = new MinerProfile("", null, false, Difficulty.MIN);
 
-    /** Seconds between two shares that a miner has in mind when it suggests a difficulty: what pools aim at. */
+    /** The share interval that a suggested difficulty is assumed to aim for; it is what pools typically target. */
     private static final float SHARE_SECONDS = 5;
 
-    /** Shorter texts are no addresses on any chain; the pool may know chains that this process does not. */
+    /**
+     * No chain has shorter addresses. Length is used because the pool may support chains that this process does not
+     * know.
+     */
     static final int MIN_ADDRESS_CHARS = 25;
 
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9:]{" + MIN_ADDRESS_CHARS + ",}");
@@ -47,7 +50,10 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
                 printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), asked, fixed, minimum);
     }
 
-    /** The same when the text is no difficulty, or the password has fixed one. */
+    /**
+     * Returns a profile with the suggested difficulty, or this profile if the text is not a difficulty or the password
+     * has fixed one.
+     */
     MinerProfile suggesting(String difficulty) {
         return fixed
                 ? this
@@ -56,8 +62,8 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
     }
 
     /**
-     * The user name, with the addresses on merged chains that the password names: Stratum V2 has no passwords, and pools look for
-     * them in the name as well.
+     * Returns the user name with the merged-mining addresses from the password appended. Stratum V2 has no passwords,
+     * and pools also look for these addresses in the name.
      */
     static String userIdentity(String user, String password) {
         StringBuilder name = new StringBuilder(user.strip());
@@ -67,14 +73,16 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
             }
         }
         for (String word : PasswordList.words(password)) {
-            if (ADDRESS.matcher(word).matches() && Address.fault(word).isEmpty()) { // anything else may be a secret
+            if (ADDRESS.matcher(word).matches() && Address.fault(word).isEmpty()) { // Anything else may be a secret.
                 name.append('.').append(word);
             }
         }
         return name.toString();
     }
 
-    /** An address, or what belongs to a coin: whether that one is right is the pool's to judge. */
+    /**
+     * Returns whether the option's value looks like an address or its key names a coin. The pool validates the value.
+     */
     private static boolean isForThePool(Map.Entry<String, String> option) {
         String key = option.getKey();
         return ADDRESS.matcher(option.getValue()).matches()
@@ -83,7 +91,7 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
                                 || key.equalsIgnoreCase(network.rules().ticker()));
     }
 
-    /** The same with the difficulties that a login asks for. */
+    /** Returns a profile with the difficulties that the login options request. */
     MinerProfile wishing(PasswordOptions wishes) {
         Difficulty wish = wishes.fixed() == null ? wishes.start() : wishes.fixed();
         return new MinerProfile(
@@ -94,8 +102,9 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
     }
 
     /**
-     * Hashes per second at which a pool chooses the power of two at or above what was asked for; null when nothing was. Below it the
-     * miner would be credited less than it works for.
+     * Returns the hashrate (hashes per second) at which a pool chooses the power of two at or above the requested
+     * difficulty, or null if none was requested. With a lower pool difficulty, the miner would be credited for less
+     * work than it does.
      */
     @Nullable
     Float hashrate(long shareMultiplier) {
@@ -104,7 +113,8 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
         }
         BigInteger target = roundedUp(asked).toTarget(shareMultiplier).toBigInteger();
         double hashes = HASHES.divide(target.add(BigInteger.ONE)).doubleValue() + 1;
-        // whole, and never less than was meant: a pool that rounds down would make half of a power of two
+        // Round up to a whole number: if the value fell short, a pool that rounds down would choose half the intended
+        // power of two.
         return Math.nextUp((float) Math.ceil(hashes / SHARE_SECONDS));
     }
 
@@ -115,16 +125,19 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
                         .toPowerOfTwo();
     }
 
-    /** The {@code max_target} of its channel. None where the network asks for less: the miner would keep blocks to itself. */
+    /**
+     * Returns the {@code max_target} of the miner's channel. There is no limit if the network difficulty is below the
+     * miner's minimum, because the miner would then not submit some blocks.
+     */
     Target easiest(long shareMultiplier, Target network) {
         Target floor = (fixed && asked != null ? asked.max(minimum) : minimum).toTarget(shareMultiplier);
         return floor.compareTo(network) < 0 ? Target.MAX : floor;
     }
 
     /**
-     * What of a login's wishes no pool will hear of; empty when that is nothing.
+     * Describes the login options that are not passed to the pool, or returns an empty string if there are none.
      *
-     * @param log is told the same, unless it is nothing
+     * @param log receives the same description, unless it is empty
      */
     static String unclear(PasswordOptions wishes, String password, Consumer<String> log) {
         List<String> keys = PasswordList.read(password).stream()
@@ -139,8 +152,9 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
     }
 
     /**
-     * What it is told where a pool wants that target: what it asked for, or else a power of two. A start holds until the pool has
-     * moved on from it. Never more than the pool wants, so no work is lost.
+     * Returns the target to send to the miner for the given pool target: the requested difficulty, or else a power of
+     * two. A starting difficulty applies until the pool raises the difficulty beyond it. The result is never harder
+     * than the pool's target, so no work is lost.
      */
     ShareTarget toldFor(Target wanted, long shareMultiplier) {
         Difficulty power = Difficulty.powerOfTwoFor(wanted, shareMultiplier);
@@ -149,7 +163,7 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
         return told.target().compareTo(wanted) >= 0 ? told : ShareTarget.of(power, shareMultiplier);
     }
 
-    /** Pools join vendor and hardware with a slash again, and know the miner by it. */
+    /** Splits the user agent into vendor and hardware. Pools rejoin the two with a slash to identify the miner. */
     Device device() {
         int slash = userAgent.indexOf('/');
         String vendor = slash < 0 ? userAgent : userAgent.substring(0, slash);

@@ -15,7 +15,7 @@ import java.util.List;
  * @param upstreams in order of preference: a miner's channel goes to the first that accepts it
  * @param algorithm the proof of work
  * @param nominalHashrate the initial hashes per second reported for each miner; the pool's vardiff adjusts from there
- * @param batch how long a share may wait for others to go out with it
+ * @param batch how long a share may be delayed so that it is sent together with others
  * @param maxMachines the maximum number of connected miners
  */
 public record ProxyConfig(
@@ -46,7 +46,7 @@ public record ProxyConfig(
         checks.throwIfAny();
     }
 
-    /** SHA-256d, 1 TH/s per miner, batches of 20 ms. */
+    /** Returns a configuration with the defaults: SHA-256d, 1 TH/s per miner and batches of 20 ms. */
     public static ProxyConfig of(InetSocketAddress listen, List<UpstreamAddress> upstreams) {
         return new ProxyConfig(
                 listen, upstreams, new Sha256dProofOfWork(), DEFAULT_HASHRATE, DEFAULT_BATCH, DEFAULT_MACHINES);

@@ -8,8 +8,8 @@ import java.time.Duration;
 /**
  * The settings and services that all connections of a running proxy share.
  *
- * @param limits of connections
- * @param loops serve miners and pools alike
+ * @param limits the connection limits
+ * @param loops the event loops, which serve both miner and pool connections
  * @param lookBack the approximate interval between failback attempts to preferred pools
  */
 record ProxyContext(

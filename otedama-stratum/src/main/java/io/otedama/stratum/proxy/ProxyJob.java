@@ -19,31 +19,34 @@ import java.util.Set;
  * @param seen the hashes of the headers already submitted for this job, used to detect duplicate shares
  */
 record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean clean, Set<Hash256> seen) {
-    /** Bytes of the extranonce that every miner is told as its extranonce1, all zero. */
+    /** The size of the all-zero extranonce1 that every miner receives. */
     static final int EXTRANONCE1_BYTES = 4;
 
-    /** Bytes that a miner chooses. */
+    /** The number of extranonce bytes that the miner chooses. */
     static final int EXTRANONCE2_BYTES = Uplink.EXTRANONCE_BYTES - EXTRANONCE1_BYTES;
 
-    /** Shares of one job that are told apart; beyond it the pool alone does so. */
+    /** The maximum number of shares per job that are checked for duplicates; beyond it, only the pool detects them. */
     private static final int MAX_SEEN = 4_096;
 
-    /** The extranonce as the pool knows it. */
+    /** Returns the extranonce to submit to the pool. */
     byte[] extranonce(byte[] extranonce2) {
         return ByteArrays.concat(new byte[upstream.extranonceSize() - extranonce2.length], extranonce2);
     }
 
-    /** False when this header was submitted before. */
+    /** Records a header hash. Returns false if it was submitted before. */
     boolean isNew(Hash256 header) {
         return seen.size() >= MAX_SEEN || seen.add(header);
     }
 
-    /** With the miners' bits clear: firmware that replaces them and firmware that adds to them then mean the same. */
+    /**
+     * Returns the version with the rollable bits cleared, so that firmware that replaces those bits and firmware that
+     * adds to them produce the same header.
+     */
     int version() {
         return upstream.version() & ~(upstream.versionMask() & DownstreamShares.WIDEST_MASK);
     }
 
-    /** Its {@code mining.notify}: what the pool gave the channel ends {@code coinb1}. */
+    /** Encodes this job as {@code mining.notify}. The channel's extranonce prefix is appended to {@code coinb1}. */
     byte[] notification() {
         byte[] channel = upstream.channel().extranonce().extranonce1Bytes();
         byte[] padding = new byte[upstream.extranonceSize() - Uplink.EXTRANONCE_BYTES];

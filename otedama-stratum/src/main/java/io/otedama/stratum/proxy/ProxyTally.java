@@ -15,7 +15,7 @@ final class ProxyTally implements SubmitListener {
     final AtomicInteger machines = new AtomicInteger();
     final LongAdder wrong = new LongAdder();
 
-    /** For miners that have logged in. */
+    /** Limits the number of logged-in miners. */
     final Semaphore places;
 
     private final LongAdder accepted = new LongAdder();

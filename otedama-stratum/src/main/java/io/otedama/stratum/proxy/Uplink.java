@@ -30,15 +30,21 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Uplink {
-    /** What a pool must leave to the miner: its own four bytes behind four that are zero. */
+    /** The extranonce size that the pool must grant: four zero bytes followed by the miner's four. */
     static final int EXTRANONCE_BYTES = 8;
 
-    /** Longer than pools let accepted shares wait for their acknowledgement. */
+    /**
+     * How often to check for outstanding responses before closing. The total wait is longer than pools delay the
+     * acknowledgement of accepted shares.
+     */
     private static final int LINGER_CHECKS = 100;
 
     private static final long LINGER_CHECK_MS = 100;
 
-    /** A pool that drops a channel sooner has not really taken it: the next one is tried, and the pauses grow. */
+    /**
+     * A channel that the pool closes sooner than this counts as a failed attempt: the next pool is tried, and the
+     * backoff grows.
+     */
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long FIRST_PAUSE_MS = 250;
@@ -53,11 +59,12 @@ final class Uplink {
     private final Backoff pauses =
             new Backoff(Duration.ofMillis(FIRST_PAUSE_MS), LONGEST_PAUSE, JITTER_PERCENT, new SplittableRandom());
 
-    /** In the list, of the pool that is tried next or has the miner. */
+    /** The list index of the pool that is in use or will be tried next. */
     private int place;
 
     private MinerProfile machine = MinerProfile.UNKNOWN;
-    private Target network = Target.of(BigInteger.ONE); // of the last job; before the first, as hard as can be
+    // The last job's network target; the hardest possible target before the first job.
+    private Target network = Target.of(BigInteger.ONE);
     private @Nullable Attempt current;
     private @Nullable UpstreamAddress sentTo;
     private boolean closed;
@@ -76,7 +83,7 @@ final class Uplink {
         connect();
     }
 
-    /** The miner says another thing of itself; where it mines, the pool hears of its speed at once. */
+    /** Updates the miner's profile and immediately reports the new hashrate to the current pool. */
     synchronized void update(MinerProfile said) {
         machine = said;
         if (current != null) {
@@ -93,17 +100,20 @@ final class Uplink {
         return machine.easiest(config.algorithm().shareMultiplier(), network);
     }
 
-    /** Whether work under that name is credited to its owner here: a channel has one account. */
+    /** Returns whether the name belongs to this channel's account. A channel credits only one account. */
     boolean minesFor(String name) {
         return account().equals(accountOf(name));
     }
 
-    /** The first part of the user name. */
+    /** Returns the account part of the user name. */
     String account() {
         return accountOf(user);
     }
 
-    /** Pools take ADDRESS_WORKER for ADDRESS.WORKER; in a shorter name an underscore is a letter like any other. */
+    /**
+     * Extracts the account from a user name. Pools treat ADDRESS_WORKER like ADDRESS.WORKER; in a name too short to be
+     * an address, an underscore is an ordinary character.
+     */
     private static String accountOf(String name) {
         String account = MinerAuthenticator.accountOf(name);
         int underscore = account.indexOf('_');
@@ -114,7 +124,7 @@ final class Uplink {
         terms.log().info(user + kind, RepeatLog.clean(MinerPassword.hideIn(user)) + " " + words);
     }
 
-    // ---- which pool
+    // ---- pool selection
 
     private synchronized void connect() {
         if (closed || current != null) {
@@ -143,14 +153,15 @@ final class Uplink {
                 .build();
         Attempt made = new Attempt(client, pool, place, follows);
         client.addListener(made);
-        client.start().exceptionally(problem -> null); // the listener hears it as well
+        client.start().exceptionally(problem -> null); // The listener is also notified of the failure.
         return made;
     }
 
     /**
-     * A pool has opened a channel: the one whose turn it was, or an earlier one, which gets the miner from a later one.
+     * Handles an opened channel, either from the current attempt or from a pool with higher priority, to which the
+     * miner then fails back.
      *
-     * @return false when it is not needed any more
+     * @return false if the channel is no longer needed
      */
     private synchronized boolean opened(Attempt by) {
         if (by != current) {
@@ -177,7 +188,7 @@ final class Uplink {
         }
     }
 
-    /** Tries an earlier pool, while the miner mines on. */
+    /** Tries a pool with higher priority while the miner keeps mining. */
     private synchronized void lookBack(long line) {
         if (!closed && isOpen(line)) {
             attempt(ThreadLocalRandom.current().nextInt(place));
@@ -185,7 +196,10 @@ final class Uplink {
         }
     }
 
-    /** Work of a connection that the miner has left must not come behind that of the next one. */
+    /**
+     * Forwards a job unless its connection has been replaced, so that a late job never follows one from the new
+     * connection.
+     */
     private synchronized void job(Sv2Job job, long line) {
         if (isOpen(line)) {
             downstream.job(job, line);
@@ -197,7 +211,7 @@ final class Uplink {
         }
     }
 
-    /** A connection has ended, or could not be made; true when it was the miner's. */
+    /** Handles a closed or failed connection. Returns true if it was the miner's current one. */
     private synchronized boolean disconnected(Attempt by) {
         if (isOpen(by.line)) {
             openLine = 0;
@@ -205,7 +219,10 @@ final class Uplink {
         return by == current;
     }
 
-    /** One attempt is over. After one that lasted, and when no pool is left, the first is next, after a pause. */
+    /**
+     * Schedules the next attempt after one has finished. After a stable connection, or when every pool has been tried,
+     * it starts again at the first pool after a delay.
+     */
     private synchronized void ended(Attempt by, boolean lasted, boolean refused, String why) {
         if (by != current) {
             return;
@@ -225,26 +242,28 @@ final class Uplink {
         later(this::connect, pause);
     }
 
-    /** The attempt is over because the pool has sent the miner elsewhere. */
+    /** Schedules a connection to the address to which the pool has redirected the miner. */
     private synchronized void follow(Attempt by, UpstreamAddress elsewhere) {
         if (by == current) {
             current = null;
             sentTo = elsewhere;
-            later(this::connect, ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS)); // all are sent at once
+            // Random delay, because the pool redirects all miners at once.
+            later(this::connect, ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS));
         }
     }
 
     // ---- shares
 
-    /** True while shares for work of that connection can be sent. */
+    /** Returns whether the given connection is open, so that shares for its jobs can be sent. */
     boolean isOpen(long line) {
         return openLine == line;
     }
 
     /**
-     * Sends a share; the listener hears what became of it, also when it cannot be sent.
+     * Sends a share. The listener always receives the outcome, even if the share cannot be sent.
      *
-     * @param line over which the job came: another connection knows nothing of it, though it may use the same numbers
+     * @param line the ID of the connection that delivered the job; another connection does not know the job, although
+     *     it may use the same job IDs
      */
     void submit(
             Sv2Job job, long line, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
@@ -256,12 +275,17 @@ final class Uplink {
         }
     }
 
-    /** Null unless that connection is open: the client changes only with its line. */
+    /**
+     * Returns the client of the given connection, or null if it is not open. Each connection ID has exactly one client.
+     */
     private synchronized @Nullable Sv2Client clientOf(long line) {
         return current != null && isOpen(line) ? current.client : null;
     }
 
-    /** The miner is gone: ends the channel when the pool has answered what was sent, or does not do so in time. */
+    /**
+     * Closes the channel once the pool has responded to all outstanding shares, or after a timeout. Called when the
+     * miner has disconnected.
+     */
     void closeWhenAnswered() {
         closeWhenAnswered(LINGER_CHECKS);
     }
@@ -273,12 +297,12 @@ final class Uplink {
         }
         closed = true;
         if (current != null) {
-            current.client.disconnect(); // close would wait, on a loop that others need; this client connects once
+            current.client.disconnect(); // close() would block a shared event loop, and this client never reconnects.
             current = null;
         }
     }
 
-    /** False when the proxy is being closed. The task looks whether it is still wanted. */
+    /** Schedules a task, which must check whether it is still needed. Returns false if the proxy is shutting down. */
     private boolean later(Runnable task, long millis) {
         try {
             var unused = terms.loops().next().schedule(task, millis, TimeUnit.MILLISECONDS);
@@ -294,7 +318,7 @@ final class Uplink {
      */
     private final class Attempt implements Sv2Listener {
         private final Sv2Client client;
-        private final long line = ++lines; // never used twice
+        private final long line = ++lines; // Never reused.
         private final int place;
         private final UpstreamAddress pool;
         private final boolean follows;
@@ -305,9 +329,9 @@ final class Uplink {
         private String why = "";
 
         /**
-         * @param client that has not started
-         * @param place of the pool in the list
-         * @param follows false where another pool has sent the miner: nobody is sent on and on
+         * @param client a client that has not been started
+         * @param place the pool's index in the list
+         * @param follows false if this attempt already follows a redirect, which prevents redirect chains
          */
         Attempt(Sv2Client client, UpstreamAddress pool, int place, boolean follows) {
             this.client = client;
@@ -335,7 +359,7 @@ final class Uplink {
             elsewhere = follows && redirect != null ? pool.at(redirect.address()) : null;
             refused = reason == DisconnectReason.REFUSED;
             why = detail;
-            boolean isNews = disconnected(this) || open; // that an earlier pool is still away is none
+            boolean isNews = disconnected(this) || open; // A failed failback attempt is not worth logging.
             if (isNews && reason == DisconnectReason.CLOSED_BY_CALLER) {
                 tell(pool + "left", "has disconnected from " + pool);
             } else if (isNews) {

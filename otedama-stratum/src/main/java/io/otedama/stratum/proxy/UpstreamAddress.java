@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
  * The address and authority key of an upstream Stratum V2 pool.
  *
  * @param host name or address, resolved at every attempt to connect
- * @param authority signs the pool's certificate
+ * @param authority the key that signs the pool's certificate
  */
 public record UpstreamAddress(String host, int port, AuthorityKey authority) {
     private static final String SCHEME = "stratum2+tcp://";
@@ -17,9 +17,9 @@ public record UpstreamAddress(String host, int port, AuthorityKey authority) {
             "Write HOST:PORT/KEY, as the pool prints them: 'sv2: listening on HOST:PORT authority=KEY'";
 
     /**
-     * Reads {@code HOST:PORT/KEY}, also with {@code stratum2+tcp://} before it.
+     * Parses {@code HOST:PORT/KEY}, optionally prefixed with {@code stratum2+tcp://}.
      *
-     * @throws ConfigurationException saying what is wrong
+     * @throws ConfigurationException if the text is invalid
      */
     public static UpstreamAddress parse(String text) {
         String rest = text.startsWith(SCHEME) ? text.substring(SCHEME.length()) : text;
@@ -43,7 +43,7 @@ public record UpstreamAddress(String host, int port, AuthorityKey authority) {
         }
     }
 
-    /** The same pool at another address. */
+    /** Returns the same pool at another address. */
     UpstreamAddress at(InetSocketAddress address) {
         return new UpstreamAddress(address.getHostString(), address.getPort(), authority);
     }

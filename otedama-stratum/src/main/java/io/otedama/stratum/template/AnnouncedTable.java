@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * template that a block solves. Thread-safe.
  */
 final class AnnouncedTable {
-    /** As many as a pool keeps jobs on one previous block. */
+    /** Matches the number of jobs that a pool keeps for one chain tip. */
     static final int MAX_TEMPLATES = 256;
 
     private record Entry(long id, Hash256 prevHash, List<Hash256> merklePath) {}
@@ -27,12 +27,15 @@ final class AnnouncedTable {
         }
     }
 
-    /** The numbers of templates mean nothing on another connection. */
+    /** Removes all templates, because their IDs are valid only on one connection. */
     synchronized void clear() {
         entries.clear();
     }
 
-    /** The newest template whose transactions, behind this coinbase, give this header. */
+    /**
+     * Returns the ID of the newest template that matches the header's previous block and, with this coinbase, its
+     * merkle root.
+     */
     synchronized OptionalLong find(BlockHeader header, Hash256 coinbaseTxid) {
         for (Entry entry : entries) {
             if (entry.prevHash.equals(header.previousBlock())

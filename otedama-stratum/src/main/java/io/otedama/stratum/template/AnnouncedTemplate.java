@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a NewTemplate message that the pool uses. The coinbase's version, sequence and lock time are the
- * pool's own, which match Bitcoin Core's; SubmitSolution carries the coinbase as it was mined.
+ * The fields of a NewTemplate message that the pool uses. The coinbase's version, sequence and lock time are the pool's
+ * own, which match Bitcoin Core's; SubmitSolution carries the coinbase as it was mined.
  *
- * @param aux what the coinbase script holds behind the height: usually nothing; {@code 00} at heights below 17, where the script
- *     would be too short
+ * @param aux the bytes that follow the height in the coinbase script: usually nothing; {@code 00} at heights below 17,
+ *     where the script would be too short
  * @param value base units for the pool's outputs
  * @param commitment script of the witness commitment
  */
-@SuppressWarnings({"ArrayRecordComponent", "removal"}) // handed on, never compared
+@SuppressWarnings({"ArrayRecordComponent", "removal"}) // The arrays are passed on, never compared.
 record AnnouncedTemplate(
         long id,
         int version,
@@ -37,13 +37,17 @@ record AnnouncedTemplate(
         byte @Nullable [] commitment,
         List<Hash256> merklePath) {
     /**
-     * How much earlier than the header's first time a share may be, until the node is on the same block and tells the earliest legal
-     * time, the median of the last eleven blocks: the protocol does not. Miners are told the later one; only who selects work himself
-     * begins at the time of his own node.
+     * How far a share's time may precede the tip's header timestamp. The protocol does not report the earliest legal
+     * time (median time past), so this applies until the node is on the same tip and supplies it. Miners are sent the
+     * later time; only a miner that declares its own jobs starts from its own node's time.
      */
     private static final long EARLIER_SECONDS = 60;
 
-    /** @throws RejectedTemplateException when a coinbase of this pool cannot be what the template demands */
+    /**
+     * Parses a NewTemplate message.
+     *
+     * @throws RejectedTemplateException if this pool cannot build the coinbase that the template requires
+     */
     static AnnouncedTemplate read(NewTemplate message) throws RejectedTemplateException {
         byte[] prefix = message.coinbasePrefix();
         int height = CoinbaseHeight.read(prefix);
@@ -62,7 +66,11 @@ record AnnouncedTemplate(
                 message.templateId(), (int) message.version(), height, aux, value, commitment, message.merklePath());
     }
 
-    /** @throws RejectedTemplateException when the template was not announced with exactly these transactions */
+    /**
+     * Verifies the transactions against the merkle path and the witness commitment.
+     *
+     * @throws RejectedTemplateException if the template was not announced with exactly these transactions
+     */
     void check(List<TemplateTransaction> transactions) throws RejectedTemplateException {
         List<Hash256> branch = MerkleTree.coinbaseBranch(
                 transactions.stream().map(TemplateTransaction::txid).toList());
@@ -74,13 +82,13 @@ record AnnouncedTemplate(
     }
 
     /**
-     * The template on a tip.
+     * Builds the block template on the given tip.
      *
-     * @throws RejectedTemplateException when its numbers contradict each other
+     * @throws RejectedTemplateException if its values are inconsistent
      */
     BlockTemplate on(ChainTip tip, List<TemplateTransaction> transactions, long nowNs)
             throws RejectedTemplateException {
-        // the provider's clock counts, moved on by the time since it told us
+        // Use the provider's clock, advanced by the time since its message arrived.
         long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNs - tip.receivedNs()));
         try {
             return BlockTemplate.builder()
@@ -101,10 +109,10 @@ record AnnouncedTemplate(
     }
 
     /**
-     * The script of the witness commitment (BIP 141), null when no output is demanded. Any other output is refused: a coinbase of this
-     * pool has no place for it, and without it the block would be invalid.
+     * Returns the witness commitment script (BIP 141), or null if the template requires no output. Any other required
+     * output is rejected: this pool's coinbase cannot include it, and the block would be invalid without it.
      *
-     * @param outputs one behind the other, without their number
+     * @param outputs the serialized outputs, without a count prefix
      */
     static byte @Nullable [] readCommitment(long count, byte[] outputs) throws RejectedTemplateException {
         if (count == 0 && outputs.length == 0) {
@@ -137,7 +145,10 @@ record AnnouncedTemplate(
         }
     }
 
-    /** The commitment must be to exactly these transactions, and there when one of them has a witness. */
+    /**
+     * Checks that the commitment matches exactly these transactions, and that it is present if any of them has a
+     * witness.
+     */
     static void checkCommitment(byte @Nullable [] script, List<TemplateTransaction> transactions)
             throws RejectedTemplateException {
         if (script == null) {

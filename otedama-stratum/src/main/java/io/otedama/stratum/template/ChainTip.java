@@ -12,7 +12,11 @@ import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
  * @param receivedNs when the message arrived, on the pool's monotonic clock
  */
 record ChainTip(Hash256 prevHash, long headerTimestamp, int bits, long receivedNs) {
-    /** @throws ProtocolException when nBits is no target, or not the one beside it */
+    /**
+     * Parses a SetNewPrevHash message.
+     *
+     * @throws ProtocolException if nBits is invalid or does not match the message's target
+     */
     static ChainTip read(SetNewPrevHash message, long nowNs) {
         int bits = (int) message.nBits();
         try {

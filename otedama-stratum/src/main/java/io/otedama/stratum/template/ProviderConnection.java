@@ -32,13 +32,13 @@ import org.slf4j.LoggerFactory;
 final class ProviderConnection extends MessageLink {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderConnection.class);
 
-    /** Longest message before the setup: an error with its code. */
+    /** The maximum message size before setup completes, enough for an error with its code. */
     static final int MAX_SETUP_BYTES = 1_024;
 
-    /** Longest message: the transactions of a full block, whose serialisation has at most 4,000,000 bytes. */
+    /** The maximum message size, enough for the transactions of a full block (at most 4,000,000 bytes serialized). */
     static final int MAX_PAYLOAD_BYTES = 1 << 23;
 
-    /** Without a new block or fee a provider has nothing to say. */
+    /** The idle timeout. It is long because a provider sends nothing unless the tip or the fees change. */
     private static final Duration MAX_SILENCE = Duration.ofDays(1);
 
     private final TemplateProviderConfig config;
@@ -49,7 +49,7 @@ final class ProviderConnection extends MessageLink {
     private boolean waits;
     private long waitsSinceNs;
 
-    /** @param onClosed hears of the end, last of all */
+    /** @param onClosed called as the last step after the connection has closed */
     ProviderConnection(
             TemplateProviderConfig config,
             long number,
@@ -120,7 +120,7 @@ final class ProviderConnection extends MessageLink {
         return "the handshake within " + config.replyTimeout();
     }
 
-    /** The provider must give what is missing for work on a new block. */
+    /** Closes the connection if the transactions needed to mine on a new tip do not arrive in time. */
     @Override
     protected void sweep(long nowNs) {
         boolean before = waits;
@@ -132,7 +132,7 @@ final class ProviderConnection extends MessageLink {
         }
     }
 
-    /** The provider breaks the protocol. */
+    /** Closes the connection because the provider violated the protocol. */
     void end(String words) {
         end(DisconnectReason.PROTOCOL_ERROR, words);
     }

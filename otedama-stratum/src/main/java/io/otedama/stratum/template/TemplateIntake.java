@@ -32,27 +32,29 @@ import org.jspecify.annotations.Nullable;
  * dropped.
  */
 final class TemplateIntake {
-    /** Templates announced and not delivered; with another one the oldest is forgotten. */
+    /** The maximum number of announced but undelivered templates; the oldest is evicted first. */
     static final int MAX_CANDIDATES = 8;
 
     /** Receives the assembled templates. */
     interface Sink {
         /**
-         * @param reorg the provider's tip before is no longer in its best chain
+         * Receives a complete template.
+         *
+         * @param reorg whether the provider's previous tip is no longer in its best chain
          */
         void deliver(BlockTemplate template, boolean reorg);
 
         /**
-         * A template cannot be used.
+         * Reports a template that cannot be used.
          *
-         * @param noWork it was the one to begin a new block with
+         * @param noWork whether it was the first template on a new tip, which leaves the provider without work
          */
         void refused(String why, boolean noWork);
     }
 
     private static final class Candidate {
         private final long id;
-        private @Nullable AnnouncedTemplate template; // null: cannot be used
+        private @Nullable AnnouncedTemplate template; // Null if the template was rejected.
         private @Nullable ChainTip tip;
         private @Nullable List<TemplateTransaction> transactions;
         private String trouble = "";
@@ -69,8 +71,8 @@ final class TemplateIntake {
     private final Sha256d sha = new Sha256d();
 
     private @Nullable ChainTip tip;
-    private int tipHeight; // that every template on the tip must have; 0: not known
-    private @Nullable BlockTemplate last; // that was delivered, on whichever tip
+    private int tipHeight; // The height that every template on this tip must have; 0 if unknown.
+    private @Nullable BlockTemplate last; // The last delivered template, on any tip.
 
     private @Nullable Candidate delivered;
 
@@ -81,8 +83,10 @@ final class TemplateIntake {
     }
 
     /**
-     * @return true when its transactions are needed
-     * @throws ProtocolException when the provider breaks the protocol
+     * Handles NewTemplate.
+     *
+     * @return true if its transactions must be requested
+     * @throws ProtocolException if the provider violates the protocol
      */
     boolean onNewTemplate(NewTemplate message) {
         if (!message.futureTemplate() && tip == null) {
@@ -106,7 +110,11 @@ final class TemplateIntake {
         return candidate.template != null;
     }
 
-    /** @throws ProtocolException when the provider breaks the protocol */
+    /**
+     * Handles SetNewPrevHash.
+     *
+     * @throws ProtocolException if the provider violates the protocol
+     */
     void onPrevHash(SetNewPrevHash message) {
         Candidate candidate = candidates.get(message.templateId());
         if (candidate == null) {
@@ -128,7 +136,7 @@ final class TemplateIntake {
     void onTransactions(RequestTransactionDataSuccess message) {
         Candidate candidate = candidates.get(message.templateId());
         if (candidate == null || candidate.template == null || candidate.transactions != null) {
-            return; // of a template that time has passed by
+            return; // The template is no longer needed.
         }
         try {
             List<TemplateTransaction> transactions = transactions(message);
@@ -163,7 +171,7 @@ final class TemplateIntake {
         }
     }
 
-    /** Kept, so that a SetNewPrevHash that names it is understood. */
+    /** Marks a candidate as rejected. It stays in the map so that a later SetNewPrevHash can still refer to it. */
     private void refuse(Candidate candidate, RejectedTemplateException why) {
         candidate.template = null;
         candidate.trouble = "template " + Long.toUnsignedString(candidate.id) + " is not used: " + why.getMessage();
@@ -203,7 +211,7 @@ final class TemplateIntake {
         }
     }
 
-    /** True while transactions are missing without which there is no work on the present tip. */
+    /** Returns true while there is no work on the current tip because a template's transactions are missing. */
     boolean isWaitingForTransactions() {
         return tip != null
                 && delivered == null

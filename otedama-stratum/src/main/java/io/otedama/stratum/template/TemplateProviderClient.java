@@ -46,7 +46,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
 
     private String reported = "";
 
-    /** True from the first template of a connection to its end. */
+    /** True from a connection's first template until it closes. */
     private volatile boolean connected;
 
     TemplateProviderClient(TemplateProviderConfig config, PoolClock clock, ErrorHandler errors, TemplateRelay relay) {
@@ -109,7 +109,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         life.closedAnnounced(null);
     }
 
-    /** Once for each trouble, however often a new connection meets it again. */
+    /** Reports a problem once, even if it recurs on every reconnect. */
     private void report(String trouble) {
         if (!trouble.equals(reported)) {
             reported = trouble;
@@ -121,7 +121,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     public void deliver(BlockTemplate template, boolean reorg) {
         life.worked();
         reported = "";
-        connected = true; // only now can a solution be told from one that belongs elsewhere
+        connected = true; // Only now can a block be matched against this connection's templates.
         relay.onProvider(template, reorg);
     }
 
@@ -134,9 +134,9 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     }
 
     /**
-     * Sends SubmitSolution and waits until it has left.
+     * Sends SubmitSolution and waits until it has been written to the socket.
      *
-     * @throws NodeException when it has not
+     * @throws NodeException if it could not be sent
      */
     private void send(long templateId, BlockHeader header, byte[] coinbase) {
         ProviderConnection present = life.link();
@@ -158,7 +158,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         }
     }
 
-    /** Ends connection and thread; repeatable. */
+    /** Closes the connection and stops the thread. Idempotent. */
     @Override
     public void close() {
         life.close();
@@ -174,7 +174,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
      */
     private final class SolutionSubmitter implements BlockSubmitter {
         private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderClient.class);
-        private static final int MAX_COINBASE_BYTES = 0xffff; // B0_64K
+        private static final int MAX_COINBASE_BYTES = 0xffff; // The limit of the protocol's B0_64K type.
 
         @Override
         public String name() {

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host name or address; resolved at every attempt to connect
  * @param encrypted whether to use Noise; plaintext is allowed only to localhost
- * @param authority who must have signed the provider's certificate; null skips authentication and so allows a
+ * @param authority the key that must have signed the provider's certificate; null skips authentication and so allows a
  *     man-in-the-middle attack
  * @param outputBytes the block space in bytes that templates reserve for the pool's coinbase outputs; any unused part
  *     is unavailable to transactions
  * @param outputSigOps the signature operation cost that templates reserve for those outputs
  * @param patience how long the provider may be down, or behind the node, before the node's templates are used
- * @param replyTimeout for the connection, the handshake, and the transactions of a new block's template, each
- *     separately
+ * @param replyTimeout the timeout that applies separately to connecting, to the handshake, and to receiving the
+ *     transactions of a new block's template
  */
 public record TemplateProviderConfig(
         String host,
@@ -37,8 +37,8 @@ public record TemplateProviderConfig(
         Duration replyTimeout,
         ReconnectPolicy reconnect) {
     /**
-     * The default room for outputs: the largest coinbase that any miner gets. It is 64,000 weight units, or 1.6 percent
-     * of a block.
+     * The default space reserved for coinbase outputs: the largest coinbase that any miner gets. It is 64,000 weight
+     * units, or 1.6 percent of a block.
      */
     public static final int DEFAULT_OUTPUT_BYTES = ClientClass.STANDARD.maxCoinbaseBytes();
 
@@ -91,12 +91,12 @@ public record TemplateProviderConfig(
         return address == null ? host.equals("localhost") : address.isLoopbackAddress();
     }
 
-    /** An encrypted connection; see {@code authority}. */
+    /** Returns a configuration for an encrypted connection; see {@code authority}. */
     public static TemplateProviderConfig encrypted(String host, int port, @Nullable AuthorityKey authority) {
         return of(host, port, true, authority);
     }
 
-    /** An unencrypted connection to a provider on this host. */
+    /** Returns a configuration for an unencrypted connection to a provider on this host. */
     public static TemplateProviderConfig plain(String host, int port) {
         return of(host, port, false, null);
     }
@@ -140,7 +140,10 @@ public record TemplateProviderConfig(
         }
     }
 
-    /** Room for outputs; a pool whose coinbase has one output can do with 100 bytes. */
+    /**
+     * Returns a copy that reserves the given space for coinbase outputs. 100 bytes are enough for a coinbase with one
+     * output.
+     */
     public TemplateProviderConfig withOutputRoom(int bytes, int sigOps) {
         return new TemplateProviderConfig(
                 host, port, encrypted, authority, bytes, sigOps, patience, replyTimeout, reconnect);
@@ -161,7 +164,7 @@ public record TemplateProviderConfig(
                 host, port, encrypted, authority, outputBytes, outputSigOps, patience, replyTimeout, policy);
     }
 
-    /** For logs and health: {@code template-provider HOST:PORT}. */
+    /** Returns the name used in logs and health reports: {@code template-provider HOST:PORT}. */
     public String name() {
         return "template-provider " + HostPorts.text(host, port);
     }

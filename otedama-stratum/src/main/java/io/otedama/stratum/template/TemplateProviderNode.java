@@ -40,7 +40,7 @@ public final class TemplateProviderNode implements CoinNode {
     private final TemplateProviderClient client;
     private final List<BlockSubmitter> submitters;
 
-    /** Logs what goes wrong. */
+    /** Creates a node that logs problems with the provider. */
     public TemplateProviderNode(CoinNode node, TemplateProviderConfig config) {
         this(
                 node,
@@ -67,7 +67,10 @@ public final class TemplateProviderNode implements CoinNode {
         node.templates().subscribe(this::onNode);
     }
 
-    /** On a quiet chain a provider says nothing for hours; while the node agrees with it, its work is as good as new. */
+    /**
+     * Handles a template from the wrapped node. On a quiet chain the provider sends nothing for hours, so its last
+     * template is redelivered as long as the node agrees with it.
+     */
     private void onNode(TemplateUpdate update) {
         relay.onNode(update);
         if (relay.isConfirmed()) {
@@ -86,7 +89,7 @@ public final class TemplateProviderNode implements CoinNode {
     }
 
     /**
-     * The wrapped node's network.
+     * Returns the wrapped node's network.
      *
      * @throws ConfigurationException if its block subsidy is unknown, because the protocol does not report fees
      *     separately
@@ -108,7 +111,7 @@ public final class TemplateProviderNode implements CoinNode {
         return relay;
     }
 
-    /** The provider's submitter, followed by those of the wrapped node. */
+    /** Returns the provider's submitter, followed by those of the wrapped node. */
     @Override
     public List<BlockSubmitter> submitters() {
         return submitters;
@@ -147,7 +150,7 @@ public final class TemplateProviderNode implements CoinNode {
         node.close();
     }
 
-    /** The combined health of the provider and the wrapped node; never better than the latter's. */
+    /** Returns the combined health of the provider and the wrapped node, which is never better than the node's. */
     @Override
     public ComponentHealth health() {
         ComponentHealth inner = node.health();

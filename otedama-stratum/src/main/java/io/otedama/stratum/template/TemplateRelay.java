@@ -56,7 +56,7 @@ final class TemplateRelay implements TemplateSource {
     private boolean stuck;
     private boolean closed;
 
-    /** @param refreshing asks both sources for a fresh template, without blocking */
+    /** @param refreshing requests a fresh template from both sources, without blocking */
     TemplateRelay(TemplateProviderConfig config, PoolClock clock, ErrorHandler errors, Runnable refreshing) {
         this.provider = config.name();
         this.patienceNs = config.patience().toNanos();
@@ -75,7 +75,7 @@ final class TemplateRelay implements TemplateSource {
         refreshing.run();
     }
 
-    /** The node has a template. */
+    /** Handles a template from the node. */
     synchronized void onNode(TemplateUpdate update) {
         nodeLatest = update;
         if (inCharge == Origin.NODE) {
@@ -85,7 +85,7 @@ final class TemplateRelay implements TemplateSource {
         }
     }
 
-    /** The provider has a template. */
+    /** Handles a template from the provider. */
     synchronized void onProvider(BlockTemplate template, boolean reorg) {
         providerUsable = true;
         providerHeight = template.height();
@@ -105,8 +105,8 @@ final class TemplateRelay implements TemplateSource {
     }
 
     /**
-     * A provider tells the time at which it began, which is later at each new connection: work that a miner selected before would be
-     * refused. The node knows the earliest legal time.
+     * Applies the node's earliest legal time if the node is on the same tip. The provider reports only its own start
+     * time, which is later on each new connection, so jobs that a miner declared earlier would be rejected.
      */
     private BlockTemplate sinceNodesTime(BlockTemplate template) {
         BlockTemplate fromNode = nodeLatest == null ? null : nodeLatest.template();
@@ -115,14 +115,17 @@ final class TemplateRelay implements TemplateSource {
                 : template;
     }
 
-    /** The provider has no template on its tip any more. */
+    /** Records that the provider no longer has a template for its tip. */
     synchronized void onProviderLost(String why) {
         providerUsable = false;
         trouble = why;
         check();
     }
 
-    /** Looks whether patience is at its end; called often enough by whoever has a timer. */
+    /**
+     * Switches to the node if the provider has been unusable or behind for longer than the timeout.
+     * {@link TemplateProviderClient} calls this periodically.
+     */
     synchronized void check() {
         TemplateUpdate fromNode = nodeLatest;
         boolean behind = (fromNode != null && fromNode.template().height() > providerHeight) || isElsewhere();
@@ -145,21 +148,21 @@ final class TemplateRelay implements TemplateSource {
         }
     }
 
-    /** As high as the node, on another block. */
+    /** Returns whether the provider is at the node's height but on a different tip. */
     private boolean isElsewhere() {
         return nodeLatest != null
                 && nodeLatest.template().height() == providerHeight
                 && !nodeLatest.template().previousBlock().equals(providerTip);
     }
 
-    /** The provider gives the work, and the node has just said that it is on the same block. */
+    /** Returns whether the provider is the active source and the node's latest template confirms its tip. */
     synchronized boolean isConfirmed() {
         return inCharge == Origin.PROVIDER && providerUsable && behindSinceNs == null && nodeLatest != null;
     }
 
     /**
-     * True once after a provider was replaced that is connected and says nothing new: its connection may be dead without
-     * anybody having said so, and should be made again.
+     * Returns true once after switching away from a provider that is connected but sends nothing new. Its connection
+     * may have died unnoticed and should be reopened.
      */
     synchronized boolean takeStuck() {
         boolean was = stuck;
@@ -167,12 +170,16 @@ final class TemplateRelay implements TemplateSource {
         return was;
     }
 
-    /** Nothing is delivered from now on. */
+    /** Stops delivering templates. */
     synchronized void close() {
         closed = true;
     }
 
-    /** @return false when it is held back */
+    /**
+     * Passes a template to the listeners.
+     *
+     * @return false if it is deferred
+     */
     private boolean forward(TemplateUpdate update, Origin origin) {
         boolean reorg = update.reorg() && deliveredBy == origin;
         int height = update.template().height();
@@ -199,7 +206,7 @@ final class TemplateRelay implements TemplateSource {
                 : "is behind, at height " + providerHeight;
     }
 
-    /** One sentence of trouble, empty while the provider gives the work. */
+    /** Describes the current problem in one sentence, or returns an empty string while the provider is healthy. */
     synchronized String trouble() {
         if (providerUsable && behindSinceNs == null) {
             return "";
@@ -210,7 +217,7 @@ final class TemplateRelay implements TemplateSource {
         return who + provider + " (for " + seconds + " s) " + what;
     }
 
-    /** Where work is. */
+    /** Returns the height of the last delivered template. */
     synchronized int height() {
         return deliveredHeight;
     }

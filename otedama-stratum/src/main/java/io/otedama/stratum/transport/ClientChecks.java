@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Validation of the settings that the Stratum V1 and V2 client builders share. */
 public final class ClientChecks {
-    /** Submits of one client without an answer. */
+    /** The maximum number of submits per client that await a response. */
     public static final int MAX_OUTSTANDING = 1 << 16;
 
     private ClientChecks() {}
 
-    /** Checks where a client connects to, and on which threads; the builder adds its own. */
+    /** Checks a client's server address and event loop group. The builder adds its own checks to the result. */
     public static ConfigChecks of(@Nullable InetSocketAddress server, @Nullable EventLoopGroup group) {
         boolean named = server != null && server.getPort() != 0;
         boolean nio = !(group instanceof IoEventLoopGroup io) || io.isIoType(NioIoHandler.class);

@@ -27,35 +27,38 @@ public final class ConnectionGate {
         this.exemptNetworks = exemptNetworks;
     }
 
-    /** A gate for what connections carry, with the same exempt networks; it counts from zero. */
+    /**
+     * Returns a new gate with the same exempt networks and its own counters, for resources within connections, such as
+     * channels.
+     */
     public ConnectionGate inside(int maxPerAddress, int maxTotal) {
         return new ConnectionGate(maxPerAddress, maxTotal, exemptNetworks);
     }
 
-    /** Counts a connection that opens, unless a limit is met. */
+    /** Counts a new connection, unless a limit has been reached. */
     public AddressVerdict enter(InetAddress address) {
         return counterOf(address).acquire(address);
     }
 
-    /** Closes a connection that is not admitted, and tells the operator. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    /** Logs and closes a connection that is not admitted. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
     public static void refuse(Channel channel, InetAddress address, String reason, RepeatLog log) {
         String from = address.getHostAddress();
         log.warn(from + reason, "blocked a connection from " + from + ": " + reason);
         channel.close();
     }
 
-    /** An admitted connection ended. */
+    /** Releases the slot of an admitted connection that has closed. */
     public void leave(InetAddress address) {
         counterOf(address).release(address);
     }
 
-    /** True when more than half of the places are taken: those of the address, or all. */
+    /** Returns whether more than half of the address's slots, or of all slots, are in use. */
     public boolean isCrowded(InetAddress address) {
         return counterOf(address).isCrowded(address);
     }
 
-    /** Connections open now. */
+    /** Returns the number of open connections. */
     public int open() {
         return others.total() + exempt.total();
     }

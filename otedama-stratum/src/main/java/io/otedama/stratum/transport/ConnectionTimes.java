@@ -10,9 +10,9 @@ public final class ConnectionTimes {
     /** Which timeout, if any, a connection has exceeded. */
     public enum Late {
         NO,
-        /** It has not logged in yet, or says nothing any more. */
+        /** The handshake timeout or the idle timeout. */
         SILENT,
-        /** It sends a message a few bytes at a time. */
+        /** The peer is sending a message a few bytes at a time. */
         SLOW_MESSAGE
     }
 
@@ -30,22 +30,22 @@ public final class ConnectionTimes {
         this.messageSinceNs = nowNs;
     }
 
-    /** Bytes have come. */
+    /** Records that bytes were received. */
     public void onBytes(long nowNs) {
         lastReadNs = nowNs;
     }
 
-    /** A message has come to its end. */
+    /** Records that a complete message was received. */
     public void onMessage() {
         messages++;
     }
 
     /**
-     * Asked each second.
+     * Returns the timeout that has been exceeded, if any. Call once a second.
      *
-     * @param started it has logged in
-     * @param mayBeSilent however long it says nothing
-     * @param amidMessage bytes of an unfinished message are there
+     * @param started whether the peer has logged in
+     * @param mayBeSilent whether the peer is exempt from the idle timeout
+     * @param amidMessage whether a message has been partly received
      */
     public Late late(long nowNs, boolean started, boolean mayBeSilent, boolean amidMessage) {
         if ((!mayBeSilent && isPast(lastReadNs, limits.idleMillis(), nowNs))
@@ -55,7 +55,7 @@ public final class ConnectionTimes {
         return isStuck(amidMessage, nowNs) ? Late.SLOW_MESSAGE : Late.NO;
     }
 
-    /** A message began and does not end: a few bytes now and then keep no place. */
+    /** Returns whether a partial message has timed out, so that a peer cannot hold a slot by trickling bytes. */
     private boolean isStuck(boolean amid, long nowNs) {
         if (!amid || messages != messagesBefore) {
             messagesBefore = messages;

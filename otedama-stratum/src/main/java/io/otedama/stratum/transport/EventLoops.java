@@ -24,7 +24,7 @@ import java.util.List;
  * </pre>
  */
 public final class EventLoops implements AutoCloseable {
-    /** How long {@link #close()} waits for tasks under way. */
+    /** How long {@link #close()} waits for running tasks. */
     public static final long CLOSE_SECONDS = 10;
 
     private final boolean epoll;
@@ -33,12 +33,12 @@ public final class EventLoops implements AutoCloseable {
     private final LoopGroup workers;
 
     /**
-     * @param name prefix of the thread names
-     * @param acceptThreads 0: the loops accept, too
-     * @param preferNative false to use NIO even where epoll works
+     * @param name the prefix of the thread names
+     * @param acceptThreads the number of acceptor threads; with 0, the I/O loops also accept connections
+     * @param preferNative false to use NIO even where epoll is available
      */
     public EventLoops(String name, int acceptThreads, int loops, boolean preferNative) {
-        // a host may have the epoll of Netty 4.1 beside the rest of 4.2
+        // An embedding application may have Netty 4.1's epoll alongside the rest of Netty 4.2.
         this.epoll = preferNative
                 && Libraries.has(EventLoops.class, "io.netty.channel.epoll.EpollIoHandler")
                 && Epoll.isAvailable();
@@ -56,7 +56,7 @@ public final class EventLoops implements AutoCloseable {
         return epoll;
     }
 
-    /** Listening sockets of one address. */
+    /** Returns the number of listening sockets per address. */
     int listeners() {
         return listeners;
     }
@@ -73,7 +73,7 @@ public final class EventLoops implements AutoCloseable {
         return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /** The loops that serve connections. */
+    /** Returns the event loops that serve connections. */
     public List<EventLoop> loops() {
         List<EventLoop> loops = new ArrayList<>();
         for (EventExecutor executor : workers) {
@@ -82,7 +82,7 @@ public final class EventLoops implements AutoCloseable {
         return loops;
     }
 
-    /** Ends the threads and waits for their end; called from outside them. */
+    /** Stops the threads and waits for them to finish. Must not be called from one of them. */
     @Override
     public void close() {
         acceptors.end(CLOSE_SECONDS);

@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * The fields of a job that are the same for every miner, in either protocol. The arrays must not be modified.
  *
- * @param header before anything is rolled; its merkle root and nonce are not read
+ * @param header the header before any rolling; its merkle root and nonce are ignored
  * @param coinbasePrefix the coinbase without witness, up to the extranonce
- * @param coinbaseSuffix the same, behind it
- * @param merkleBranch nodes beside the coinbase, from the leaves up
+ * @param coinbaseSuffix the rest of the coinbase, after the extranonce
+ * @param merkleBranch the sibling hashes on the coinbase's merkle path, from the leaves up
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are never compared.
 public record JobParts(BlockHeader header, byte[] coinbasePrefix, byte[] coinbaseSuffix, List<Hash256> merkleBranch) {}

@@ -14,12 +14,12 @@ public final class LineDecoder {
     private static final byte LF = '\n';
     private static final byte CR = '\r';
 
-    /** How decoding ended. */
+    /** The result of decoding. */
     public enum Outcome {
         OK,
-        /** A line is longer than the limit; nothing of it was parsed. */
+        /** A line exceeds the limit; none of it was parsed. */
         LINE_TOO_LONG,
-        /** More arrived than may wait. */
+        /** The pending bytes exceed the limit. */
         TOO_MUCH_PENDING
     }
 
@@ -29,9 +29,7 @@ public final class LineDecoder {
     private @Nullable ByteBuf pending;
     private int scanned;
 
-    /**
-     * @param line room for the longest line; may be shared by the connections of one event loop
-     */
+    /** @param line a buffer for the longest allowed line; may be shared by the connections of one event loop */
     public LineDecoder(int maxLineBytes, int maxPendingBytes, byte[] line) {
         if (line.length < maxLineBytes) {
             throw new IllegalArgumentException("the buffer is too small for a line of " + maxLineBytes + " bytes");
@@ -41,7 +39,9 @@ public final class LineDecoder {
         this.line = line;
     }
 
-    /** Decodes what has been read; releases {@code in}. After an outcome other than OK the connection must be closed. */
+    /**
+     * Decodes received bytes and releases {@code in}. After any outcome other than OK, the connection must be closed.
+     */
     public Outcome feed(ByteBuf in, LineSink sink) {
         try {
             ByteBuf waiting = pending;
@@ -65,7 +65,7 @@ public final class LineDecoder {
         }
     }
 
-    /** Goes on with what is waiting. */
+    /** Resumes decoding the pending bytes. */
     public Outcome resume(LineSink sink) {
         ByteBuf waiting = pending;
         if (waiting == null) {
@@ -80,12 +80,12 @@ public final class LineDecoder {
         return outcome;
     }
 
-    /** Bytes that wait. */
+    /** Returns the number of bytes that have not been decoded yet. */
     public int pendingBytes() {
         return pending == null ? 0 : pending.readableBytes();
     }
 
-    /** Gives back what is waiting; the connection is gone. */
+    /** Releases the pending bytes. Call when the connection has closed. */
     public void release() {
         if (pending != null) {
             pending.release();

@@ -2,14 +2,16 @@ package io.otedama.stratum.transport;
 
 /** Receives the lines of one connection, on its event loop. */
 public interface LineSink {
-    /** Asked before each line; false leaves the rest undecoded until {@link LineDecoder#resume}. */
+    /**
+     * Returns whether the sink accepts another line. If not, the rest stays undecoded until {@link LineDecoder#resume}.
+     */
     boolean isReady();
 
     /**
-     * One line without its end. Never empty.
+     * Receives one non-empty line without its terminator.
      *
-     * @param line shared by all connections of the loop; valid during the call only
-     * @param length bytes of {@code line} that count
+     * @param line a buffer shared by all connections of the loop; valid only during the call
+     * @param length the number of valid bytes in {@code line}
      */
     void onLine(byte[] line, int length);
 }

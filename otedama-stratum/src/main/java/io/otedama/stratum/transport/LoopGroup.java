@@ -22,8 +22,9 @@ import java.util.concurrent.TimeUnit;
 @Internal
 public final class LoopGroup extends MultiThreadIoEventLoopGroup {
     /**
-     * What a loop does beside reading and writing, in one turn; a little more, as it looks at the clock now and then. Unless told so, it
-     * takes connections in for a second before it looks at what miners have sent.
+     * The time that a loop spends on tasks in one turn, between reads and writes. It may overrun slightly, because
+     * Netty checks the clock only periodically. By default, a loop would register new connections for a second before
+     * reading from miners.
      */
     private static final long MAX_TASKS_MS = 2;
 
@@ -57,15 +58,16 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
             @Override
             protected void run() {
                 super.run();
-                ioHandler().prepareToDestroy(); // Netty leaves the sockets open when the end comes during a task
+                ioHandler().prepareToDestroy(); // Netty leaves the sockets open if shutdown starts during a task.
             }
         };
     }
 
     /**
-     * Ends the loops, after the tasks that are under way.
+     * Shuts down the loops after their running tasks.
      *
-     * @param waitSeconds how long to wait for each; 0 only begins, as it must on one of them
+     * @param waitSeconds how long to wait for each loop; 0 only initiates the shutdown, which is required when called
+     *     from one of the loops
      */
     public void end(long waitSeconds) {
         shutdownGracefully(0, waitSeconds, TimeUnit.SECONDS).awaitUninterruptibly(waitSeconds, TimeUnit.SECONDS);

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * meanwhile. Each event loop has its own queue, confined to its thread.
  */
 public final class NewConnectionLimit {
-    /** Most newcomers who begin to speak in one turn of an event loop. */
+    /** The maximum number of new connections that start being read in one event loop turn. */
     public static final int PER_TURN = 8;
 
     private final IdentityHashMap<EventLoop, Line> lines = new IdentityHashMap<>();
@@ -28,7 +28,7 @@ public final class NewConnectionLimit {
         loops.forEach(loop -> lines.put(loop, new Line(loop)));
     }
 
-    /** Reads nothing of this connection until it is its turn. On its event loop. */
+    /** Suspends reading from a new connection until its turn comes. Call on its event loop. */
     public void enter(Channel newcomer) {
         Line line = lines.get(newcomer.eventLoop());
         if (line == null) {
@@ -54,7 +54,10 @@ public final class NewConnectionLimit {
             }
         }
 
-        /** Not execute(): that would run in this turn. What is scheduled runs in the next, after it has read and written. */
+        /**
+         * Schedules the next batch. {@code execute()} would run it in this turn; a scheduled task runs in the next
+         * turn, after I/O.
+         */
         private void nextTurn() {
             var unused = loop.schedule(this::turn, 1, TimeUnit.NANOSECONDS);
         }

@@ -35,13 +35,13 @@ import org.slf4j.LoggerFactory;
  * are pending.
  */
 public final class ProxyGate {
-    /** Connections that wait for their header at most, unless told otherwise. */
+    /** The default limit on connections that are waiting for their header. */
     public static final int MAX_WAITING = 4_096;
 
-    /** Time for a header: it comes with the connection, before the client has said a word. */
+    /** The header timeout. It is short because the proxy sends the header on connecting, before any client data. */
     public static final int HEADER_MILLIS = 5_000;
 
-    /** Bytes of extensions (TLV) behind the addresses of version 2, which are not looked at. */
+    /** The maximum size of the extensions (TLVs) after the addresses in version 2. They are ignored. */
     public static final int MAX_TLV_BYTES = 2_048;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProxyGate.class);
@@ -65,18 +65,18 @@ public final class ProxyGate {
                 "Connections of configured proxies closed because the PROXY header was missing or invalid");
     }
 
-    /** True for an address that must send the header. */
+    /** Returns whether the address is a configured proxy, which must send the header. */
     public boolean isProxy(InetAddress address) {
         return proxies.stream().anyMatch(proxy -> proxy.contains(address));
     }
 
     /**
-     * Waits for the header of a new connection, on its event loop.
+     * Waits for the header of a new connection. Call on its event loop.
      *
-     * @param proxy where it comes from
-     * @param known called with the client's own address, with the header already gone
+     * @param proxy the proxy's address
+     * @param known called with the client's address after the header has been consumed
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
     public void await(Channel channel, InetAddress proxy, BiConsumer<Channel, InetAddress> known) {
         if (waiting.incrementAndGet() > maxWaiting) {
             waiting.decrementAndGet();
@@ -87,12 +87,15 @@ public final class ProxyGate {
         channel.pipeline().addLast(new HAProxyMessageDecoder(MAX_TLV_BYTES, true), new HeaderWait(proxy, known));
     }
 
-    /** Connections that wait for their header now. */
+    /** Returns the number of connections that are waiting for their header. */
     int waiting() {
         return waiting.get();
     }
 
-    /** The client's address, or that of the proxy where it speaks for itself; null when there can be no such client. */
+    /**
+     * Returns the client's address, or the proxy's for its own connection. Returns null if the header does not describe
+     * a TCP connection over IP.
+     */
     static @Nullable InetAddress source(HAProxyMessage header, InetAddress proxy) {
         HAProxyProxiedProtocol protocol = header.proxiedProtocol();
         if (header.command() == HAProxyCommand.LOCAL || protocol == HAProxyProxiedProtocol.UNKNOWN) {
@@ -141,21 +144,22 @@ public final class ProxyGate {
                 decided = true;
                 accepted.increment();
                 ctx.pipeline().remove(this);
-                known.accept(ctx.channel(), source); // what follows the header comes when the decoder steps aside
+                // The bytes after the header arrive once the decoder has removed itself.
+                known.accept(ctx.channel(), source);
             }
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved tells the end
+        @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            if (cause instanceof IOException) { // the health check of a load balancer ends with a reset
+            if (cause instanceof IOException) { // A load balancer's health check ends with a TCP reset.
                 ctx.close();
             } else {
                 refuse(ctx, String.valueOf(cause.getMessage()));
             }
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved tells the end
+        @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
         private void refuse(ChannelHandlerContext ctx, String why) {
             if (!decided) {
                 decided = true;
@@ -165,7 +169,7 @@ public final class ProxyGate {
                         from,
                         "rejected a connection from " + from + ", which is listed in proxies: " + why
                                 + ". Make it send a PROXY header (HAProxy: send-proxy), or remove it from proxies");
-                ctx.close(); // the decoder may have done so already
+                ctx.close(); // The decoder may have closed it already.
             }
         }
     }

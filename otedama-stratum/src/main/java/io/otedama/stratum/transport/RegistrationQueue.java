@@ -20,7 +20,10 @@ final class RegistrationQueue {
     /** Bounded by the limit on open files, as each entry is an accepted socket. */
     private final Queue<ChannelPromise> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Whoever raises it from zero, or lowers it to more than zero, schedules the next registration. */
+    /**
+     * The thread that increments this from zero, or decrements it to a value above zero, schedules the next
+     * registration.
+     */
     private final AtomicInteger unregistered = new AtomicInteger();
 
     private final Runnable task = this::run;
@@ -36,7 +39,10 @@ final class RegistrationQueue {
         }
     }
 
-    /** A loop that has shut down takes no task, so the rest is handled here; Netty closes what it cannot register. */
+    /**
+     * Registers the next connection. A loop that has shut down accepts no tasks, so the remaining ones are then handled
+     * here; Netty closes any that it cannot register.
+     */
     private void run() {
         do {
             ChannelPromise next = waiting.remove();

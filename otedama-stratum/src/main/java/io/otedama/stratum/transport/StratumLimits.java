@@ -8,25 +8,28 @@ import io.otedama.session.MinerSession;
  * The resource limits and timeouts of a Stratum server. Immutable. No input from a miner can make the server exceed
  * them.
  *
- * @param maxLineBytes longest request line, bytes before the line feed; a longer one ends the connection unparsed
- * @param maxPendingInboundBytes bytes of one connection that were read and wait to be decoded
- * @param maxIdBytes longest request id, bytes as sent, quotes included
- * @param maxOddIds pending submits of one connection whose id is a string, a fraction or has more than 18 digits; at
- *     the bound the connection is not read
- * @param maxInFlightSubmits submits of one connection that await a response; at the bound the connection is not read
- * @param maxRequestsPerSecond requests per second of one connection; above it shares that solve no block are rejected
+ * @param maxLineBytes the maximum length of a request line in bytes, without the line feed; a longer line closes the
+ *     connection without being parsed
+ * @param maxPendingInboundBytes the maximum bytes per connection that have been read but not yet decoded
+ * @param maxIdBytes the maximum length of a request id in bytes as sent, including quotes
+ * @param maxOddIds the maximum pending submits per connection whose id is a string, a fraction or has more than 18
+ *     digits; reading pauses at the limit
+ * @param maxInFlightSubmits the maximum submits per connection that await a response; reading pauses at the limit
+ * @param maxRequestsPerSecond the request rate limit per connection; above it, shares that solve no block are rejected
  *     and other requests are delayed, without a penalty
- * @param requestBurst requests that one connection may send at once
- * @param maxMalformedLines malformed requests of one connection; the last of them closes it
- * @param maxWorkers workers that one connection may authorize
- * @param maxOutboundBytes bytes waiting to be sent to one miner; above it the connection is closed
- * @param holdOutboundBytes from here on work is held back (a newer job replaces it) and the connection is not read
+ * @param requestBurst the number of requests that one connection may send at once
+ * @param maxMalformedLines the number of malformed requests at which a connection is closed
+ * @param maxWorkers the number of workers that one connection may authorize
+ * @param maxOutboundBytes the maximum bytes queued for one miner; above it, the connection is closed
+ * @param holdOutboundBytes the queued bytes at which reading pauses and jobs are deferred (a newer job replaces a
+ *     deferred one)
  * @param slowConsumerMillis how long a connection may stay above {@code holdOutboundBytes}
- * @param handshakeMillis time to subscribe and authorize
- * @param idleMillis time without a byte received
- * @param messageMillis time from the first byte of a message to its last, to the second
- * @param maxConnections connections of the server
- * @param maxConnectionsPerAddress connections from one address; exempt networks have no bound of their own
+ * @param handshakeMillis the time allowed to subscribe and authorize
+ * @param idleMillis the time allowed without receiving a byte
+ * @param messageMillis the time allowed from the first byte of a message to its last, checked once a second
+ * @param maxConnections the maximum number of connections to the server
+ * @param maxConnectionsPerAddress the maximum number of connections from one address; exempt networks have no
+ *     per-address limit
  */
 public record StratumLimits(
         int maxLineBytes,
@@ -46,7 +49,7 @@ public record StratumLimits(
         int messageMillis,
         int maxConnections,
         int maxConnectionsPerAddress) {
-    /** Largest piece that is read from a socket at once; at most this arrives after reading was stopped. */
+    /** The maximum size of one socket read, and therefore the most that can arrive after reading is paused. */
     public static final int MAX_READ_BYTES = 16_384;
 
     /**
@@ -74,12 +77,12 @@ public record StratumLimits(
         checks.throwIfAny();
     }
 
-    /** The default limits, which suit ASICs and proxies on the public internet. */
+    /** Returns the default limits, which suit ASICs and proxies on the public internet. */
     public static StratumLimits defaults() {
         return builder().build();
     }
 
-    /** Starts from the defaults. */
+    /** Returns a builder that starts from the defaults. */
     public static StratumLimitsBuilder builder() {
         return new StratumLimitsBuilder();
     }

@@ -27,103 +27,103 @@ public final class StratumLimitsBuilder {
 
     StratumLimitsBuilder() {}
 
-    /** Longest request line, bytes. Default 16,384. */
+    /** Sets the maximum length of a request line in bytes. Default 16,384. */
     public StratumLimitsBuilder maxLineBytes(int value) {
         maxLineBytes = value;
         return set("maxLineBytes");
     }
 
-    /** Bytes of one connection that were read and wait to be decoded. Default 65,536. */
+    /** Sets the maximum bytes per connection that have been read but not yet decoded. Default 65,536. */
     public StratumLimitsBuilder maxPendingInboundBytes(int value) {
         maxPendingInboundBytes = value;
         return set("maxPendingInboundBytes");
     }
 
-    /** Longest request id, bytes as sent. Default 64. */
+    /** Sets the maximum length of a request id in bytes, as sent. Default 64. */
     public StratumLimitsBuilder maxIdBytes(int value) {
         maxIdBytes = value;
         return set("maxIdBytes");
     }
 
-    /** Pending submits whose id is not an integer of at most 18 digits. Default 64. */
+    /** Sets the maximum number of pending submits whose id is not an integer of at most 18 digits. Default 64. */
     public StratumLimitsBuilder maxOddIds(int value) {
         maxOddIds = value;
         return set("maxOddIds");
     }
 
-    /** Submits of one connection that await a response. Default 256. */
+    /** Sets the maximum number of submits per connection that await a response. Default 256. */
     public StratumLimitsBuilder maxInFlightSubmits(int value) {
         maxInFlightSubmits = value;
         return set("maxInFlightSubmits");
     }
 
-    /** Requests per second of one connection. Default 1,000. */
+    /** Sets the request rate limit per connection. Default 1,000 per second. */
     public StratumLimitsBuilder maxRequestsPerSecond(int value) {
         maxRequestsPerSecond = value;
         return set("maxRequestsPerSecond");
     }
 
-    /** Requests that one connection may send at once. Default 2,000. */
+    /** Sets the number of requests that one connection may send at once. Default 2,000. */
     public StratumLimitsBuilder requestBurst(int value) {
         requestBurst = value;
         return set("requestBurst");
     }
 
-    /** Malformed requests of one connection; the last of them closes it. Default 10. */
+    /** Sets the number of malformed requests at which a connection is closed. Default 10. */
     public StratumLimitsBuilder maxMalformedLines(int value) {
         maxMalformedLines = value;
         return set("maxMalformedLines");
     }
 
-    /** Workers that one connection may authorize. Default 64. */
+    /** Sets the number of workers that one connection may authorize. Default 64. */
     public StratumLimitsBuilder maxWorkers(int value) {
         maxWorkers = value;
         return set("maxWorkers");
     }
 
-    /** Bytes waiting to be sent to one miner. Default 262,144. */
+    /** Sets the maximum bytes queued for one miner. Default 262,144. */
     public StratumLimitsBuilder maxOutboundBytes(int value) {
         maxOutboundBytes = value;
         return set("maxOutboundBytes");
     }
 
-    /** Waiting bytes from which work is held back and reading stops. Default 65,536. */
+    /** Sets the number of queued bytes at which jobs are deferred and reading pauses. Default 65,536. */
     public StratumLimitsBuilder holdOutboundBytes(int value) {
         holdOutboundBytes = value;
         return set("holdOutboundBytes");
     }
 
-    /** How long a connection may stay above {@code holdOutboundBytes}. Default 30,000. */
+    /** Sets how long a connection may stay above {@code holdOutboundBytes}. Default 30,000. */
     public StratumLimitsBuilder slowConsumerMillis(int value) {
         slowConsumerMillis = value;
         return set("slowConsumerMillis");
     }
 
-    /** Time to subscribe and authorize. Default 30,000. */
+    /** Sets the time allowed to subscribe and authorize. Default 30,000. */
     public StratumLimitsBuilder handshakeMillis(int value) {
         handshakeMillis = value;
         return set("handshakeMillis");
     }
 
-    /** Time without a byte received. Default 600,000. */
+    /** Sets the time allowed without receiving a byte. Default 600,000. */
     public StratumLimitsBuilder idleMillis(int value) {
         idleMillis = value;
         return set("idleMillis");
     }
 
-    /** Time from the first to the last byte of one message. Default 30,000. */
+    /** Sets the time allowed from the first to the last byte of one message. Default 30,000. */
     public StratumLimitsBuilder messageMillis(int value) {
         messageMillis = value;
         return set("messageMillis");
     }
 
-    /** Connections of the server. Default 100,000. */
+    /** Sets the maximum number of connections to the server. Default 100,000. */
     public StratumLimitsBuilder maxConnections(int value) {
         maxConnections = value;
         return set("maxConnections");
     }
 
-    /** Connections from one address. Default 4,096. */
+    /** Sets the maximum number of connections from one address. Default 4,096. */
     public StratumLimitsBuilder maxConnectionsPerAddress(int value) {
         maxConnectionsPerAddress = value;
         return set("maxConnectionsPerAddress");

@@ -48,16 +48,18 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Listens; {@code acceptor} gets each connection and where it comes from, on its event loop.
+     * Starts listening. {@code acceptor} receives each connection and its remote address, on the connection's event
+     * loop.
      *
-     * @return the address in use, with the real port when 0 was asked for
-     * @throws ConfigurationException when the address cannot be used; nothing listens then
+     * @return the bound address, with the actual port if 0 was requested
+     * @throws ConfigurationException if the address cannot be bound, in which case nothing is left listening
      */
     public InetSocketAddress bind(InetSocketAddress address, BiConsumer<Channel, InetAddress> acceptor) {
         int count = loops.listeners();
         try {
             if (count > 1 && address.getPort() != 0) {
-                // sharing a port would hide that another process of this user has it: two pools would split the miners
+                // SO_REUSEPORT would hide that another process of this user holds the port, and two pools would split
+                // the miners.
                 HostPorts.requireFree(address);
             }
             ServerBootstrap bootstrap = bootstrap(initializer(acceptor), count > 1);
@@ -73,7 +75,7 @@ public final class TcpListener implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection that was never served to close.
     private static ChannelHandler initializer(BiConsumer<Channel, InetAddress> acceptor) {
         return new ChannelInitializer<>() {
             @Override
@@ -81,7 +83,7 @@ public final class TcpListener implements AutoCloseable {
                 if (channel.remoteAddress() instanceof InetSocketAddress from && from.getAddress() != null) {
                     acceptor.accept(channel, from.getAddress());
                 } else {
-                    channel.close(); // gone already
+                    channel.close(); // The peer has already disconnected.
                 }
             }
         };
@@ -97,7 +99,7 @@ public final class TcpListener implements AutoCloseable {
     }
 
     private ServerBootstrap bootstrap(ChannelHandler initializer, boolean sharedPort) {
-        // no more than the limits of what may wait allow for
+        // Cap the read size, because the limit on pending bytes assumes this maximum.
         AdaptiveRecvByteBufAllocator readSizes =
                 new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, StratumLimits.MAX_READ_BYTES);
         ServerBootstrap bootstrap = new ServerBootstrap()
@@ -122,7 +124,7 @@ public final class TcpListener implements AutoCloseable {
         return bootstrap;
     }
 
-    /** Accepts no more; connections that exist are left alone. Harmless when repeated. */
+    /** Stops accepting connections; existing ones stay open. Idempotent. */
     @Override
     public void close() {
         for (Channel socket : sockets) {

@@ -25,20 +25,20 @@ import org.slf4j.LoggerFactory;
  * <p>Renegotiation is disabled by removing all cipher suites after the first handshake. A TLS 1.2 client could
  * otherwise use it to bypass the limits on connections and handshakes.
  *
- * <p>At most {@code maxUnderWay} handshakes run at once. Beyond that, {@code handler()} returns null and the caller
+ * <p>At most {@code maxInProgress} handshakes run at once. Beyond that, {@code handler()} returns null and the caller
  * should close the connection.
  */
 public final class TlsHandshakes implements AutoCloseable {
-    /** Handshakes under way at most, unless told otherwise. */
+    /** The default limit on concurrent handshakes. */
     public static final int MAX_UNDER_WAY = 2_048;
 
-    /** Time for a handshake at most. */
+    /** The upper bound of the handshake timeout. */
     public static final int HANDSHAKE_MILLIS = 10_000;
 
-    /** Sessions that may be resumed without a full handshake. */
+    /** The number of sessions cached for resumption without a full handshake. */
     private static final int CACHED_SESSIONS = 16_384;
 
-    /** How long the end of a connection waits for a client that does not read. */
+    /** How long closing a connection waits for a client that is not reading. */
     private static final int CLOSE_NOTIFY_MILLIS = 1_000;
 
     private static final long CLOSE_MS = 5_000;
@@ -53,10 +53,10 @@ public final class TlsHandshakes implements AutoCloseable {
     private final Counter failed;
 
     /**
-     * @param name prefix of the thread's name
-     * @param keys asked for the certificate with each handshake
-     * @param handshakeMillis time for a handshake; {@value #HANDSHAKE_MILLIS} at most
-     * @throws PoolException when this Java has no TLS
+     * @param name the prefix of the thread name
+     * @param keys supplies the certificate for each handshake
+     * @param handshakeMillis the handshake timeout, capped at {@value #HANDSHAKE_MILLIS}
+     * @throws PoolException if this JVM does not support TLS
      */
     public TlsHandshakes(String name, KeyManager keys, int maxUnderWay, int handshakeMillis, MetricsSink metrics) {
         try {
@@ -77,9 +77,9 @@ public final class TlsHandshakes implements AutoCloseable {
     }
 
     /**
-     * Begins a handshake: the handler belongs in front of those of the protocol.
+     * Creates the handler for a new handshake. Add it before the protocol's handlers.
      *
-     * @return null when too many are under way
+     * @return null if too many handshakes are in progress
      */
     public @Nullable SslHandler handler(ByteBufAllocator allocator) {
         if (underWay.incrementAndGet() > maxUnderWay) {
@@ -100,12 +100,15 @@ public final class TlsHandshakes implements AutoCloseable {
         return handler;
     }
 
-    /** TLS 1.3 has no renegotiation, and its tickets and new keys need the cipher suite that was agreed on, not this list. */
+    /**
+     * Disables TLS 1.2 renegotiation. TLS 1.3 is unaffected: its session tickets and key updates use the negotiated
+     * cipher suite, not this list.
+     */
     private static void refuseRenegotiation(SSLEngine engine) {
         engine.setEnabledCipherSuites(new String[0]);
     }
 
-    /** Handshakes under way now. */
+    /** Returns the number of handshakes in progress. */
     int underWay() {
         return underWay.get();
     }

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements UpstreamPool {
 
-    /** Shares that may await a response. Further ones are dropped, which bounds the memory that a flood can take. */
+    /**
+     * The maximum number of shares that await a response. Further ones are dropped, which bounds memory use during a
+     * flood.
+     */
     static final int MAX_OUTSTANDING = 4_096;
 
     static final Duration MAX_SILENCE = Duration.ofMinutes(2);
@@ -57,10 +60,10 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     /** Builds the client, without starting it. */
     abstract C newClient(Request request, Listener listener);
 
-    /** Called under this object's lock. */
+    /** Reports the hashrate and the maximum target to the upstream. Called under this object's lock. */
     abstract void announce(C started, BigInteger hashesPerSecond, Target easiest);
 
-    /** Returns what it means that no response to a share came in time. */
+    /** Returns the verdict for a share whose response timed out. */
     abstract UpstreamVerdict timeout();
 
     @Override
@@ -152,10 +155,10 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     }
 
     /**
-     * Classifies the end of a connection.
+     * Classifies a disconnect.
      *
      * @param loggedIn whether the connection had completed its handshake
-     * @param untrusted what it means in this protocol that the upstream failed authentication
+     * @param untrusted this protocol's failure for an upstream that could not be authenticated
      */
     static Failure failureOf(DisconnectReason reason, boolean loggedIn, Failure untrusted) {
         return switch (reason) {
@@ -173,7 +176,8 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
         return switch (outcome) {
             case ACCEPTED -> UpstreamVerdict.ACCEPTED;
             case REJECTED -> {
-                UpstreamVerdict byCode = rejection(code); // some pools number their errors differently
+                // Fall back to the message, because some pools number their errors differently.
+                UpstreamVerdict byCode = rejection(code);
                 yield byCode == UpstreamVerdict.REJECTED ? rejection(Refusal.codeOf(message)) : byCode;
             }
             case TIMED_OUT -> timeout();

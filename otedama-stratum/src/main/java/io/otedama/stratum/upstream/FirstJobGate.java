@@ -20,7 +20,7 @@ final class FirstJobGate {
     private final Executor afterGrace;
     private Connection connection = new Connection();
 
-    /** What is known of the current connection. */
+    /** The state of the current connection. */
     private static final class Connection {
         private @Nullable UpstreamJob newest;
         private @Nullable Target target;
@@ -38,7 +38,8 @@ final class FirstJobGate {
 
     synchronized void onJob(UpstreamJob job) {
         UpstreamJob effective = withStatedTarget(job);
-        listener.onTarget(effective.target()); // exact, whereas a mining.set_target is reported rounded
+        // The job's target is exact, whereas a mining.set_target is reported rounded.
+        listener.onTarget(effective.target());
         offer(effective);
     }
 

@@ -38,7 +38,7 @@ public record StratumUpstream(
         int coinbaseBytes,
         @Nullable SSLContext tls) {
 
-    /** What stock Antminers and unknown firmware take. */
+    /** The coinbase size that stock Antminers and unknown firmware can handle. */
     public static final int DEFAULT_COINBASE_BYTES = 750;
 
     static final String USER_AGENT = "otedama-upstream";
@@ -88,8 +88,8 @@ public record StratumUpstream(
     }
 
     /**
-     * Accepts the spellings that pools publish: any case of the scheme, its aliases, none, a final slash, and cgminer's
-     * suffixes. The pool always subscribes to extranonce changes, which is what {@code #xnsub} asks for.
+     * Normalises the URL forms that pools publish: a scheme in any case, a scheme alias, no scheme, a trailing slash,
+     * and cgminer's suffixes. {@code #xnsub} can be dropped because the pool always subscribes to extranonce changes.
      */
     private static String normalised(String written) {
         String url =
@@ -111,7 +111,7 @@ public record StratumUpstream(
         return url.startsWith(V1_PLAIN) || url.startsWith(V1_TLS);
     }
 
-    /** No message repeats the URL, which may contain a password by mistake. */
+    /** Validates the URL. No message quotes it, because it may contain a password by mistake. */
     private static List<ConfigProblem> urlProblems(String url) {
         if (url.indexOf('@') >= 0) {
             return List.of(new ConfigProblem("url", "contains credentials", "Move them to user and password"));

@@ -25,7 +25,7 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
 
     private volatile long shareMultiplier = 1;
 
-    /** The target that the upstream has set last on this connection. */
+    /** The last target that the upstream set on this connection. */
     private volatile @Nullable Target granted;
 
     /** The minimum difficulty that was sent on this connection. Guarded by this object's lock. */
@@ -61,7 +61,7 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
             @Override
             public void onConnected(ClientSession session) {
                 loggedIn = true;
-                announceAgain(); // ckpool ignores a suggestion that precedes the login
+                announceAgain(); // ckpool ignores a difficulty suggestion that precedes the login.
             }
 
             @Override
@@ -111,8 +111,8 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
                 Difficulty.ofTarget(fitting, shareMultiplier).max(Difficulty.powerOfTwoFor(fitting, shareMultiplier));
         Difficulty minimum = whole(Difficulty.notEasierThan(easiest, shareMultiplier), RoundingMode.UP);
         started.suggestDifficulty(whole(rounded, RoundingMode.DOWN).max(minimum));
-        // A suggestion only sets where vardiff starts. A minimum binds, but some pools then turn vardiff off, so it is
-        // sent only to an upstream that has gone below it.
+        // A suggestion only sets the starting point of vardiff. A minimum is binding, but some pools then disable
+        // vardiff, so it is sent only to an upstream that has gone below it.
         Target current = granted;
         boolean tooEasy = current != null && current.compareTo(easiest) > 0;
         if (boundTo == null ? tooEasy : !boundTo.equals(minimum)) {
@@ -121,7 +121,7 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
         }
     }
 
-    /** Many pools read a difficulty as an integer. */
+    /** Rounds a difficulty of 1 or more to an integer, because many pools parse it as one. */
     private static Difficulty whole(Difficulty difficulty, RoundingMode rounding) {
         return difficulty.compareTo(Difficulty.ONE) < 0
                 ? difficulty

@@ -84,7 +84,10 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
         return client;
     }
 
-    /** An upstream may reject a maximum target that it would not choose itself; the hashrate alone must do then. */
+    /**
+     * Stops sending a maximum target if the upstream rejected it, which it may do for one that it would not choose
+     * itself. Only the hashrate is announced from then on.
+     */
     private synchronized void withdrawMaxTargetIfRejected(String error) {
         if (takesMaxTarget && error.contains(MAX_TARGET_ERROR)) {
             takesMaxTarget = false;
@@ -98,7 +101,10 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
                 Math.min(Float.MAX_VALUE, hashesPerSecond.floatValue()), takesMaxTarget ? easiest : Target.MAX);
     }
 
-    /** Stratum V2 acknowledges in batches, so the last shares of a turn may wait indefinitely. */
+    /**
+     * Returns {@code UNCONFIRMED}: Stratum V2 acknowledges in batches, so the last shares before switching away may
+     * never be acknowledged.
+     */
     @Override
     UpstreamVerdict timeout() {
         return UpstreamVerdict.UNCONFIRMED;

@@ -17,7 +17,10 @@ public final class Ascii {
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
-    /** By byte. The digits of a nonce are random, so the processor would guess a third of all comparisons wrong. */
+    /**
+     * Hex digit values, indexed by byte. The digits of a nonce are random, so comparisons would cause a branch
+     * misprediction a third of the time.
+     */
     private static final byte[] HEX_DIGITS = new byte[256];
 
     static {
@@ -32,7 +35,10 @@ public final class Ascii {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** A new reader for what miners send, to a pool or to the edge proxy: its depth is bounded, and it interns no names. */
+    /**
+     * Creates a mapper for miners' requests, at the pool or the edge proxy. It limits the nesting depth and does not
+     * intern field names.
+     */
     public static JsonMapper requestMapper() {
         StreamReadConstraints limits =
                 StreamReadConstraints.builder().maxNestingDepth(MAX_NESTING).build();
@@ -42,7 +48,7 @@ public final class Ascii {
                 .build());
     }
 
-    /** JSON on one line. */
+    /** Serializes JSON on one line. */
     public static String json(JsonNode node) {
         try {
             return MAPPER.writeValueAsString(node);
@@ -72,7 +78,7 @@ public final class Ascii {
         return start + digits;
     }
 
-    /** The value of one to eight hex digits; null when the text is anything else. */
+    /** Parses one to eight hex digits. Returns null for any other text. */
     public static @Nullable Integer hexWord(String text) {
         boolean fits = !text.isEmpty()
                 && text.length() <= 2 * Integer.BYTES
@@ -80,7 +86,7 @@ public final class Ascii {
         return fits ? HexFormat.fromHexDigits(text) : null;
     }
 
-    /** Value of a hex digit in either case, -1 when it is none. */
+    /** Returns the value of a hex digit in either case, or -1 for any other byte. */
     static int hexDigit(byte c) {
         return HEX_DIGITS[c & 0xff];
     }

@@ -12,22 +12,25 @@ import org.jspecify.annotations.Nullable;
  * The workers that one connection has authorized, looked up by the bytes of their names. Confined to the event loop.
  */
 final class AuthorizedWorkers {
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // The array is never compared.
     private record Entry(byte[] name, Worker worker, GuardedWorker guarded) {}
 
     private final List<Entry> entries = new ArrayList<>(1);
     private int last;
 
     /**
-     * Adds a worker that is not known yet.
+     * Adds a newly authorized worker.
      *
-     * @param user as the miner sent it: shares name it so, whatever the pool calls the worker
+     * @param user the name as the miner sent it, which its shares use even if the pool's name for the worker differs
      */
     void add(String user, Worker worker, GuardedWorker hand) {
         entries.add(new Entry(user.getBytes(StandardCharsets.UTF_8), worker, hand));
     }
 
-    /** The worker of that name, null when it is not authorized here. The last one found is tried first. */
+    /**
+     * Returns the worker with the given name, or null if it is not authorized on this connection. The most recent match
+     * is tried first.
+     */
     @Nullable
     Worker find(byte[] bytes, int from, int to) {
         int count = entries.size();
@@ -42,12 +45,12 @@ final class AuthorizedWorkers {
         return null;
     }
 
-    /** Place of the worker found last; it keeps it as long as the connection lives. */
+    /** Returns the index of the most recently found worker. An index is stable for the life of the connection. */
     int place() {
         return last;
     }
 
-    /** The guard's hand on the worker of that place. */
+    /** Returns the guard's handle for the worker at the given index. */
     GuardedWorker guarded(int place) {
         return entries.get(place).guarded;
     }

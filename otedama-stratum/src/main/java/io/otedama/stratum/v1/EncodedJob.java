@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * connection's first job) on first use. Reference-counted, and usable by any thread that holds a reference.
  */
 final class EncodedJob extends LoopJob {
-    /** Lines kept; one more variant is encoded for each of its connections. */
+    /** The maximum number of cached lines. Further variants are encoded separately for each connection. */
     static final int MAX_LINES = 1 << 15;
 
     private final ByteBufAllocator allocator;
@@ -32,7 +32,7 @@ final class EncodedJob extends LoopJob {
         }
     }
 
-    /** One more view of the line, to be written to a socket, which releases it. */
+    /** Returns a retained view of the line. Writing it to a socket releases it. */
     ByteBuf line(JobVariant variant, boolean isClean) {
         Map<JobVariant, ByteBuf> lines = isClean ? clean : plain;
         ByteBuf line = lines.get(variant);

@@ -28,9 +28,7 @@ final class IdTable {
     private final List<Slot> slots = new ArrayList<>();
     private final IntArrayList free = new IntArrayList();
 
-    /**
-     * @param maxSlots odd ids at one time
-     */
+    /** @param maxSlots the maximum number of ids stored at once */
     IdTable(int maxSlots) {
         this.maxSlots = maxSlots;
     }
@@ -39,7 +37,7 @@ final class IdTable {
         return slots.size() - free.size() >= maxSlots;
     }
 
-    /** The token of an id; must be given back with {@link #release} when it was answered. */
+    /** Returns the token for an id. Call {@link #release} once the response has been written. */
     long token(RequestId id, byte[] line) {
         return id.odd ? keep(line, id.from, id.to) : id.value;
     }

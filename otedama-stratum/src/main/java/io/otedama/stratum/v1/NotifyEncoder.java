@@ -21,7 +21,7 @@ import io.otedama.stratum.transport.JobParts;
 public final class NotifyEncoder {
     private NotifyEncoder() {}
 
-    /** The notification of a job in one variant. */
+    /** Encodes {@code mining.notify} for one variant of a job. */
     static byte[] job(MiningJob job, JobVariant variant, boolean clean) {
         BlockHeader fields =
                 new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, (int) job.curTime(), job.bits(), 0);
@@ -29,7 +29,7 @@ public final class NotifyEncoder {
         return job(job.id(), parts, clean);
     }
 
-    /** The notification of a job. */
+    /** Encodes {@code mining.notify}. */
     public static byte[] job(String id, JobParts parts, boolean clean) {
         BlockHeader header = parts.header();
         StringBuilder out = new StringBuilder(1_024);
@@ -50,7 +50,7 @@ public final class NotifyEncoder {
         return Ascii.bytes(out.toString());
     }
 
-    /** The notification of a difficulty. */
+    /** Encodes {@code mining.set_difficulty}. */
     public static byte[] difficulty(Difficulty difficulty) {
         return Ascii.bytes("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[" + difficulty + "]}\n");
     }
@@ -60,18 +60,18 @@ public final class NotifyEncoder {
                 "{\"id\":null,\"method\":\"mining.set_version_mask\",\"params\":[\"" + Hex.encode8(mask) + "\"]}\n");
     }
 
-    /** Asks the miner to connect again, to the same address. */
+    /** Encodes {@code client.reconnect}, which asks the miner to reconnect to the same address. */
     static byte[] reconnect() {
         return Ascii.bytes("{\"id\":null,\"method\":\"client.reconnect\",\"params\":[]}\n");
     }
 
-    /** Words for the miner's display. */
+    /** Encodes {@code client.show_message}, a text for the miner's display. */
     public static byte[] message(String text) {
         return Ascii.bytes("{\"id\":null,\"method\":\"client.show_message\",\"params\":["
                 + Ascii.json(TextNode.valueOf(text)) + "]}\n");
     }
 
-    /** A copy with each 4-byte word reversed: from internal order to that of the wire, and back. */
+    /** Returns a copy with each 4-byte word reversed, which converts between internal and wire byte order. */
     public static byte[] swapWords(byte[] bytes) {
         byte[] swapped = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {

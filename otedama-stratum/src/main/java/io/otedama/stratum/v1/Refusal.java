@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Refusal(int code, String message) {
     private static final int MAX_MESSAGE_CHARS = 200;
 
-    /** Reads a reply; {@code null} when the answer was yes. */
+    /** Parses a response. Returns {@code null} if it reports success. */
     public static @Nullable Refusal read(JsonNode reply) {
         JsonNode error = reply.path("error");
         if (isGiven(error)) {

@@ -5,12 +5,15 @@ package io.otedama.stratum.v1;
  * instance.
  *
  * <p>A <em>plain</em> id is an integer of at most {@value #MAX_PLAIN_DIGITS} digits that reads back exactly as it was
- * written. Any other id (a string, a fraction or a larger number) is <em>odd</em> and is echoed byte by byte.
+ * written. Any other id (a string, a fraction or a larger number) is <em>opaque</em> and is echoed byte by byte.
  */
 final class RequestId {
     static final int MAX_PLAIN_DIGITS = 18;
 
-    /** Of a plain id; {@link IdTable#NO_ID} when there is none, or null: a notification that wants no answer. */
+    /**
+     * The value of a plain id. {@link IdTable#NO_ID} if the id is missing or null, which marks a notification that
+     * expects no response.
+     */
     long value = IdTable.NO_ID;
 
     boolean odd;
@@ -22,7 +25,7 @@ final class RequestId {
         odd = false;
     }
 
-    /** Takes the id at [from, to) of the line, which is a JSON number or string. */
+    /** Reads the id, a JSON number or string, from the range [start, end) of the line. */
     void set(byte[] line, int start, int end) {
         from = start;
         to = end;

@@ -54,9 +54,9 @@ final class SubmitFields {
     }
 
     /**
-     * Fills {@code out}, all but the token; allocates nothing.
+     * Fills in {@code out}, except for the token. Does not allocate.
      *
-     * @return the answer to a submit whose form is wrong; else null
+     * @return the error reply if the submit is malformed, otherwise null
      */
     byte @Nullable [] read(AuthorizedWorkers workers, ShareSubmission out) {
         out.worker = workers.find(bytes, from[WORKER], to[WORKER]);

@@ -30,8 +30,10 @@ final class SubmitScanner {
     }
 
     /**
-     * @return true when the line is a submit and {@code id} and {@code fields} say where its parts are; false leaves them
-     *     undefined and the line to the general parser
+     * Scans one line.
+     *
+     * @return true if it is a submit, in which case {@code id} and {@code fields} locate its parts; if false, they are
+     *     undefined and the line must go to the general parser
      */
     boolean scan(byte[] bytes, int size, RequestId id, SubmitFields fields) {
         line = bytes;
@@ -129,9 +131,9 @@ final class SubmitScanner {
     }
 
     /**
-     * A string of printable ASCII without escapes.
+     * Scans a string of printable ASCII without escapes, leaving {@code position} after the closing quote.
      *
-     * @return where its text starts, -1 when there is none; afterwards {@code at} is behind the closing quote
+     * @return the offset of its text, or -1 if there is no such string
      */
     private int string() {
         if (!take('"')) {

@@ -43,7 +43,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     private final V1Outbound out;
     private final AuthorizedWorkers workers = new AuthorizedWorkers();
     private final V1Shares shares;
-    /** The engine's; null until a method needs it. */
+    /** The engine's session for this miner; null until a request needs it. */
     private @Nullable MinerSession session;
 
     private boolean understood;
@@ -93,7 +93,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         if (problem == null && request.method().equals("mining.submit")) {
             problem = V1RequestParser.submitFields(request.params(), loop.fields);
             if (problem == null) {
-                submit(token); // keeps the id until the verdict
+                submit(token); // The id stays reserved until the verdict arrives.
                 return;
             }
         }
@@ -121,7 +121,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
             out.reply(token, reply);
         }
         if (!understood && problem.equals(V1RequestParser.NOT_AN_OBJECT)) {
-            // a misconfigured miner, which protocol detection has logged; the guard does not count it
+            // This is a misconfigured miner, which protocol detection has already logged. The guard does not count it.
             loop.terms().metrics().malformed.increment();
             drop();
         } else {
@@ -141,13 +141,19 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         return started;
     }
 
-    /** Some proxies subscribe at once, and log in when their first machine comes. */
+    /**
+     * Returns true once a session exists, because some proxies subscribe immediately but log in only when their first
+     * miner connects.
+     */
     @Override
     protected boolean isMiner() {
         return session != null;
     }
 
-    /** A slow miner has nothing to say for hours; one that is gone stops taking its jobs. */
+    /**
+     * Exempts logged-in miners: a slow one may send nothing for hours, and a dead one is detected when it stops reading
+     * its jobs.
+     */
     @Override
     protected boolean mayBeSilent() {
         return started;
@@ -195,7 +201,10 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         }
     }
 
-    /** Opens the engine's session when it is first needed; the connection ends when the pool takes no more. */
+    /**
+     * Runs a request handler with the engine's session, opening it on first use. Closes the connection if the pool
+     * accepts no more sessions.
+     */
     private void withSession(long token, Consumer<MinerSession> method) {
         if (session == null) {
             session = loop.lane().connect(this, port);
@@ -241,7 +250,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         }
     }
 
-    /** Why the worker may not mine here; null when it may. */
+    /** Logs a worker in. Returns the reason for rejecting it, or null on success. */
     private @Nullable String login(MinerSession opened, String user, String password) {
         PeerGuard guard = guard();
         int maxWorkers = loop.terms().limits().maxWorkers();
@@ -280,15 +289,18 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         out.reply(token, V1Replies.TRUE);
     }
 
-    /** Nothing but a coinbase is in the newest job, or there is none. */
+    /** Returns whether the current job is coinbase-only, or there is no job. */
     private boolean isBlockEmpty() {
         EncodedJob job = loop.currentJob();
         return job == null || job.job().merkleBranch().isEmpty();
     }
 
-    // ---- work
+    // ---- jobs
 
-    /** Behind the first job: some firmware takes whatever comes before the answer to {@code mining.subscribe} for that answer. */
+    /**
+     * Sends the pending login message, but only after the first job: some firmware mistakes any message that precedes
+     * the {@code mining.subscribe} response for that response.
+     */
     private void sendRemark() {
         if (started && !remark.isEmpty()) {
             out.line(NotifyEncoder.message(remark));
@@ -297,10 +309,11 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     /**
-     * Repeats what is in force, also while another difficulty waits: late in a long block its job may take half an hour.
+     * Repeats the current setting, even while a difficulty change is pending: late in a long block, the job that
+     * carries it may be half an hour away.
      *
-     * <p>The version mask where there is one. cgminer keeps a difficulty for the next job, and one that follows for the job after
-     * that: it would begin the next job with the old one.
+     * <p>The version mask is preferred if there is one. cgminer queues a difficulty for the next job, and a second one
+     * for the job after that, so it would start the next job with the old difficulty.
      */
     @Override
     protected void breakSilence() {
@@ -343,7 +356,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         }
         boolean clean = lastJob < 0 || newBlock;
         if (lastJob < 0 && session.versionMask() != 0) {
-            // some firmware needs it beside the answer to configure
+            // Some firmware needs this notification in addition to the mining.configure response.
             out.line(NotifyEncoder.versionMask(session.versionMask()));
         }
         boolean changed = session.assign(job);
@@ -377,7 +390,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         }
     }
 
-    /** Its further submits are answered that it is not authorized. */
+    /** Only warns the miner; the banned worker's further submits are rejected as unauthorized. */
     @Override
     protected void expel(GuardedWorker culprit) {
         warn();

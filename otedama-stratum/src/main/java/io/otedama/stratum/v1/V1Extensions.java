@@ -12,10 +12,10 @@ import io.otedama.session.MinerSession;
  * extension, with false for those that are not supported.
  */
 final class V1Extensions {
-    /** Extensions that one request may name; the rest is ignored. */
+    /** The maximum number of extensions per request; the rest are ignored. */
     static final int MAX_EXTENSIONS = 16;
 
-    /** Longest name of an extension that is repeated in the answer. */
+    /** The maximum length of an extension name that is echoed in the response. */
     static final int MAX_NAME_CHARS = 64;
 
     private static final int ALL_BITS = 0xffffffff;
@@ -29,7 +29,9 @@ final class V1Extensions {
     }
 
     /**
-     * @param names the extensions asked for
+     * Negotiates the requested extensions.
+     *
+     * @param names the extension names
      * @param options their parameters
      * @return the result as JSON
      */
@@ -44,8 +46,9 @@ final class V1Extensions {
     }
 
     /**
-     * The mask to be told beside the answer, 0 for none. Before the first job that is none: the job brings it. Some firmware takes
-     * whatever comes before the answer to {@code mining.subscribe} for that answer.
+     * Returns the mask to send after the response, or 0 for none. Before the first job it is 0 and the mask is sent
+     * with that job, because some firmware mistakes any message that precedes the {@code mining.subscribe} response for
+     * that response.
      */
     int versionMask() {
         return session.currentTarget() == null ? 0 : versionMask;
@@ -67,7 +70,7 @@ final class V1Extensions {
             result.put("version-rolling", "mask must be hex");
             return;
         }
-        // fewer bits than the miner's minimum are still an agreement: it may roll what it was given
+        // Negotiation succeeds even with fewer bits than the miner's minimum; it may roll the bits that it was granted.
         versionMask = session.negotiateVersionMask(minerMask);
         result.put("version-rolling", versionMask != 0);
         if (versionMask != 0) {
@@ -81,7 +84,7 @@ final class V1Extensions {
             return;
         }
         Difficulty minimum = V1Request.difficulty(value);
-        session.minimumDifficulty(minimum == null ? Difficulty.MIN : minimum); // 0 takes the wish back
+        session.minimumDifficulty(minimum == null ? Difficulty.MIN : minimum); // A value of 0 clears the minimum.
         result.put("minimum-difficulty", true);
     }
 }

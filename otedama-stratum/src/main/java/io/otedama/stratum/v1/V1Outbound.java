@@ -19,15 +19,15 @@ final class V1Outbound extends Outbound {
         this.scratch = scratch;
     }
 
-    /** The ids of requests that have no answer yet. */
+    /** Returns the ids of the requests that await a response. */
     IdTable ids() {
         return ids;
     }
 
     /**
-     * Answers a request; nothing when it had no id.
+     * Writes the response to a request, or nothing if the request had no id.
      *
-     * @param rest what follows the id, from {@link V1Replies}
+     * @param rest the part after the id, from {@link V1Replies}
      */
     void reply(long token, byte[] rest) {
         if (token == IdTable.NO_ID) {
@@ -41,14 +41,14 @@ final class V1Outbound extends Outbound {
         out.writeBytes(rest);
     }
 
-    /** Answers a line whose id could not be read. */
+    /** Writes the response to a line whose id could not be parsed. */
     void replyWithoutId(byte[] rest) {
         line(V1Replies.HEAD);
         line(V1Replies.NULL_ID);
         line(rest);
     }
 
-    /** Gathers bytes as they are. */
+    /** Appends the bytes unchanged. */
     void line(byte[] bytes) {
         gathered().writeBytes(bytes);
     }

@@ -22,14 +22,17 @@ public final class V1Replies {
     public static final byte[] TRUE = result("true");
     static final byte[] EMPTY_LIST = result("[]");
 
-    /** An empty list would be taken for a lie about a block with transactions: bfgminer compares it with the merkle branch. */
+    /**
+     * Sent instead of an empty list if the block has transactions: bfgminer checks the list against the merkle branch
+     * and would treat it as false.
+     */
     static final byte[] NOT_LISTED = other("transactions are not listed");
 
     public static final byte[] PONG = result("\"pong\"");
     public static final byte[] NO_SUCH_METHOD = error(METHOD_NOT_FOUND, "method not found");
     static final byte[] POOL_FULL = other("pool accepts no more connections");
 
-    /** Longest reason that a refused worker is told. */
+    /** The maximum length of the reason sent to a rejected worker. */
     static final int MAX_REASON_CHARS = 256;
 
     private static final Map<ShareVerdict, byte[]> VERDICTS = verdicts();
@@ -48,24 +51,24 @@ public final class V1Replies {
         return Ascii.bytes(",\"result\":null,\"error\":[" + code + "," + quoted + ",null]}\n");
     }
 
-    /** An error that has no code of its own. */
+    /** Encodes an error with the generic code 20. */
     public static byte[] other(String message) {
         return error(OTHER, message);
     }
 
-    /** The answer to {@code mining.subscribe}; the extranonce1 names the subscriptions too. */
+    /** Encodes the response to {@code mining.subscribe}. The extranonce1 also serves as the subscription ID. */
     public static byte[] subscribed(String extranonce1, int extranonce2Size) {
         return result("[[[\"mining.set_difficulty\",\"" + extranonce1 + "\"],[\"mining.notify\",\"" + extranonce1
                 + "\"]],\"" + extranonce1 + "\"," + extranonce2Size + "]");
     }
 
-    /** The answer to a worker who may not mine; of a reason that is too long only the beginning. */
+    /** Encodes the response to a rejected login, truncating a long reason. */
     static byte[] workerRefused(String reason) {
         boolean fits = reason.length() <= MAX_REASON_CHARS;
         return error(UNAUTHORIZED, fits ? reason : reason.substring(0, MAX_REASON_CHARS));
     }
 
-    /** The answer to a share; the same array each time. */
+    /** Returns the response to a share. The array is shared between calls. */
     public static byte[] verdict(ShareVerdict verdict) {
         return Objects.requireNonNull(VERDICTS.get(verdict));
     }

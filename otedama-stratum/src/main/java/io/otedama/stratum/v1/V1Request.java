@@ -22,17 +22,17 @@ record V1Request(String method, JsonNode params, @Nullable String problem) {
         return new V1Request("", MissingNode.getInstance(), problem);
     }
 
-    /** True when the line answers a request; we ask nothing, so it means nothing. */
+    /** Returns whether the line is a response. The pool sends no requests, so it ignores responses. */
     boolean isAnswer() {
         return method.isEmpty() && problem == null;
     }
 
-    /** A parameter as text; empty when it is missing, null or no scalar. */
+    /** Returns a parameter as text, or an empty string if it is missing, null or not a scalar. */
     String text(int index) {
         return params.path(index).asText("");
     }
 
-    /** A number written as a number or as text, null when it is neither or absurdly long. */
+    /** Parses a JSON number or numeric string. Returns null if the value is neither, or is too long. */
     static @Nullable BigDecimal number(JsonNode value) {
         String text = value.asText("");
         if (text.isEmpty()
@@ -43,7 +43,7 @@ record V1Request(String method, JsonNode params, @Nullable String problem) {
         return Calls.parsed(() -> new BigDecimal(text)).orElse(null);
     }
 
-    /** A difficulty that a client wrote, null when it is none. */
+    /** Parses a difficulty from a client. Returns null unless it is a positive number. */
     static @Nullable Difficulty difficulty(JsonNode value) {
         BigDecimal number = number(value);
         return number == null || number.signum() <= 0 ? null : Difficulty.of(number);

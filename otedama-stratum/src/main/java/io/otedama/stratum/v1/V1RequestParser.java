@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * JSON-RPC structure, not the method. Thread-safe.
  */
 final class V1RequestParser {
-    /** Problem of a line that does not even begin like a request. */
+    /** The problem reported for a line that does not even start like a JSON object. */
     static final String NOT_AN_OBJECT = "not a JSON object";
 
     private static final ObjectMapper JSON =
@@ -29,7 +29,9 @@ final class V1RequestParser {
     }
 
     /**
-     * @param id receives the id, also of a malformed line when it was found before the fault
+     * Parses one line.
+     *
+     * @param id receives the request id, even for a malformed line if the id precedes the error
      */
     V1Request parse(byte[] line, int length, RequestId id) {
         id.clear();
@@ -39,12 +41,15 @@ final class V1RequestParser {
         try (JsonParser parser = JSON.getFactory().createParser(line, 0, length)) {
             return request(parser, line, id);
         } catch (IOException | RuntimeException e) {
-            // Jackson's message quotes the line; the client gets none of it
+            // Jackson's message quotes the line, so it is not sent to the client.
             return V1Request.malformed("not valid JSON");
         }
     }
 
-    /** UTF-8 without a byte order mark, and no byte that could make Jackson guess another encoding. */
+    /**
+     * Returns whether the line starts a JSON object in UTF-8, with no byte order mark and no byte that could make
+     * Jackson detect another encoding.
+     */
     private static boolean looksLikeObject(byte[] line, int length) {
         int first = 0;
         while (first < length && (line[first] == ' ' || line[first] == '\t')) {
@@ -96,7 +101,7 @@ final class V1RequestParser {
         if (value != JsonToken.VALUE_STRING && !value.isNumeric()) {
             return "id must be a number or a string";
         }
-        parser.getText(); // checks the whole value, and stops behind it
+        parser.getText(); // Parse the whole value, so that the parser's location is just past it.
         int start = (int) parser.currentTokenLocation().getByteOffset();
         int end = (int) parser.currentLocation().getByteOffset();
         if (end - start > maxIdBytes) {
@@ -107,9 +112,9 @@ final class V1RequestParser {
     }
 
     /**
-     * The parameters of a submit in the form that {@link SubmitFields#read} takes.
+     * Converts a submit's parameters to the form that {@link SubmitFields#read} expects.
      *
-     * @return null when they are right, else what is wrong
+     * @return a description of the problem, or null if they are valid
      */
     static @Nullable String submitFields(JsonNode params, SubmitFields fields) {
         if (!params.isArray() || params.size() < SubmitFields.MIN) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the shares of one Stratum V1 connection to the engine, and writes their verdicts. Confined to the event loop.
  */
 final class V1Shares {
-    /** In place of a worker's: the name is not authorized on this connection. */
+    /** The worker index for a name that is not authorized on this connection. */
     private static final int NOBODY = -1;
 
     private final V1Loop loop;
@@ -21,7 +21,10 @@ final class V1Shares {
 
     private final AuthorizedWorkers workers;
 
-    /** Submits without a verdict yet, which come in this order: of each the time when it was decoded, then its worker's place. */
+    /**
+     * Submits that await a verdict, in the order in which verdicts arrive. Each takes two entries: its decode time,
+     * then its worker index.
+     */
     private final LongArrayQueue inFlight = new LongArrayQueue();
 
     private final PeerGuard guard;
@@ -37,9 +40,9 @@ final class V1Shares {
     }
 
     /**
-     * Answers the submit in the loop's fields, now or when its verdict comes.
+     * Handles the submit in the loop's fields, responding immediately or when its verdict arrives.
      *
-     * @param session null when the connection has not subscribed
+     * @param session null if the connection has not subscribed
      */
     void submit(@Nullable MinerSession session, long token) {
         ShareSubmission submission = loop.submission;
@@ -59,7 +62,8 @@ final class V1Shares {
 
     private void submit(MinerSession session, ShareSubmission submission, long token) {
         if (submission.extranonce2Size == session.firmware().extranonce2Bytes(session.extranonce2Size())) {
-            submission.extranonce2Size = session.extranonce2Size(); // with the zeros that it was told as extranonce1
+            // Include the zero bytes that were sent to the miner as part of extranonce1.
+            submission.extranonce2Size = session.extranonce2Size();
         }
         int place = submission.worker == null ? NOBODY : workers.place();
         GuardedWorker worker = place == NOBODY ? null : workers.guarded(place);
@@ -91,7 +95,7 @@ final class V1Shares {
         }
     }
 
-    /** The verdict of a submit that was pending. */
+    /** Handles the verdict on a pending submit. */
     void onVerdict(long token, ShareVerdict verdict) {
         connection.onAnswered(inFlight.pollLong());
         int place = (int) inFlight.pollLong();

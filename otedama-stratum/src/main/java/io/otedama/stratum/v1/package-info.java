@@ -1,7 +1,7 @@
 /**
  * The server side of Stratum V1: decodes requests and shares, and encodes jobs and responses. Depends on
  * {@code stratum.loop}, {@code stratum.transport} and {@code core}. The client also uses {@code Ascii},
- * {@code NotifyEncoder} and {@code Refusal}.
+ * {@code NotifyEncoder} and {@code ErrorResponse}.
  *
  * <pre>
  *   socket -&gt; V1Connection -&gt; LineDecoder -&gt; line

@@ -24,14 +24,17 @@ import java.util.Objects;
  * it, and a single job is then sent to their group.
  */
 final class ChannelJobs {
-    /** How far a channel's earliest time may lie after a job's. Shares of an upstream's job may lie ten minutes after. */
+    /**
+     * How far a channel's minimum time may be ahead of a job's time. Shares for an upstream job may be ten minutes
+     * ahead.
+     */
     private static final long MAX_TIME_LEAD_SECONDS = 300;
 
     private final V2Loop loop;
     private final V2Outbound out;
     private final ChannelTable channels;
 
-    /** The client cannot make a merkle root: standard channels get jobs of their own, always. */
+    /** Whether the client cannot compute a merkle root, so that standard channels always get their own jobs. */
     boolean standardJobsOnly;
 
     ChannelJobs(V2Loop loop, V2Outbound out, ChannelTable channels) {
@@ -40,14 +43,17 @@ final class ChannelJobs {
         this.channels = channels;
     }
 
-    /** Says the target in force once more, unless another is about to come. */
+    /** Resends the current target, unless a difficulty change is pending. */
     void confirmTarget(MiningChannel channel) {
         if (!channel.session().hasPendingDifficulty()) {
             repeatTarget(channel);
         }
     }
 
-    /** Never one that the client has forbidden since: it would leave. */
+    /**
+     * Resends the current target, capped at the client's latest maximum target; exceeding that would make the client
+     * disconnect.
+     */
     private void repeatTarget(MiningChannel channel) {
         ShareTarget target = channel.session().currentTarget();
         if (target != null) {
@@ -66,7 +72,7 @@ final class ChannelJobs {
         return false;
     }
 
-    /** Repeats a target, also while another one waits for its job. */
+    /** Resends a target as a keep-alive, even while a new target is waiting for its job. */
     void breakSilence() {
         if (!channels.isEmpty()) {
             repeatTarget(channels.first());
@@ -111,7 +117,10 @@ final class ChannelJobs {
         }
     }
 
-    /** Sends a job that is assigned; to a channel that selects its work, nothing but what was written before. */
+    /**
+     * Sends a job that has been assigned. A channel that mines custom jobs gets only the frames that were already
+     * written.
+     */
     void send(MiningChannel channel, MiningJob job) {
         if (channel.ownWork) {
             channel.lastJob = job.number();
@@ -134,15 +143,15 @@ final class ChannelJobs {
                 || Integer.toUnsignedLong(channel.minTime) - job.curTime() > MAX_TIME_LEAD_SECONDS;
     }
 
-    /** The number by which miners name it. */
+    /** Returns the job ID that miners use. */
     private static long jobId(MiningJob job) {
         return job.number() & 0xffffffffL;
     }
 
     /**
-     * Writes a job, and behind a future one the previous block that makes it active.
+     * Writes a job. A future job is followed by the SetNewPrevHash that activates it.
      *
-     * @param id of the channel, or of its group
+     * @param id the channel ID or group ID
      */
     private void write(long id, MiningChannel channel, MiningJob job, long minNtime) {
         FrameWriter frames = out.frames();
@@ -167,7 +176,10 @@ final class ChannelJobs {
         }
     }
 
-    /** Absent for a future job; never before what the last SetNewPrevHash said: such shares would be refused. */
+    /**
+     * Returns the job's {@code min_ntime}, which is absent for a future job. It is never earlier than the time in the
+     * last SetNewPrevHash, because such shares would be rejected.
+     */
     private static long minNtime(MiningChannel channel, MiningJob job) {
         return isNewBlockFor(channel, job)
                 ? FrameWriter.ABSENT
@@ -178,7 +190,7 @@ final class ChannelJobs {
         channel.lastJob = job.number();
         if (isNewBlockFor(channel, job)) {
             boolean sameBlock = Objects.equals(job.previousBlock(), channel.previousBlock);
-            // on the same block, older shares on their way are good
+            // On the same tip, older shares that are still in flight remain valid.
             long earlier = Math.min(Integer.toUnsignedLong(channel.minTime), job.curTime());
             channel.minTime = (int) (sameBlock ? earlier : job.curTime());
             channel.previousBlock = job.previousBlock();
@@ -201,7 +213,9 @@ final class ChannelJobs {
         return true;
     }
 
-    @SuppressWarnings("ReferenceEquality") // one object per variant: another one is at worst sent by itself
+    @SuppressWarnings(
+            "ReferenceEquality") // Each variant is one object; at worst, an equal copy makes the job be sent per
+                                 // channel.
     private static boolean isLike(MiningChannel channel, MiningChannel first, MiningJob job) {
         return isNewBlockFor(channel, job) == isNewBlockFor(first, job)
                 && channel.variantOf(job) == first.variantOf(job);
@@ -211,7 +225,7 @@ final class ChannelJobs {
         MiningChannel first = channels.first();
         long minNtime = minNtime(first, job);
         for (MiningChannel channel : channels.all()) {
-            minNtime = Math.max(minNtime, minNtime(channel, job)); // all are absent, or none is
+            minNtime = Math.max(minNtime, minNtime(channel, job)); // Either all values are absent or none is.
             assign(channel, job);
         }
         write(ChannelTable.GROUP, first, job, minNtime);

@@ -76,11 +76,11 @@ final class ChannelShares {
         }
         s.customJob = job;
         s.jobNumber = job.number();
-        s.minTime = 0; // that of the custom job counts
+        s.minTime = 0; // The custom job's own minimum time applies.
         return true;
     }
 
-    /** The verdict of a submit that was pending. */
+    /** Handles the verdict on a pending submit. */
     void onVerdict(MiningChannel channel, long token, ShareVerdict verdict) {
         connection.onAnswered(channel.inFlight.pollLong());
         answer(channel, token, verdict);
@@ -97,10 +97,10 @@ final class ChannelShares {
         } else {
             refuse(channel.id, sequence, errorCode(verdict, channel.rolls()));
         }
-        connection.guard().answered(channel.guarded(), verdict); // may end the channel
+        connection.guard().answered(channel.guarded(), verdict); // This may close the channel.
     }
 
-    /** Acknowledges what has waited long enough; each second. */
+    /** Acknowledges the shares that have waited long enough. Called once a second. */
     void tick(long nowNs) {
         long maxWaitNs = loop.shared.settings().acknowledgeWait().toNanos();
         for (MiningChannel channel : channels.all()) {
@@ -110,12 +110,12 @@ final class ChannelShares {
         }
     }
 
-    /** Acknowledges everything: the connection or the channel is about to end. */
+    /** Acknowledges all accepted shares. Call before closing the connection or a channel. */
     void acknowledgeAll() {
         channels.all().forEach(this::acknowledge);
     }
 
-    /** The channel ends: verdicts of what it has under way will not come. */
+    /** Acknowledges a closing channel's accepted shares and stops waiting for its outstanding verdicts. */
     void forget(MiningChannel channel) {
         acknowledge(channel);
         connection.forgetSubmits(channel.inFlight.size());
@@ -133,9 +133,9 @@ final class ChannelShares {
     }
 
     /**
-     * What a refused share is called: the words of the reference implementation where it has one.
+     * Returns the error code for a rejected share, using the reference implementation's code where there is one.
      *
-     * @param rolling whether the channel may roll versions
+     * @param rolling whether the channel may roll the version
      */
     private static String errorCode(ShareVerdict verdict, boolean rolling) {
         return switch (verdict) {

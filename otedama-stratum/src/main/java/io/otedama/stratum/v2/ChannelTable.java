@@ -11,19 +11,17 @@ import org.jspecify.annotations.Nullable;
  * reused on a connection. Confined to the event loop.
  */
 final class ChannelTable {
-    /** The group of nearly all channels. */
+    /** The ID of the default group, which holds nearly all channels. */
     static final long GROUP = 1;
 
-    /** The group of those with a longer extranonce. */
+    /** The ID of the group for channels with a longer extranonce. */
     static final long WIDE_GROUP = 2;
 
     private final Long2ObjectHashMap<MiningChannel> byId = new Long2ObjectHashMap<>();
     private final int max;
     private long nextId = WIDE_GROUP + 1;
 
-    /**
-     * @param max channels at one time
-     */
+    /** @param max the maximum number of open channels */
     ChannelTable(int max) {
         this.max = max;
     }
@@ -45,7 +43,7 @@ final class ChannelTable {
         return byId.get(id);
     }
 
-    /** The channel with that number, or the channels of the group with it. A copy. */
+    /** Returns the channel with this ID, or the channels of the group with this ID, as a copy. */
     List<MiningChannel> named(long id) {
         MiningChannel channel = find(id);
         if (channel != null) {
@@ -68,17 +66,17 @@ final class ChannelTable {
         return byId.size();
     }
 
-    /** All channels; not to be changed meanwhile. */
+    /** Returns a live view of all channels. Do not add or remove channels while iterating. */
     Collection<MiningChannel> all() {
         return byId.values();
     }
 
-    /** Any of them, where there is one. */
+    /** Returns an arbitrary channel. The table must not be empty. */
     MiningChannel first() {
         return all().iterator().next();
     }
 
-    /** A copy, for those who remove. */
+    /** Returns a copy of all channels, for callers that remove channels while iterating. */
     List<MiningChannel> copy() {
         return new ArrayList<>(byId.values());
     }

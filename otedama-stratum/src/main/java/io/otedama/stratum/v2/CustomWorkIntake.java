@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * node may just have received that block first.
  */
 final class CustomWorkIntake {
-    /** Ids of custom jobs have this bit, the pool's own never do. */
+    /** Set in the IDs of custom jobs, and never in those of the pool's own jobs. */
     static final long ID_BIT = 0x8000_0000L;
 
-    /** How long the pool's node may be behind a miner's. */
+    /** How long to wait for the pool's node to catch up with the miner's. */
     private static final long MAX_WAIT_NS = 5_000_000_000L;
 
     private final RepeatLog log;
@@ -32,7 +32,7 @@ final class CustomWorkIntake {
     private final ChannelJobs channelJobs;
     private final JobTokens tokens;
     private final DeclaredJobTable declared;
-    private final @Nullable CustomJobs jobs; // null when the pool takes no such work
+    private final @Nullable CustomJobs jobs; // Null if the pool does not accept custom jobs.
     private @Nullable Wish ahead;
     private long made;
 
@@ -66,9 +66,9 @@ final class CustomWorkIntake {
     }
 
     /**
-     * A new job has come: what waited for its block is taken now.
+     * Accepts the deferred request if the pool's new job has reached its block.
      *
-     * @return true when something was written
+     * @return true if something was written
      */
     boolean onNewBlock() {
         Wish waiting = ahead;
@@ -83,14 +83,17 @@ final class CustomWorkIntake {
         return !named.isEmpty();
     }
 
-    /** The channel, or those of the group, that select their work. */
+    /** Returns the addressed channel, or the channels of the addressed group, that mine custom jobs. */
     private List<MiningChannel> selecting(long channelId) {
         return channels.named(channelId).stream()
                 .filter(channel -> channel.ownWork)
                 .toList();
     }
 
-    /** Each second: whoever has waited too long is on another chain. */
+    /**
+     * Rejects a deferred request that has waited too long, because the miner must be on another chain. Called once a
+     * second.
+     */
     void tick(long nowNs) {
         if (ahead != null && nowNs - ahead.sinceNs >= MAX_WAIT_NS) {
             refuseWaiting();
@@ -107,7 +110,7 @@ final class CustomWorkIntake {
     private void make(Wish wish, List<MiningChannel> named, CustomJobs factory) {
         try {
             Job job = factory.make(wish.work, wish.declared);
-            long id = ID_BIT | made++; // one name on all channels
+            long id = ID_BIT | made++; // The job has the same ID on all channels.
             for (MiningChannel channel : named) {
                 channelJobs.assignCustom(channel, job);
                 channel.customJobs.put((int) id, job);

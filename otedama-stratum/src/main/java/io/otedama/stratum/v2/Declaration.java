@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * node's validation before the response is sent.
  */
 final class Declaration {
-    /** The smallest transactions that fill a block. */
+    /** The number of minimum-size transactions that fill a block. */
     static final int MAX_TRANSACTIONS = 16_666;
 
     final long requestId;
@@ -35,29 +35,29 @@ final class Declaration {
     private final List<Hash256> wtxids;
     private final @Nullable TemplateTransaction[] found;
 
-    /** Positions that the miner is asked for; the desk writes them. */
+    /** The positions of the transactions to request from the miner. Written by the worker thread. */
     int[] missing = {};
 
-    /** Bytes of transactions that the pool has from this miner alone; the desk counts them. */
+    /** The total size of the transactions that the pool has only from this miner. Written by the worker thread. */
     long providedBytes;
 
-    /** Where it stands; the event loop's. */
+    /** The current state. Event loop only. */
     State state = State.READING;
 
-    /** Since when; the event loop's. */
+    /** When the current wait started. Event loop only. */
     long sinceNs;
 
-    /** All of it, once every transaction is there; the event loop's. */
+    /** The complete job, once all transactions are known. Event loop only. */
     @Nullable
     DeclaredJob job;
 
-    /** Whether the node is being asked about it; the event loop's. */
+    /** Whether validation by the node has been requested. Event loop only. */
     boolean isAsked;
 
     /** Whether its fees are too high to accept unless the node verifies them. Event loop only. */
     boolean needsNode;
 
-    /** Set once it has its answer: the desk need not go on. */
+    /** Set once the response has been sent, so that the worker threads can skip remaining work. */
     volatile boolean answered;
 
     enum State {
@@ -86,11 +86,11 @@ final class Declaration {
     }
 
     /**
-     * Looks for the transactions; the desk's thread.
+     * Looks up the declared transactions. Runs on a worker thread.
      *
-     * @param template what the pool's node proposes
-     * @param before the miner's last job
-     * @return the whole job, or null when some are missing
+     * @param template the template of the pool's node
+     * @param before the miner's previous job
+     * @return the complete job, or null if transactions are missing
      */
     @Nullable
     DeclaredJob find(@Nullable BlockTemplate template, @Nullable DeclaredJob before) throws RefusedException {
@@ -98,15 +98,16 @@ final class Declaration {
             throw new RefusedException(ErrorCodes.INVALID_JOB, "more transactions than fit a block");
         }
         DeclaredCoinbase coinbase = coinbase();
-        // the template's first: kept once, however many miners declare them
+        // Prefer the template's copies, so that each is stored once however many miners declare it.
         Map<Hash256, TemplateTransaction> proposed = byWtxid(template == null ? List.of() : template.transactions());
         Map<Hash256, TemplateTransaction> declared = byWtxid(before == null ? List.of() : before.transactions());
         for (int i = 0; i < found.length; i++) {
             TemplateTransaction transaction = proposed.get(wtxids.get(i));
             if (transaction == null) {
                 transaction = declared.get(wtxids.get(i));
-                providedBytes +=
-                        transaction == null ? 0 : transaction.data().length; // this job may outlive the last one
+                providedBytes += transaction == null
+                        ? 0
+                        : transaction.data().length; // Count it again, because this job may outlive the previous one.
             }
             found[i] = transaction;
         }
@@ -120,7 +121,7 @@ final class Declaration {
         return known;
     }
 
-    /** Takes what was missing; the desk's thread. */
+    /** Adds the missing transactions that the miner has provided. Runs on a worker thread. */
     DeclaredJob provide(List<byte[]> transactions) throws RefusedException {
         Sha256d sha = new Sha256d();
         for (int i = 0; i < missing.length; i++) {

@@ -70,7 +70,7 @@ class DeclarationDialog implements Dialog {
         out.send(new DeclareMiningJobError(wish.requestId(), ErrorCodes.MISSING_DECLARE_TX_DATA_FLAG, NO_DETAILS));
     }
 
-    /** Nobody has asked for them in this mode. */
+    /** Ignores the message, because the pool never requests transactions in this mode. */
     void provide(ProvideMissingTransactionsSuccess answer) {}
 
     void solve(PushSolution solution) {
@@ -79,7 +79,7 @@ class DeclarationDialog implements Dialog {
                 "a miner reported a block on " + solution.prevHash() + " from a custom job; its own node submits it");
     }
 
-    /** One output, as CompactSize and outputs. */
+    /** Returns the required output, serialized with a CompactSize count of one. */
     private byte[] outputs() {
         return ByteArrays.concat(new byte[] {1}, jobs.requiredOutput());
     }

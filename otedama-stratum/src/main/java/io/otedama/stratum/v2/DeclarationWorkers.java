@@ -9,29 +9,32 @@ import java.util.concurrent.locks.LockSupport;
  * waits for the node's validation. They exit when idle. Thread-safe.
  */
 final class DeclarationWorkers {
-    /** Jobs that wait to be read, of all miners. */
+    /** The maximum number of jobs, from all miners, that are queued for parsing. */
     static final int MAX_READING = 1_024;
 
-    /** Jobs that wait for the node; beyond them, and when it is slow, jobs are taken unseen. */
+    /**
+     * The maximum number of jobs queued for validation by the node. Beyond that, or if the node is slow, jobs with
+     * ordinary fees are accepted without validation.
+     */
     static final int MAX_JUDGED = 64;
 
     private final ThreadPoolExecutor reader = Threads.pool("otedama-declared-jobs", 1, MAX_READING);
     private final ThreadPoolExecutor judge = Threads.pool("otedama-declared-blocks", 1, MAX_JUDGED);
     private final DeclaredJobTable jobs = new DeclaredJobTable();
 
-    /** What was declared and may be mined. */
+    /** Returns the accepted declarations, which may be mined. */
     DeclaredJobTable jobs() {
         return jobs;
     }
 
-    /** For work that takes milliseconds; false when too much waits. */
+    /** Queues a parsing task, which should take only milliseconds. Returns false if the queue is full. */
     boolean read(Runnable task) {
         return Threads.offer(reader, task);
     }
 
     /**
-     * For a question to the node; false when too many wait. A node does nothing else while it judges a block, so it is left alone
-     * for as long again.
+     * Queues a validation request to the node. Returns false if the queue is full. A node does nothing else while it
+     * validates a block, so each request is followed by a pause of the same length.
      */
     boolean judge(Runnable question) {
         return Threads.offer(judge, () -> {

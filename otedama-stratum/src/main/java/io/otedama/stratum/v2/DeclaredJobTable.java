@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class DeclaredJobTable {
     static final int MAX_JOBS = 1_024;
 
-    /** Of transactions that only miners have shown; those of the pool's own templates are in memory anyway. */
+    /**
+     * The size limit for transactions that only miners have provided. Those in the pool's own templates are in memory
+     * anyway.
+     */
     static final long MAX_BYTES = 64L << 20;
 
     private final Map<ByteBuffer, Kept> jobs = new LinkedHashMap<>();
@@ -31,8 +34,10 @@ final class DeclaredJobTable {
     private record Kept(DeclaredJob job, long bytes, int height) {}
 
     /**
-     * @param providedBytes of transactions that only the miner has shown
-     * @param height that the pool works on
+     * Stores a declaration and evicts old ones.
+     *
+     * @param providedBytes the size of the transactions that only the miner has provided
+     * @param height the height at which the pool is mining
      */
     synchronized void add(byte[] token, DeclaredJob job, long providedBytes, int height) {
         jobs.put(ByteBuffer.wrap(token.clone()), new Kept(job, providedBytes, height));

@@ -11,49 +11,50 @@ import io.otedama.stratum.v2.message.MessageReader;
  */
 interface Dialog {
     /**
-     * One core message.
+     * Handles one core protocol message.
      *
-     * @param message valid during the call only
-     * @return false when this dialog knows no such message
-     * @throws FrameException when its content makes no sense
+     * @param message valid only during the call
+     * @return false if this dialog does not handle the message type
+     * @throws FrameException if the message is malformed
      */
     boolean onMessage(MessageReader message) throws FrameException;
 
-    /** True while the next message may be read. */
+    /** Returns whether the next message may be read. */
     default boolean isReady() {
         return true;
     }
 
-    /** Each second. */
+    /** Called once a second. */
     default void tick(long nowNs) {}
 
     /**
-     * The pool has a new job.
+     * Called when the pool has a new job.
      *
-     * @return true when something was written
+     * @return true if something was written
      */
     default boolean onNewJob() {
         return false;
     }
 
     /**
-     * Before the pool's new job is sent: ends the channels whose firmware cannot take its coinbase, and says so.
+     * Closes the channels whose firmware cannot handle the job's coinbase, and notifies the client. Called before the
+     * job is sent.
      *
-     * @return true when there were any
+     * @return true if any channel was closed
      */
     default boolean dismissFrom(LoopJob job) {
         return false;
     }
 
-    /** Ends all channels of a banned worker, and says so. */
+    /** Closes all channels of a banned worker and notifies the client. */
     default void expel(GuardedWorker culprit) {}
 
     /** Closes the channels of a worker, so that a proxy makes that miner reconnect and keeps the others. */
     default void closeChannelsOf(GuardedWorker culprit) {}
 
-    /** The connection is gone: ends its channels. */
+    /** Closes all channels. Called after the connection has closed. */
     default void closeAll() {}
 
-    /** True for a peer that need say nothing more: what it holds here shows that it is wanted. */
+    /** Returns whether the peer is exempt from the idle timeout, because it holds a channel or a token. */
     boolean mayBeSilent();
 }

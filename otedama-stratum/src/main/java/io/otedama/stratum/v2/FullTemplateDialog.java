@@ -44,24 +44,24 @@ import org.jspecify.annotations.Nullable;
  * coinbase-only jobs are not validated either, and a miner should not be driven away by a problem of the pool.
  */
 final class FullTemplateDialog extends DeclarationDialog {
-    /** All transactions of a block with their lengths; messages without them are shorter. */
+    /** The maximum message size: all transactions of a block with their length prefixes. Other messages are shorter. */
     static final int MAX_PAYLOAD_BYTES = 4_100_000;
 
-    /** Jobs without an answer; the oldest is refused for one more. */
+    /** The maximum number of declarations that await a response. A further one forces a decision on the oldest. */
     static final int MAX_OPEN = 8;
 
-    /** Jobs that may be mined: the miner's machines may be a job or two behind. */
+    /** The number of accepted jobs that may be mined, because the client's miners may be a job or two behind. */
     private static final int MAX_ACCEPTED = 3;
 
-    /** Jobs that the pool has to do with before it reads on. */
+    /** Reading pauses while this many declarations are being parsed or validated. */
     private static final int MAX_AT_WORK = 4;
 
-    /** For the node, and for a block that the miner's node has heard of first. */
+    /** How long to wait for the node's validation, or for a block that the miner's node received first. */
     private static final long MAX_WAIT_NS = 5_000_000_000L;
 
     private static final long MAX_UPLOAD_NS = 30_000_000_000L;
 
-    /** Jobs that the node is asked about: so many at once, then one a second. */
+    /** The burst size for validation requests to the node; after that, one per second. */
     private static final int JUDGED_AT_ONCE = 20;
 
     /**
@@ -82,14 +82,12 @@ final class FullTemplateDialog extends DeclarationDialog {
     private final TokenBucket pace;
     private final Map<Long, Declaration> open = new LinkedHashMap<>();
 
-    /** The last jobs that may be mined, newest first. Their blocks are sent by the pool, too. */
+    /** The latest accepted jobs, newest first. The pool also submits their blocks. */
     private final Deque<Accepted> accepted = new ArrayDeque<>();
 
     private record Accepted(ByteBuffer token, DeclaredJob job) {}
 
-    /**
-     * @param turn runs a task on the event loop, and sends what it has written
-     */
+    /** @param turn runs a task on the event loop and flushes its output */
     FullTemplateDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, DeclaredBlocks blocks, Executor turn) {
         super(loop, out, jobs);
         this.blocks = blocks;
@@ -102,7 +100,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         this.pace = new TokenBucket(JUDGED_AT_ONCE, 1, loop.nowNs());
     }
 
-    /** False while the pool has enough to do with what this miner has declared. */
+    /** Returns false while too many of this miner's declarations are being parsed or validated. */
     @Override
     public boolean isReady() {
         return open.values().stream()
@@ -132,7 +130,7 @@ final class FullTemplateDialog extends DeclarationDialog {
     void provide(ProvideMissingTransactionsSuccess answer) {
         Declaration declaration = open.get(answer.requestId());
         if (declaration == null || declaration.state != State.MISSING) {
-            return; // an answer too late
+            return; // The response came too late.
         }
         declaration.state = State.READING;
         read(declaration, () -> declaration.provide(answer.transactionList()));
@@ -155,7 +153,10 @@ final class FullTemplateDialog extends DeclarationDialog {
         }
     }
 
-    /** From the desk's threads back to the event loop; nothing happens when the miner has had an answer meanwhile. */
+    /**
+     * Continues on the event loop after a worker thread has finished. Does nothing if the miner has received a response
+     * in the meantime.
+     */
     private void answer(Declaration declaration, Consumer<Declaration> step) {
         turn.execute(() -> {
             if (!declaration.answered) {
@@ -184,7 +185,7 @@ final class FullTemplateDialog extends DeclarationDialog {
             refuse(declaration, ErrorCodes.STALE_CHAIN_TIP, "the pool works on height " + tip.height());
         } else if (job.height() == tip.height()) {
             judgeOnTip(declaration, job, tip);
-        } // else the miner's node heard of a block first: wait for the pool's
+        } // Otherwise the miner's node received a block first, so wait for the pool's node.
     }
 
     private void judgeOnTip(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
@@ -214,7 +215,10 @@ final class FullTemplateDialog extends DeclarationDialog {
         }
     }
 
-    /** The reference client tries again after {@code stale-chain-tip}; after any other error it leaves the pool. */
+    /**
+     * Rejects a job because of its fees. Uses {@code stale-chain-tip}, after which the reference client retries; any
+     * other error makes it leave the pool.
+     */
     private void refuseFees(Declaration declaration, String how) {
         jobs.refreshTemplate();
         refuse(
@@ -262,7 +266,10 @@ final class FullTemplateDialog extends DeclarationDialog {
         out.send(new DeclareMiningJobSuccess(declaration.requestId, token));
     }
 
-    /** It has waited long enough: what only the pool was slow with is taken. */
+    /**
+     * Decides on a declaration that can wait no longer. An incomplete one is rejected; a complete one is decided
+     * without the node.
+     */
     private void giveUp(Declaration declaration, String why) {
         DeclaredJob job = declaration.job;
         if (job == null) {
@@ -284,7 +291,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         open.remove(declaration.requestId, declaration);
     }
 
-    /** A new job of the pool: whoever was ahead of it may be judged now. */
+    /** Validates the declarations that were waiting for the pool to reach their height. */
     @Override
     public boolean onNewJob() {
         BlockTemplate tip = jobs.template();
@@ -299,7 +306,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         return judged;
     }
 
-    /** Each second: nobody waits longer for an answer than is said above. */
+    /** Enforces the validation and upload timeouts. Called once a second. */
     @Override
     public void tick(long now) {
         for (Declaration declaration : new ArrayList<>(open.values())) {
@@ -318,7 +325,7 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     // ---- blocks
 
-    /** Sends the block of a solution of one of the last jobs; the share that solved it updates the ledger. */
+    /** Submits the block if the solution matches one of the recent jobs. The ledger is updated by the solving share. */
     @Override
     void solve(PushSolution solution) {
         byte[] extranonce = solution.extranonce();
@@ -331,7 +338,8 @@ final class FullTemplateDialog extends DeclarationDialog {
                 (int) solution.nonce());
         BlockTemplate tip = jobs.template();
         List<Accepted> last = List.copyOf(accepted);
-        boolean known = tip != null && tip.bits() == header.bits(); // whoever names the target could name an easy one
+        // The miner supplies the bits, and could claim an easy target.
+        boolean known = tip != null && tip.bits() == header.bits();
         if (!known || !desk.read(() -> send(last, extranonce, header))) {
             log.info(
                     "own work",

@@ -18,7 +18,10 @@ import javax.crypto.spec.SecretKeySpec;
  * bytes of the HMAC-SHA256 of those two fields. The HMAC key is generated at each startup.
  */
 final class JobTokens {
-    /** The reference client asks for tokens in advance and keeps them until its first machine comes. */
+    /**
+     * Tokens are long-lived because the reference client requests them in advance and keeps them until its first miner
+     * connects.
+     */
     static final long VALID_MILLIS = TimeUnit.HOURS.toMillis(24);
 
     private static final int BODY_BYTES = 16;

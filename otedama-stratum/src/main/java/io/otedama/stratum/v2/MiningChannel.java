@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One Stratum V2 mining channel: an engine session and its channel id. Confined to the event loop. */
 final class MiningChannel implements MinerConnection {
-    /** Custom jobs kept; a miner that brings more has left the first ones behind. */
+    /** The number of recent custom jobs to keep; a miner that sends more has moved on from the oldest. */
     private static final int MAX_CUSTOM_JOBS = 16;
 
     final long id;
     final boolean extended;
 
-    /** True when the miner selects its work itself: the pool sends no jobs here. */
+    /** Whether the miner selects its own work, in which case the pool sends no jobs on this channel. */
     final boolean ownWork;
 
     private final V2Connection connection;
@@ -41,31 +41,31 @@ final class MiningChannel implements MinerConnection {
     private @Nullable MinerSession session;
     private PeerGuard.@Nullable Admitted login;
 
-    /** When each submit was decoded that has no verdict yet; verdicts come in this order. */
+    /** The decode time of each submit that awaits a verdict, in the order in which verdicts arrive. */
     final LongArrayQueue inFlight = new LongArrayQueue();
 
     final Acknowledgement acknowledgement = new Acknowledgement();
 
-    /** The last jobs that this miner selected, by their ids. */
+    /** The miner's most recent custom jobs, by ID. */
     final Int2ObjectCache<Job> customJobs = new Int2ObjectCache<>(1, MAX_CUSTOM_JOBS, forgotten -> {});
 
     /** Null for an extended channel. */
     final @Nullable FixedRoot fixedRoot;
 
-    /** Number of the last job sent, -1 before the first. */
+    /** The number of the last job sent, or -1 before the first. */
     long lastJob = -1;
 
-    /** What the miner last named as max_target. */
+    /** The miner's latest max_target. */
     Target easiestTarget = Target.MAX;
 
-    /** What the last SetNewPrevHash said, null before the first. */
+    /** The previous block hash in the last SetNewPrevHash, or null before the first. */
     @Nullable
     Hash256 previousBlock;
 
-    /** The network's compact target by the last SetNewPrevHash. */
+    /** The network's compact target in the last SetNewPrevHash. */
     int bits;
 
-    /** Earliest header time by the last SetNewPrevHash, unsigned. */
+    /** The earliest header time according to the last SetNewPrevHash, unsigned. */
     int minTime;
 
     MiningChannel(long id, boolean extended, boolean ownWork, V2Connection connection) {
@@ -76,7 +76,7 @@ final class MiningChannel implements MinerConnection {
         this.connection = connection;
     }
 
-    /** Takes the session over; once, before anything else. */
+    /** Takes ownership of the session. Call once, before any other method. */
     void open(MinerSession opened, PeerGuard.Admitted admitted) {
         session = opened;
         login = admitted;
@@ -90,12 +90,12 @@ final class MiningChannel implements MinerConnection {
         return Objects.requireNonNull(login, "the channel is not open").worker();
     }
 
-    /** The guard's hand on the worker. */
+    /** Returns the guard's handle for the worker. */
     GuardedWorker guarded() {
         return Objects.requireNonNull(login, "the channel is not open").guarded();
     }
 
-    /** Bytes of the extranonce that are the miner's; 0 for a standard channel. */
+    /** Returns the number of extranonce bytes that the miner controls; 0 for a standard channel. */
     int extranonceSize() {
         if (ownWork || wide) {
             return WideCoinbase.EXTRANONCE2_BYTES;
@@ -103,34 +103,37 @@ final class MiningChannel implements MinerConnection {
         return extended ? session().extranonce2Size() : 0;
     }
 
-    /** Whether its miner may roll the version. */
+    /** Returns whether the miner may roll the version. */
     boolean rolls() {
         return session().versionMask() != 0;
     }
 
-    /** All channels of a group have extranonces of one length. */
+    /** Returns the channel's group ID. All channels of a group have the same extranonce length. */
     long group() {
         return wide ? ChannelTable.WIDE_GROUP : ChannelTable.GROUP;
     }
 
-    /** Gives the miner more bytes of the extranonce; before its first job. */
+    /** Gives the miner a longer extranonce. Call before its first job. */
     void widen() {
         wide = true;
     }
 
-    /** The coinbase of that job on this channel. */
+    /** Returns the job's coinbase variant for this channel. */
     JobVariant variantOf(MiningJob job) {
         JobVariant variant = job.variant(session().clientClass(), session().owner());
         return wide ? WideCoinbase.of(variant, session().extranonce2Size()) : variant;
     }
 
-    /** Why the channel cannot be sent that job; null when it can, or never sees the pool's coinbase. */
+    /**
+     * Returns why the job cannot be sent to this channel, or null if it can or the channel never receives the pool's
+     * coinbase.
+     */
     @Nullable
     String refusalOf(MiningJob job) {
         return extended && !ownWork ? session().refusalOf(job) : null;
     }
 
-    /** The part of the extranonce that the pool chose: all of it for a standard channel. */
+    /** Returns the part of the extranonce that the pool assigns, which is all of it for a standard channel. */
     byte[] extranoncePrefix() {
         MinerSession s = session();
         int size = s.extranonce1Size();
@@ -139,7 +142,7 @@ final class MiningChannel implements MinerConnection {
         return prefix;
     }
 
-    /** True when the job must not be sent to this channel, or need not. */
+    /** Returns whether this channel already has the job or does not need it. */
     boolean passesOver(LoopJob offered) {
         return !offered.isWantedBy(session(), lastJob);
     }
@@ -165,7 +168,7 @@ final class MiningChannel implements MinerConnection {
      * the event loop.
      */
     static final class Acknowledgement {
-        /** Shares of a channel that are acknowledged one by one. */
+        /** The number of a channel's first shares that are acknowledged individually. */
         static final int AT_ONCE = 10;
 
         private long lastSequence;
@@ -177,9 +180,9 @@ final class MiningChannel implements MinerConnection {
         private long knownDifficulty;
 
         /**
-         * One more accepted share.
+         * Adds an accepted share.
          *
-         * @param target what it was judged by, null when nobody remembers
+         * @param target the target that it was validated against, or null if that is no longer known
          */
         void add(long sequence, @Nullable ShareTarget target, long nowNs) {
             if (count++ == 0) {
@@ -190,8 +193,8 @@ final class MiningChannel implements MinerConnection {
             total += total <= AT_ONCE ? 1 : 0;
         }
 
-        /** The whole part of a difficulty: the field of the message has no place for the rest. */
-        @SuppressWarnings("ReferenceEquality") // only spares the conversion
+        /** Returns the integer part of the difficulty, because the message field cannot hold a fraction. */
+        @SuppressWarnings("ReferenceEquality") // The identity check only avoids repeating the conversion.
         private long whole(@Nullable ShareTarget target) {
             if (target != known) {
                 known = target;
@@ -214,7 +217,7 @@ final class MiningChannel implements MinerConnection {
             return count == 0;
         }
 
-        /** Writes the message and starts anew. */
+        /** Writes SubmitSharesSuccess and starts a new batch. */
         void write(FrameWriter out, long channelId) {
             SubmitSharesSuccess.encode(out, channelId, lastSequence, count, difficultySum);
             count = 0;

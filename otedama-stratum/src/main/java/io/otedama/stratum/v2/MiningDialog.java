@@ -49,8 +49,8 @@ final class MiningDialog implements Dialog {
     private final boolean ownWork;
 
     /**
-     * @param userAgent what the client says it is: decides how large its coinbases may be
-     * @param ownWork true for a client that selects its work itself
+     * @param userAgent the client's user agent, which determines its maximum coinbase size
+     * @param ownWork whether the client selects its own work
      */
     MiningDialog(V2Connection connection, String userAgent, boolean ownWork) {
         this.connection = connection;
@@ -65,8 +65,8 @@ final class MiningDialog implements Dialog {
     }
 
     /**
-     * Proxies wait here for their first miner, for days if need be, and give the pool up for good when the connection ends. So
-     * theirs ends only when places are few.
+     * Exempts a connection without channels unless connection slots are scarce. Proxies may wait for days for their
+     * first miner, and abandon the pool permanently if they are disconnected.
      */
     @Override
     public boolean mayBeSilent() {
@@ -92,7 +92,7 @@ final class MiningDialog implements Dialog {
         return true;
     }
 
-    /** Each second; ends the channels of a worker whose ban was spoken on another connection, too. */
+    /** Called once a second. Also closes the channels of workers that were banned through another connection. */
     @Override
     public void tick(long nowNs) {
         expelBanned();
@@ -123,7 +123,7 @@ final class MiningDialog implements Dialog {
         }
     }
 
-    /** @param least bytes of the extranonce that the client needs */
+    /** @param least the extranonce size that the client needs, in bytes */
     private void open(long requestId, boolean extended, String user, float hashrate, Target maxTarget, int least) {
         if (!isHashrate(hashrate)) {
             refuse(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
@@ -139,7 +139,10 @@ final class MiningDialog implements Dialog {
         }
     }
 
-    /** As many bytes as the client needs: those of all channels, or more when the coinbase of the present job has room. */
+    /**
+     * Returns whether the channel's extranonce is as large as the client needs, widening it if necessary and if the
+     * current job's coinbase has room.
+     */
     private boolean hasExtranonce(MiningChannel channel, int least) {
         LoopJob job = loop.currentJob();
         int usual = channel.extranonceSize();
@@ -152,7 +155,7 @@ final class MiningDialog implements Dialog {
         return least <= channel.extranonceSize();
     }
 
-    /** Gives the channel a place, a session and its worker; else answers the request and is false. */
+    /** Gives the channel a slot, a session and a worker. On failure, responds to the request and returns false. */
     private boolean admit(long requestId, MiningChannel channel, String user) {
         AddressVerdict verdict = loop.shared.gate().enter(connection.address());
         if (verdict != AddressVerdict.ADMITTED) {
@@ -180,7 +183,10 @@ final class MiningDialog implements Dialog {
         return false;
     }
 
-    /** Tells the operator when it is: the protocol has a code for it, and no words. */
+    /**
+     * Returns whether the job's coinbase is too large for the channel, and logs the reason if so, because the protocol
+     * can carry only an error code.
+     */
     private boolean isTooLarge(LoopJob job, MiningChannel channel) {
         String reason = channel.refusalOf(job.job());
         if (reason != null) {
@@ -198,7 +204,7 @@ final class MiningDialog implements Dialog {
         return !unable.isEmpty();
     }
 
-    /** What a session must know before its first job is assigned. */
+    /** Configures the session before its first job is assigned. */
     private void prepare(MinerSession session, float hashrate, Target maxTarget) {
         session.identify(userAgent);
         session.allowVersionRolling();
@@ -207,8 +213,9 @@ final class MiningDialog implements Dialog {
     }
 
     /**
-     * Beside other channels, that of a banned worker is opened and closed at once, without a session. Translators leave a pool that refuses
-     * a channel, with all their miners; when one is closed, they send that miner away alone.
+     * Rejects a banned worker's channel. If the connection has other channels, the channel is opened and closed at
+     * once, without a session: translators leave a pool that rejects a channel and take all their miners with them, but
+     * disconnect only the affected miner when a channel is closed.
      */
     private void turnAway(long requestId, MiningChannel banned) {
         if (channels.isEmpty()) {
@@ -223,7 +230,7 @@ final class MiningDialog implements Dialog {
         out.send(new CloseChannel(banned.id, WORKER_BANNED));
     }
 
-    /** Says that a channel is open. */
+    /** Sends the success response for an opened channel. */
     private void confirm(
             long requestId, MiningChannel channel, Target target, int extranonceSize, byte[] prefix, long group) {
         out.send(
@@ -233,7 +240,7 @@ final class MiningDialog implements Dialog {
                         : new OpenStandardMiningChannelSuccess(requestId, channel.id, target, prefix, group));
     }
 
-    /** Opens an admitted channel with the present job, unless its coinbase or its extranonce does not fit. */
+    /** Opens an admitted channel with the current job, unless the coinbase or the extranonce does not fit. */
     private void begin(long requestId, MiningChannel channel, int least) {
         LoopJob job = loop.currentJob();
         if (job != null) {
@@ -252,13 +259,13 @@ final class MiningDialog implements Dialog {
             refuse(requestId, ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
             return;
         }
-        // before there is a job, what the miner asked for: the first job then brings another
+        // If there is no job yet, use the miner's maximum target; the first job then sets the real one.
         ShareTarget assigned = channel.session().currentTarget();
         Target target = assigned == null ? channel.easiestTarget : assigned.target();
         confirm(requestId, channel, target, channel.extranonceSize(), channel.extranoncePrefix(), channel.group());
         channels.add(channel);
         if (job != null) {
-            jobs.send(channel, job.job()); // its target was in the answer
+            jobs.send(channel, job.job()); // The target was already sent in the success response.
             connection.spoke();
         }
     }
@@ -276,9 +283,12 @@ final class MiningDialog implements Dialog {
         return new BigDecimal(hashrate).toBigInteger();
     }
 
-    // ---- changing and closing
+    // ---- updating and closing
 
-    /** What changes is said by SetTarget, with the next job; when nothing does, at once, for those who wait for it. */
+    /**
+     * Handles UpdateChannel. A changed target is sent with the next job. An unchanged one is resent immediately, for
+     * clients that wait for SetTarget.
+     */
     private void update(UpdateChannel wish) {
         MiningChannel channel = channels.find(wish.channelId());
         if (channel == null) {

@@ -30,7 +30,7 @@ public final class NoiseHandshakes implements AutoCloseable {
     private final NoiseResponder responder;
     private final PoolClock clock;
     private final RepeatLog log;
-    private final TokenBucket pace; // the desk's thread only
+    private final TokenBucket pace; // Used only on the handshake thread.
     private final ThreadPoolExecutor desk;
 
     public NoiseHandshakes(String name, ServerIdentity identity, Sv2Settings settings, PoolClock clock) {
@@ -43,11 +43,11 @@ public final class NoiseHandshakes implements AutoCloseable {
     }
 
     /**
-     * Queues a handshake. Any event loop.
+     * Queues a handshake. May be called from any event loop.
      *
-     * @param firstAct 64 bytes, owned by the desk from now on
-     * @param agreed gets the answer, on the event loop; when the server cannot shake hands, the connection is closed instead
-     * @return false when too many wait: the connection should be closed
+     * @param firstAct the client's first message, 64 bytes; the caller must not use the array afterwards
+     * @param agreed receives the response on the event loop; if the handshake fails, the connection is closed instead
+     * @return false if the queue is full, in which case the connection should be closed
      */
     public boolean submit(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
         return Threads.offer(desk, () -> answer(firstAct, channel, agreed));
@@ -63,7 +63,7 @@ public final class NoiseHandshakes implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the pipeline hears of the end
+    @SuppressWarnings("FutureReturnValueIgnored") // The pipeline is notified of the close.
     private void shakeHands(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
         try {
             Answer answer = responder.respond(firstAct);
@@ -76,7 +76,8 @@ public final class NoiseHandshakes implements AutoCloseable {
                     "Stratum V2 handshakes cannot work: a native library is missing or incompatible with this host",
                     e);
             channel.close();
-        } catch (HandshakeException | RuntimeException e) { // any 64 bytes are a key: the peer is not to blame
+        } catch (HandshakeException
+                | RuntimeException e) { // Any 64 bytes are a valid key, so the peer is not at fault.
             log.error("handshake", "a Noise handshake failed unexpectedly", e);
             channel.close();
         }

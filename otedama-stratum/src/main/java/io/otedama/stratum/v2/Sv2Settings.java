@@ -7,16 +7,18 @@ import java.time.Duration;
 /**
  * Limits and options that are specific to Stratum V2, in addition to the server's general limits. Immutable.
  *
- * @param plaintextAnywhere true to accept connections without encryption from everywhere, not only from localhost; for
+ * @param plaintextAnywhere true to accept unencrypted connections from any address, not only from localhost; for
  *     trusted networks
- * @param maxChannels channels of one connection at one time
- * @param maxChannelsPerAddress channels of all connections from one address; exempt networks have no bound of their own
- * @param maxChannelsInAll channels of the server; those from exempt networks are counted apart, up to the same number
- * @param acknowledgedShares accepted shares that one SubmitShares.Success covers; the first few of a channel are
- *     acknowledged one by one
- * @param acknowledgeWait how long an accepted share may wait for others to be acknowledged with
+ * @param maxChannels the maximum number of open channels per connection
+ * @param maxChannelsPerAddress the maximum number of channels over all connections from one address; exempt networks
+ *     have no per-address limit
+ * @param maxChannelsInAll the maximum number of channels on the server; those from exempt networks are counted
+ *     separately, up to the same number
+ * @param acknowledgedShares the number of accepted shares that one SubmitShares.Success covers; a channel's first few
+ *     shares are acknowledged individually
+ * @param acknowledgeWait how long the acknowledgement of an accepted share may be delayed for batching
  * @param maxHandshakesPerSecond the rate of Noise handshakes; further ones are queued
- * @param maxWaitingHandshakes handshakes that wait; further connections are closed
+ * @param maxWaitingHandshakes the maximum number of queued handshakes; further connections are closed
  */
 public record Sv2Settings(
         boolean plaintextAnywhere,
@@ -27,7 +29,10 @@ public record Sv2Settings(
         Duration acknowledgeWait,
         int maxHandshakesPerSecond,
         int maxWaitingHandshakes) {
-    /** Longest payload of a message to a mining server: a custom job with 64 KiB of outputs and a long branch. */
+    /**
+     * The maximum payload of a message to a mining server, enough for a custom job with 64 KiB of outputs and a long
+     * merkle branch.
+     */
     public static final int MAX_PAYLOAD_BYTES = 80 * 1024;
 
     private static final Sv2Settings DEFAULTS =
@@ -49,7 +54,10 @@ public record Sv2Settings(
         checks.throwIfAny();
     }
 
-    /** 1,024 channels a connection, 8,192 an address, 262,144 in all, acknowledgements for 10 shares or after 5 seconds, 500 handshakes a second. */
+    /**
+     * Returns the defaults: 1,024 channels per connection, 8,192 per address and 262,144 in total; an acknowledgement
+     * every 10 shares or after 5 seconds; 500 handshakes per second.
+     */
     public static Sv2Settings defaults() {
         return DEFAULTS;
     }
@@ -67,7 +75,10 @@ public record Sv2Settings(
         return withAccess(plaintextAnywhere, maxChannels, perAddress, inAll);
     }
 
-    /** Returns a copy with this batching of acknowledgements; 1 and zero acknowledge each share at once. */
+    /**
+     * Returns a copy with this batching of acknowledgements. One share and a zero wait acknowledge each share
+     * immediately.
+     */
     public Sv2Settings withAcknowledgements(int shares, Duration wait) {
         return withPace(shares, wait, maxHandshakesPerSecond, maxWaitingHandshakes);
     }

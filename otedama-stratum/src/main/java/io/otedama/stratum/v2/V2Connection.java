@@ -48,7 +48,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     final V2Loop loop;
     final V2Outbound out;
 
-    /** What the port of this connection says about difficulty. */
+    /** The difficulty settings of this connection's port. */
     final PortDifficulty port;
 
     final ChannelTable channels;
@@ -73,11 +73,11 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         this.shares = new ChannelShares(this);
         this.jobs = new ChannelJobs(loop, out, channels);
 
-        this.owesFirstMessage = in.overheadBytes() > 0; // a handshake was worked on
+        this.owesFirstMessage = in.overheadBytes() > 0; // Only an encrypted connection has cost a handshake.
         this.dialog = new SetupDialog();
     }
 
-    /** Any thread: a turn for what was worked on elsewhere. */
+    /** Runs a task on the event loop and flushes its output, unless the connection is closing. Thread-safe. */
     private void takeTurn(Runnable task) {
         loop.execute(() -> {
             if (!isClosing()) {
@@ -105,7 +105,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         owesFirstMessage = false;
         int extension = FrameHeader.extensionId(extensionType);
         if (extension != FrameHeader.CORE && extension != ExtensionMessages.ID) {
-            return; // one that was not negotiated: discarded, says the specification
+            return; // The specification says to discard messages of an extension that was not negotiated.
         }
         try {
             MessageType type = MessageType.require(extensionType, messageType);
@@ -120,7 +120,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         }
     }
 
-    /** There is no extension here but the one that asks for them, and a client that needs another must hear so. */
+    /**
+     * Responds to RequestExtensions. No other extension is supported, and a client that requests one must be notified
+     * of that.
+     */
     private void answerExtensions() throws FrameException {
         if (reader.type() == MessageType.REQUEST_EXTENSIONS) {
             RequestExtensions wish = reader.read(RequestExtensions.class);
@@ -136,7 +139,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     public void onFrameError(FrameException error) {
         loop.terms().metrics().malformed.increment();
         guard().logRejection("invalid Stratum V2 frame: " + error.getMessage());
-        // whoever sends noise instead of a handshake is found out by its first frame
+        // Garbage sent in place of a handshake is detected only at the first frame.
         guard().misbehaved(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
         drop();
     }
@@ -155,7 +158,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         return dialog.isReady();
     }
 
-    /** Who takes the second act and leaves has had the arithmetic of a handshake for nothing. */
+    /**
+     * Penalizes a peer that disconnects right after the handshake response, because it has wasted the handshake's CPU
+     * time.
+     */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (owesFirstMessage && !isClosing()) {
@@ -167,13 +173,15 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
 
     // ---- the engine
 
-    /** SetupConnection is enough: a proxy opens its first channel when its first miner comes. */
+    /**
+     * Returns true after SetupConnection, because a proxy opens its first channel only when its first miner connects.
+     */
     @Override
     protected boolean isStarted() {
         return !(dialog instanceof SetupDialog);
     }
 
-    /** The protocol has no way to ask whether somebody is there, and a slow miner has nothing to say for hours. */
+    /** Delegates to the dialog. The protocol has no ping, and a slow miner may send nothing for hours. */
     @Override
     protected boolean mayBeSilent() {
         return dialog.mayBeSilent();
@@ -193,7 +201,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         settle();
     }
 
-    /** Verdicts of one channel have arrived; those of others may follow at once. */
+    /** Called after one channel's verdicts have been delivered; those of other channels may follow immediately. */
     void onVerdictsDelivered() {
         settle();
     }
@@ -203,11 +211,11 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     @Override
     protected boolean offer(LoopJob job) {
         if (job.isNewBlock()) {
-            shares.acknowledgeAll(); // the miner that found the block hears so
+            shares.acknowledgeAll(); // This acknowledges the share of the miner that found the block.
         }
         boolean dismissed = dialog.dismissFrom(job);
         boolean written = super.offer(job);
-        boolean taken = dialog.onNewJob(); // behind the target that its shares must meet
+        boolean taken = dialog.onNewJob(); // A deferred custom job must follow the target that its shares have to meet.
         return dismissed || written || taken;
     }
 
@@ -216,7 +224,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         return jobs.isWanted(job);
     }
 
-    /** Each channel knows by itself whether the block is new to it. */
+    /** Ignores {@code newBlock}, because each channel tracks its own previous block. */
     @Override
     protected void writeJob(LoopJob job, boolean newBlock) {
         jobs.send(job);
@@ -239,7 +247,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         }
     }
 
-    /** The reference implementation's clients abort on Reconnect. A session also knows the operator's firmware rows. */
+    /**
+     * Returns whether the client supports Reconnect; the reference implementation's clients abort on it. A session is
+     * preferred as the source, because it also knows the operator's firmware table entries.
+     */
     private boolean handlesReconnect() {
         return channels.isEmpty()
                 ? FirmwareTable.sizesOnly().of(userAgent).reconnectsWhenAsked()
@@ -310,8 +321,8 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         }
 
         /**
-         * Refuses the setup when a flag is not supported. All that are not must be named, asked for or not, so that the client knows what
-         * to leave out.
+         * Rejects the setup if a requested flag is unsupported. The error lists all unsupported flags, requested or
+         * not, so that the client knows which to omit.
          */
         private boolean supports(long asked, long known, long possible) {
             boolean all = (asked & ~possible) == 0;
@@ -338,7 +349,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             dialog = new MiningDialog(V2Connection.this, userAgent, ownWork);
         }
 
-        /** Without a node to judge transactions there is the coinbase-only mode, in which no flag is possible. */
+        /**
+         * Sets up job declaration. Without a node to validate transactions, only coinbase-only mode is available, and
+         * it allows no flags.
+         */
         private void declare(long flags, CustomJobs custom) {
             DeclaredBlocks blocks = custom.declaredBlocks();
             if (!supports(flags, SetupFlags.DECLARE_TX_DATA, blocks == null ? 0 : SetupFlags.DECLARE_TX_DATA)) {

@@ -38,7 +38,7 @@ final class V2Loop extends MinerLoop<LoopJob> {
         this.shared = shared;
     }
 
-    /** Makes the loops of one server. */
+    /** Returns a factory for the loops of one server. */
     static Function<EventLoop, V2Loop> factory(ServerContext terms, Sv2Settings settings) {
         ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
         Shared shared = new Shared(settings, new JobTokens(terms.clock()), new DeclarationWorkers(), gate);
@@ -46,9 +46,10 @@ final class V2Loop extends MinerLoop<LoopJob> {
     }
 
     /**
-     * What a standard channel is given in place of a coinbase: double SHA-256 of the coinbase, then of it and each sibling.
+     * Computes the merkle root that a standard channel receives in place of a coinbase: the double SHA-256 of the
+     * coinbase, folded with each sibling.
      *
-     * @param extranonce the whole of it
+     * @param extranonce the complete extranonce
      */
     Hash256 merkleRoot(MiningJob job, JobVariant variant, byte[] extranonce) {
         byte[] prefix = variant.coinbasePrefix();

@@ -14,11 +14,11 @@ final class V2Outbound extends Outbound {
 
     V2Outbound(Channel channel, FrameCipher cipher, V2Loop loop) {
         super(channel);
-        this.writer = loop.writer; // empty between two uses
+        this.writer = loop.writer; // Shared by the loop's connections, so it must be empty between uses.
         this.encoder = new FrameEncoder(cipher, loop.buffers);
     }
 
-    /** Where to write the next frames; {@link #seal} sends them. */
+    /** Returns the writer for the next frames; {@link #seal} sends them. */
     FrameWriter frames() {
         return writer;
     }
@@ -28,7 +28,7 @@ final class V2Outbound extends Outbound {
         seal();
     }
 
-    /** Seals what has been written behind what was gathered. */
+    /** Encrypts the written frames and appends them to the write buffer. */
     void seal() {
         if (writer.length() > 0) {
             encoder.encode(writer, gathered());

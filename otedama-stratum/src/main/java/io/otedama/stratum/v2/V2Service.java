@@ -18,17 +18,17 @@ public final class V2Service extends MinerService<LoopJob, V2Loop> {
         super("v2", terms, eventLoops, V2Loop.factory(terms, settings));
     }
 
-    /** Nothing is encoded beforehand: each connection seals its own copy anyway. */
+    /** Encodes nothing in advance, because each connection encrypts its own copy anyway. */
     @Override
     protected LoopJob encode(MiningJob job) {
         return new LoopJob(job);
     }
 
     /**
-     * Takes over a connection whose handshake is done, on its event loop.
+     * Takes over a connection after its handshake. Call on its event loop.
      *
-     * @param in opens what the peer seals
-     * @param out seals what the peer opens
+     * @param in decrypts inbound frames
+     * @param out encrypts outbound frames
      */
     public void serve(Channel channel, InetAddress address, PortDifficulty port, FrameCipher in, FrameCipher out) {
         takeOver(

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The Netty handler that performs a client's Noise handshake and then removes itself. Confined to the event loop.
  *
  * <p>When the connection becomes active, it sends the 64-byte first message and waits for the server's 234-byte
- * response. On success it passes the session keys to {@code result.agreed} and forwards any further bytes to the next
- * handler. On failure it calls {@code result.refused}.
+ * response. On success it passes the session keys to {@code result.onSuccess} and forwards any further bytes to the
+ * next handler. On failure it calls {@code result.onFailure}.
  */
 public final class Handshake extends ByteToMessageDecoder {
     private static final long MS_PER_SECOND = 1_000;
@@ -26,7 +26,7 @@ public final class Handshake extends ByteToMessageDecoder {
     public interface Result {
         void agreed(NoiseKeys keys);
 
-        /** The connection must be closed. */
+        /** Called when the handshake has failed. The implementation must close the connection. */
         void refused(HandshakeException error);
     }
 
@@ -39,7 +39,7 @@ public final class Handshake extends ByteToMessageDecoder {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
     public void channelActive(ChannelHandlerContext context) {
         context.fireChannelActive();
         byte[] act1 = initiator.act1();

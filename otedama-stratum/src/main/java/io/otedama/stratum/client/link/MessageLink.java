@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class MessageLink extends ClientLink implements FrameSink, Handshake.Result {
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** What all connections of an event loop share. */
+    /** The frame buffers that all connections of an event loop share. */
     private static final ThreadLocal<FrameBuffers> BUFFERS = ThreadLocal.withInitial(FrameBuffers::new);
 
     private final Trust trust;
@@ -70,18 +70,18 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         this.maxFrameBytes = maxFrameBytes;
     }
 
-    /** Messages can be sent from now on. */
+    /** Called when the connection is ready to send messages. */
     protected abstract void begin();
 
     /**
-     * One message of a type that is known here; others are passed over.
+     * Handles one message. Messages of unknown types are skipped before this call.
      *
-     * @throws FrameException when it cannot be read
-     * @throws ProtocolException when it makes no sense at this point
+     * @throws FrameException if the message is malformed
+     * @throws ProtocolException if the message is unexpected in the current state
      */
     protected abstract void onMessage(MessageReader message) throws FrameException;
 
-    /** From the next message on. */
+    /** Sets the maximum payload size, which applies from the next message. */
     protected final void maxFrameBytes(int max) {
         maxFrameBytes = max;
         if (decoder != null) {
@@ -89,7 +89,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         }
     }
 
-    /** The first message: what this client speaks, and who it says it is. */
+    /** Sends SetupConnection, the first message, with the protocol and device information. */
     protected final void sendSetup(
             int protocol, long flags, String vendor, String hardware, String firmware, String id) {
         String host = server().getHostString();
@@ -102,20 +102,20 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         var unused = write(message);
     }
 
-    /** Null when there is no connection. Thread-safe. */
+    /** Sends a message and returns the write's future, or null if there is no connection. Thread-safe. */
     public final @Nullable ChannelFuture write(Message message) {
         FrameWriter writer = new FrameWriter();
-        message.encode(writer); // what cannot be written is a mistake with or without a connection
+        message.encode(writer); // Encodes first, so that an invalid message fails whether or not there is a connection.
         Channel open = channel();
         return open == null ? null : open.writeAndFlush(framesOf(writer, open));
     }
 
-    /** A copy of what was written, as that channel takes it to be sealed. */
+    /** Copies the written frames into a heap buffer of the channel, as the encrypting handler requires. */
     protected static ByteBuf framesOf(FrameWriter written, Channel open) {
         return open.alloc().heapBuffer(written.length()).writeBytes(written.array(), 0, written.length());
     }
 
-    // ---- the handshake
+    // ---- handshake
 
     @Override
     protected void prepare(ChannelPipeline pipeline) {
@@ -168,7 +168,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         return "the Noise handshake";
     }
 
-    /** True when the handshake is done, or none is needed. */
+    /** Returns whether the Noise handshake is complete or not required. */
     protected final boolean isAgreed() {
         return !trust.encrypted() || keys != null;
     }
@@ -180,7 +180,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         }
     }
 
-    // ---- frames in
+    // ---- inbound frames
 
     @Override
     public final boolean isReady() {
@@ -192,7 +192,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         heard();
         MessageType type = MessageType.find(extensionType, messageType);
         if (isEnded() || type == null) {
-            return; // unknown: of a later version, or of an extension that was not negotiated
+            return; // An unknown type belongs to a later version, or to an extension that was not negotiated.
         }
         try {
             onMessage(reader.wrap(type, payload, offset, length));
@@ -208,7 +208,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         fail(new ProtocolException(String.valueOf(error.getMessage()), error));
     }
 
-    /** What the server says makes no sense: the connection ends. */
+    /** Closes the connection because the server has violated the protocol. */
     protected void fail(ProtocolException error) {
         end(DisconnectReason.PROTOCOL_ERROR, String.valueOf(error.getMessage()));
     }

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * event loop; {@link #current} and {@link #currentJob} are thread-safe.
  */
 final class ChannelDialog {
-    /** Custom jobs without answer at any moment. */
+    /** The maximum number of custom jobs that await a response. */
     static final int MAX_PROPOSED = 16;
 
-    /** Ids below are those of other requests. */
+    /** The first request ID for custom jobs. Lower IDs belong to other requests. */
     private static final long FIRST_REQUEST = 16;
 
     private final Sv2Connection connection;
@@ -63,11 +63,12 @@ final class ChannelDialog {
         return currentJob;
     }
 
-    /** As {@link Sv2Connection#onMessage}. */
+    /** Handles a message that {@link Sv2Connection#onMessage} has passed on. */
     void onMessage(MessageReader message) throws FrameException {
         switch (message.type()) {
             case SUBMIT_SHARES_SUCCESS -> {
-                if (message.u32("channel_id") == current.id()) { // field by field: it comes for every share
+                // Reads single fields to avoid allocation, since this message can arrive for every share.
+                if (message.u32("channel_id") == current.id()) {
                     connection.onAccepted(message.u32("last_sequence_number"));
                 }
             }
@@ -83,7 +84,7 @@ final class ChannelDialog {
             case SET_CUSTOM_MINING_JOB_ERROR -> onCustom(message.read(SetCustomMiningJobError.class));
             case CLOSE_CHANNEL -> onClose(message.read(CloseChannel.class));
             default -> {
-                // a message that a server does not send, or one that asks for nothing
+                // Ignores messages that a server should not send, or that need no action.
             }
         }
     }
@@ -132,7 +133,7 @@ final class ChannelDialog {
         }
     }
 
-    /** Work of the miner's own is kept on until there is a new block. */
+    /** Announces an active job. A custom job remains the current one until the previous block changes. */
     private void publish(@Nullable Sv2Job job) {
         if (job == null) {
             return;
@@ -148,7 +149,7 @@ final class ChannelDialog {
         client.onJob(job, !keeps);
     }
 
-    // ---- the channel
+    // ---- channel updates
 
     private void onTarget(SetTarget message) {
         if (current.isAddressedBy(message.channelId())) {
@@ -175,7 +176,7 @@ final class ChannelDialog {
         client.tell(listener -> listener.onChannel(changed));
     }
 
-    // ---- what the miner asks
+    // ---- client requests
 
     void update(ChannelRequest demand) {
         connection.send(new UpdateChannel(current.id(), demand.nominalHashRate(), demand.maxTarget()));
@@ -191,7 +192,7 @@ final class ChannelDialog {
         return left;
     }
 
-    /** Sends the request; fails it when too many are proposed. */
+    /** Sends a custom job to the server, or fails the future if too many are pending. */
     void propose(byte[] token, CustomWork work, CompletableFuture<Sv2Job> result) {
         Request request = new Request(work, result);
         if (proposed.size() >= MAX_PROPOSED) {

@@ -16,7 +16,7 @@ public final class CustomJobException extends PoolException {
         this.errorCode = errorCode;
     }
 
-    /** The server's error code (see ErrorCodes), or {@link #NOT_ANSWERED} if it sent none. */
+    /** Returns the server's error code (see {@code ErrorCodes}), or {@link #NOT_ANSWERED} if it sent none. */
     public String errorCode() {
         return errorCode;
     }

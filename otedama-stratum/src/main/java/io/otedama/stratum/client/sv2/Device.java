@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
  * The device information that a client sends in SetupConnection. Each field is at most {@value #MAX_BYTES} bytes of
  * UTF-8 without control characters.
  *
- * @param vendor who made it
- * @param id of this device alone; may be empty
+ * @param vendor the manufacturer
+ * @param id a unique identifier of this device; may be empty
  */
 public record Device(String vendor, String hardwareVersion, String firmware, String id) {
     public static final int MAX_BYTES = 255;
@@ -16,9 +16,7 @@ public record Device(String vendor, String hardwareVersion, String firmware, Str
     /** The device information that a client sends by default. */
     public static final Device OTEDAMA = new Device("Otedama", "cpu", "otedama/0.1", "");
 
-    /**
-     * @throws IllegalArgumentException when a text is too long or has control characters
-     */
+    /** @throws IllegalArgumentException if a field is too long or contains control characters */
     public Device {
         check("vendor", vendor);
         check("hardware version", hardwareVersion);

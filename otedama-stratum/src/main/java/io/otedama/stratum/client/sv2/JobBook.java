@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class JobBook {
-    /** Jobs that wait for their previous block; the oldest makes room. */
+    /** The maximum number of future jobs stored; the oldest is evicted first. */
     static final int MAX_FUTURE_JOBS = 64;
 
     private record Stored(Sv2Channel channel, JobNotice notice) {}
@@ -35,16 +35,14 @@ final class JobBook {
     private Sv2Channel channel;
     private @Nullable SetNewPrevHash tip;
 
-    /**
-     * @param versionMask bits that the client would roll where the job allows it
-     */
+    /** @param versionMask the version bits that the client rolls if the job allows it */
     JobBook(Sv2Channel channel, int versionMask) {
         boolean fixed = (channel.setupFlags() & SetupFlags.REQUIRES_FIXED_VERSION) != 0;
         this.versionMask = fixed ? 0 : versionMask;
         this.channel = channel;
     }
 
-    /** Other target, extranonce or group: for what comes, not for what was. */
+    /** Applies a new target, extranonce or group. Jobs that are already active are not affected. */
     void change(Sv2Channel changed) {
         channel = changed;
     }
@@ -54,16 +52,16 @@ final class JobBook {
     }
 
     /**
-     * A job was announced.
+     * Adds a job that the server has announced.
      *
-     * @param minTime {@link FrameWriter#ABSENT} for a future job
-     * @return the job when it is active at once, else null
-     * @throws ProtocolException when it is to be active and no previous block is known
+     * @param minTime the job's {@code min_ntime}, or {@link FrameWriter#ABSENT} for a future job
+     * @return the job if it is active immediately, otherwise null
+     * @throws ProtocolException if the job should be active but no previous block is known
      */
     @Nullable
     Sv2Job add(JobNotice notice, long minTime) {
         if (minTime == FrameWriter.ABSENT) {
-            future.remove(notice.jobId()); // enters again as the youngest
+            future.remove(notice.jobId()); // Removed first, so that it is reinserted as the newest.
             future.put(notice.jobId(), new Stored(channel, notice));
             return null;
         }
@@ -74,9 +72,9 @@ final class JobBook {
     }
 
     /**
-     * There is a new block to build on.
+     * Handles a new previous block, and returns the future job that it activates.
      *
-     * @throws ProtocolException when the job that it names is not stored
+     * @throws ProtocolException if that job is not stored
      */
     Sv2Job onPrevHash(SetNewPrevHash message) {
         Stored named = future.remove(message.jobId());
@@ -90,7 +88,7 @@ final class JobBook {
                 named.channel(), named.notice(), named.notice().on(tip.prevHash(), tip.minNtime(), tip.nbits()));
     }
 
-    /** A job of the miner's own. */
+    /** Activates a custom job that the server has accepted. */
     Sv2Job custom(long jobId, CustomWork work) {
         ExtranonceSpace space = channel.extranonce();
         JobNotice notice = JobNotice.of(jobId, work, space.extranonce1Bytes().length + space.extranonce2Size());

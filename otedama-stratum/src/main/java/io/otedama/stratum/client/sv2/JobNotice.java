@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param merkleRoot null when it follows from the coinbase
  * @param custom true for work that the miner selected itself
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record JobNotice(
         long jobId,
         int version,
@@ -47,9 +47,9 @@ record JobNotice(
     }
 
     /**
-     * Work of the miner's own: the extranonce ends the script of the coinbase's input.
+     * Creates the notice for a custom job, whose extranonce goes at the end of the coinbase input script.
      *
-     * @param extranonceBytes all of it, the server's part included
+     * @param extranonceBytes the full extranonce size, including the server's prefix
      */
     static JobNotice of(long jobId, CustomWork work, int extranonceBytes) {
         byte[] prefix = Coinbases.prefix(work.coinbaseVersion(), work.scriptPrefix(), extranonceBytes);
@@ -57,7 +57,11 @@ record JobNotice(
         return new JobNotice(jobId, work.version(), true, null, work.merkleBranch(), prefix, suffix, true);
     }
 
-    /** @param minTime smallest time of a header, seconds since 1970 */
+    /**
+     * Combines this job with a previous block.
+     *
+     * @param minTime the minimum header time, in epoch seconds
+     */
     JobParts on(Hash256 previousBlock, long minTime, long bits) {
         BlockHeader header = new BlockHeader(version, previousBlock, Hash256.ZERO, (int) minTime, (int) bits, 0);
         return new JobParts(header, coinbasePrefix, coinbaseSuffix, merkleBranch);

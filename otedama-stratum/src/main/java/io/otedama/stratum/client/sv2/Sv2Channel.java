@@ -21,7 +21,7 @@ public record Sv2Channel(
         ExtranonceSpace extranonce,
         Target target,
         long setupFlags) {
-    /** True for messages that concern this channel: its own or those of its group. */
+    /** Returns whether a message with this channel ID applies to this channel, directly or through its group. */
     boolean isAddressedBy(long channelId) {
         return channelId == id || channelId == groupId;
     }

@@ -40,9 +40,11 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     /**
-     * Submits a share. Costs one future and one lambda; load generators use the other form.
+     * Submits a share. This allocates a future and a lambda, so load generators should use the overload with a
+     * listener.
      *
-     * @return completes normally whatever the outcome; the message of a rejection is the server's error code
+     * @return a future that completes normally whatever the outcome; the message of a rejection is the server's error
+     *     code
      * @see #submit(long, MinerJob, byte[], int, int, int, SubmitListener)
      */
     public CompletableFuture<SubmitReply> submit(Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits) {
@@ -116,7 +118,10 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         onChannel(channel -> channel.leave(reasonCode), () -> {});
     }
 
-    /** Runs a task on the event loop; the other one when no channel is open then, or the loop has ended. */
+    /**
+     * Runs a task with the open channel on the event loop. Runs {@code otherwise} instead if no channel is open or the
+     * loop has shut down.
+     */
     private void onChannel(Consumer<ChannelDialog> task, Runnable otherwise) {
         if (!life().onLoop(() -> Optional.ofNullable(opened()).ifPresentOrElse(task, otherwise))) {
             otherwise.run();
@@ -124,7 +129,9 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     /**
-     * @throws IllegalStateException when there are {@value ListenerFan#MAX_LISTENERS} already
+     * Adds a listener.
+     *
+     * @throws IllegalStateException if there are already {@value ListenerFan#MAX_LISTENERS} listeners
      */
     public void addListener(Sv2Listener listener) {
         listeners.add(listener);
@@ -134,7 +141,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         listeners.remove(listener);
     }
 
-    /** The opened channel as it stands now; null unless {@link ClientState#READY}. */
+    /** Returns the current state of the open channel; null unless the client is {@link ClientState#READY}. */
     public @Nullable Sv2Channel channel() {
         ChannelDialog channel = opened();
         return channel == null ? null : channel.current();
@@ -151,7 +158,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         return current == null ? null : current.channelDialog();
     }
 
-    /** The number of submits on the current connection that await a response. */
+    /** Returns the number of submits on the current connection that await a response. */
     public int outstanding() {
         Sv2Connection current = life().link();
         return current == null ? 0 : current.outstanding();
@@ -172,9 +179,9 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         listeners.forEach(Sv2Listener::onStopped);
     }
 
-    // ---- for the connection, on the event loop: the client is up to date before its listeners hear
+    // ---- connection events, on the event loop; the client's state is updated before listeners are notified
 
-    /** What the client wants of its channel at this moment. */
+    /** Returns the channel parameters that the client currently requests. */
     ChannelRequest demand() {
         return demand;
     }
@@ -183,7 +190,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         listeners.forEach(event);
     }
 
-    /** The TCP connection stands. */
+    /** Called when the TCP connection is established. */
     void onActive() {
         life().active();
     }
@@ -192,7 +199,11 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         becomeReady(channel, () -> tell(listener -> listener.onOpened(channel)));
     }
 
-    /** @param current true when it is what should be worked on */
+    /**
+     * Handles a newly active job.
+     *
+     * @param current whether it becomes the job to mine
+     */
     void onJob(Sv2Job job, boolean current) {
         life().worked();
         if (current) {
@@ -201,7 +212,11 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         tell(listener -> listener.onJob(job));
     }
 
-    /** @param redirect where the server wants the client to go, if it said so */
+    /**
+     * Handles a closed connection.
+     *
+     * @param redirect the address to which the server redirected the client, or null
+     */
     void onClosed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
         becomeDisconnected(redirect, () -> tell(listener -> listener.onDisconnected(reason, detail, redirect)));
     }

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * #anyAuthority} and {@link #plaintext}. Reusable, but not thread-safe.
  */
 public final class Sv2ClientBuilder {
-    /** Bits that may be rolled at most (BIP 323). */
+    /** The largest set of version bits that may be rolled (BIP 323). */
     public static final int BIP323_MASK = 0x1fffffe0;
 
-    /** Bits that every server lets a miner roll (BIP 320), a part of {@link #BIP323_MASK}. */
+    /** The version bits that every server lets a miner roll (BIP 320), a subset of {@link #BIP323_MASK}. */
     public static final int BIP320_MASK = 0x1fffe000;
 
     /**
@@ -60,13 +60,13 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** Source address of the connection; port 0 lets the system choose. Default: the system chooses both. */
+    /** Sets the connection's source address; port 0 lets the system choose a port. Default: the system chooses both. */
     public Sv2ClientBuilder localAddress(InetSocketAddress address) {
         config.localAddress = address;
         return this;
     }
 
-    /** A group to share, with NIO handlers; the client never shuts it down. Default: a thread of its own. */
+    /** Sets a shared NIO event loop group, which the client never shuts down. Default: a private thread. */
     public Sv2ClientBuilder group(EventLoopGroup shared) {
         group = shared;
         return this;
@@ -111,7 +111,7 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** A standard channel with jobs of its own, the default. */
+    /** Opens a standard channel that requires standard jobs. This is the default. */
     public Sv2ClientBuilder standard() {
         config.kind = ChannelKind.STANDARD;
         config.minExtranonceSize = 0;
@@ -119,7 +119,7 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** An extended channel that leaves at least so many bytes of the extranonce to the miner. */
+    /** Opens an extended channel that leaves at least this many extranonce bytes to the miner. */
     public Sv2ClientBuilder extended(int minBytes) {
         config.kind = ChannelKind.EXTENDED;
         config.minExtranonceSize = minBytes;
@@ -146,13 +146,15 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** Easiest target that the client can work with. Default: any. */
+    /** Sets the easiest target that the client accepts. Default: any. */
     public Sv2ClientBuilder maxTarget(Target target) {
         config.maxTarget = target;
         return this;
     }
 
-    /** Bits of the version to roll where the job allows it, within {@link #BIP323_MASK}. Default {@link #BIP320_MASK}. */
+    /**
+     * Sets the version bits to roll if the job allows it, within {@link #BIP323_MASK}. Default {@link #BIP320_MASK}.
+     */
     public Sv2ClientBuilder versionMask(int mask) {
         config.versionMask = mask;
         return this;
@@ -163,7 +165,7 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** Longest payload accepted from the server, in bytes. Default {@link #DEFAULT_FRAME_BYTES}. */
+    /** Sets the maximum payload size of a frame from the server, in bytes. Default {@link #DEFAULT_FRAME_BYTES}. */
     public Sv2ClientBuilder maxFrameBytes(int bytes) {
         config.maxFrameBytes = bytes;
         return this;
@@ -189,7 +191,11 @@ public final class Sv2ClientBuilder {
         return this;
     }
 
-    /** @throws ConfigurationException listing every error */
+    /**
+     * Builds the client.
+     *
+     * @throws ConfigurationException listing every error
+     */
     public Sv2Client build() {
         if (config.trust.encrypted()) {
             Libraries.requireNoise(Sv2ClientBuilder.class);

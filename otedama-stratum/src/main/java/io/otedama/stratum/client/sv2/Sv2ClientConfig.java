@@ -18,14 +18,14 @@ final class Sv2ClientConfig implements Cloneable {
     String user = "";
     ChannelKind kind = ChannelKind.STANDARD;
 
-    /** Bytes that the miner wants to choose, for an extended channel. */
+    /** The minimum number of extranonce bytes that the miner requires on an extended channel. */
     int minExtranonceSize;
 
     float nominalHashRate = 1_000_000;
     Target maxTarget = Target.MAX;
     long setupFlags = SetupFlags.REQUIRES_STANDARD_JOBS;
 
-    /** Bits of the version that the client rolls where it may. */
+    /** The version bits that the client rolls if the job allows it. */
     int versionMask = Sv2ClientBuilder.BIP320_MASK;
 
     Device device = Device.OTEDAMA;

@@ -49,7 +49,7 @@ final class Sv2Connection extends MessageLink {
     private final Sv2Client client;
     private final PendingSubmits shares;
     private final FrameWriter shareWriter = new FrameWriter();
-    private ChannelRequest demand; // as the server was told
+    private ChannelRequest demand; // The parameters last sent to the server.
     private long setupFlags;
     private boolean setUp;
     private volatile @Nullable ChannelDialog dialog;
@@ -63,7 +63,7 @@ final class Sv2Connection extends MessageLink {
         this.demand = client.demand();
     }
 
-    /** The opened channel; null before. Thread-safe. */
+    /** Returns the handler of the open channel, or null before it has opened. Thread-safe. */
     @Nullable
     ChannelDialog channelDialog() {
         return dialog;
@@ -75,8 +75,8 @@ final class Sv2Connection extends MessageLink {
 
     // ---- shares
 
-    /** Numbers and sends one share; the listener hears exactly once. Thread-safe. */
-    @SuppressWarnings("FutureReturnValueIgnored") // failed writes show as the end of the connection
+    /** Assigns a sequence number to a share and sends it. The listener is called exactly once. Thread-safe. */
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection, which is reported.
     void submit(
             long token, Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
         Channel open = channel();
@@ -87,7 +87,8 @@ final class Sv2Connection extends MessageLink {
         if (extranonce.length > ExtranonceSpace.MAX_BYTES) {
             throw new IllegalArgumentException("an extranonce has at most " + ExtranonceSpace.MAX_BYTES + " bytes");
         }
-        synchronized (shareWriter) { // what is numbered first is sent first: answers speak for all numbers up to theirs
+        // Shares must be sent in sequence order, because an acknowledgement covers all numbers up to its own.
+        synchronized (shareWriter) {
             long number = shares.add(token, listener, replyDeadlineNs());
             if (number > 0) {
                 long id = job.channel().id();
@@ -102,12 +103,12 @@ final class Sv2Connection extends MessageLink {
         listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "no connection, or too many submits outstanding");
     }
 
-    /** Every outstanding share up to that one is accepted. */
+    /** Completes every pending share up to this sequence number as accepted. */
     void onAccepted(long lastNumber) {
         shares.acceptThrough(whole(lastNumber));
     }
 
-    /** That share is refused; it is counted by the code that Stratum V1 has for the same refusal. */
+    /** Completes a share as rejected, with the equivalent Stratum V1 error code. */
     void onRefused(long number, String errorCode) {
         int code = switch (errorCode) {
             case ErrorCodes.STALE_SHARE, ErrorCodes.INVALID_JOB_ID -> SubmitReply.JOB_NOT_FOUND;
@@ -118,13 +119,13 @@ final class Sv2Connection extends MessageLink {
         shares.complete(whole(number), SubmitOutcome.REJECTED, code, errorCode);
     }
 
-    /** Numbers go on beyond the 32 bits of an answer; meant is the last one that was given out and ends like this. */
+    /** Extends a 32-bit sequence number from a response to the latest assigned 64-bit number with the same low bits. */
     private long whole(long number) {
         long newest = shares.newestId();
         return newest - ((newest - number) & U32);
     }
 
-    // ---- life
+    // ---- lifecycle
 
     @Override
     protected void active() {
@@ -193,7 +194,7 @@ final class Sv2Connection extends MessageLink {
         }
     }
 
-    // ---- what the server says
+    // ---- server messages
 
     @Override
     protected void onMessage(MessageReader message) throws FrameException {
@@ -263,7 +264,11 @@ final class Sv2Connection extends MessageLink {
         }
     }
 
-    /** @throws ProtocolException when both parts together are longer than an extranonce may be */
+    /**
+     * Returns the extranonce space for a server prefix and a miner's size.
+     *
+     * @throws ProtocolException if the two together exceed the maximum extranonce size
+     */
     static ExtranonceSpace space(byte[] prefix, int size) {
         if (prefix.length + size > ExtranonceSpace.MAX_BYTES) {
             throw new ProtocolException(
@@ -278,19 +283,20 @@ final class Sv2Connection extends MessageLink {
         ChannelDialog opened = new ChannelDialog(granted, config.versionMask, this, client);
         dialog = opened;
         ChannelRequest wanted = client.demand();
-        if (!wanted.equals(demand)) { // it has changed while the server was asked
+        if (!wanted.equals(demand)) { // The parameters changed while the open request was in flight.
             opened.update(wanted);
         }
         client.onOpened(granted);
     }
 
-    /** The server closed the channel; the connection is of no use without it. */
+    /** Closes the connection, which is useless once the server has closed its only channel. */
     void channelClosed(String reasonCode) {
         end(DisconnectReason.CLOSED_BY_SERVER, "the server closed the channel: " + reasonCode);
     }
 
     /**
-     * A server that is verified may send the client anywhere: it will demand the same authority there.
+     * Handles a Reconnect. An authenticated server may redirect to any host, because the client requires the same
+     * authority there.
      */
     private void reconnect(Reconnect wish) {
         String host = wish.newHost();

@@ -21,11 +21,11 @@ public final class Sv2Job extends ReceivedJob {
     private final @Nullable Hash256 merkleRoot;
 
     /**
-     * @param channel with the extranonce that held when the job arrived
-     * @param parts of the notice, on its previous block
-     * @param target that holds when it becomes active
-     * @param versionMask bits that may be rolled in this job
-     * @throws IllegalArgumentException when the bits are no target
+     * @param channel the channel state when the job arrived, which provides its extranonce
+     * @param parts the notice combined with its previous block
+     * @param target the target in effect when the job becomes active
+     * @param versionMask the version bits that may be rolled in this job
+     * @throws IllegalArgumentException if the header's bits are not a valid target
      */
     Sv2Job(Sv2Channel channel, JobNotice notice, JobParts parts, Target target, int versionMask) {
         super(channel.connection(), parts, channel.extranonce(), target, versionMask);
@@ -36,40 +36,46 @@ public final class Sv2Job extends ReceivedJob {
                 fromPrefix ? MerkleTree.fold(Sha256d.of(coinbaseFrame()), merkleBranch()) : notice.merkleRoot();
     }
 
-    /** The channel as it was when this job arrived; its target may differ from the job's. */
+    /** Returns the channel as it was when this job arrived. Its target may differ from the job's. */
     public Sv2Channel channel() {
         return channel;
     }
 
-    /** The job id that the server assigned: unsigned 32 bit, unique within its channel. */
+    /** Returns the job ID that the server assigned, an unsigned 32-bit value that is unique within its channel. */
     public long id() {
         return notice.jobId();
     }
 
-    /** True for a job that the miner selected itself. */
+    /** Returns whether the miner selected this job itself. */
     public boolean isCustom() {
         return notice.custom();
     }
 
-    /** The fixed merkle root; null on an extended channel. */
+    /** Returns the fixed merkle root, or null on an extended channel. */
     @Override
     public @Nullable Hash256 merkleRoot() {
         return merkleRoot;
     }
 
-    /** Empty when the server sent a root. */
+    /** Returns the serialized coinbase without witness, or an empty array if the server sent only a merkle root. */
     @Override
     public byte[] coinbase(byte[] extranonce2) {
         byte[] joined = super.coinbase(extranonce2);
         return notice.merkleRoot() == null ? joined : new byte[0];
     }
 
-    /** Coinbase without witness, up to the extranonce; a copy, empty when the server sent a root. */
+    /**
+     * Returns a copy of the coinbase (without witness) before the extranonce; empty if the server sent only a merkle
+     * root.
+     */
     public byte[] coinbasePrefix() {
         return notice.coinbasePrefix().clone();
     }
 
-    /** Coinbase without witness, behind the extranonce; a copy, empty when the server sent a root. */
+    /**
+     * Returns a copy of the coinbase (without witness) after the extranonce; empty if the server sent only a merkle
+     * root.
+     */
     public byte[] coinbaseSuffix() {
         return notice.coinbaseSuffix().clone();
     }

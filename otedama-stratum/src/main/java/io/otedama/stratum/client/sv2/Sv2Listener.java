@@ -6,8 +6,8 @@ import io.otedama.stratum.client.Redirect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes an {@link Sv2Client}. All calls come from the client's event loop, one at a time, and must not block; what a
- * listener throws is logged and otherwise ignored.
+ * Observes an {@link Sv2Client}. All calls come from the client's event loop, one at a time, and must not block; an
+ * exception from a listener is logged and otherwise ignored.
  *
  * <pre>
  *   onOpened (any other event)* onDisconnected                   per connection
@@ -16,44 +16,43 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public interface Sv2Listener {
-    /** The server has opened the channel. */
+    /** Called when the server has opened the channel. */
     default void onOpened(Sv2Channel channel) {}
 
-    /** New work, active at once. Future jobs are kept back until they are active. */
+    /** Called when a job becomes active. Future jobs are not reported until then. */
     default void onJob(Sv2Job job) {}
 
     /**
-     * SetNewPrevHash has invalidated all earlier jobs, even if it names the same previous block. {@link #onJob} follows
-     * with the job that it activates.
+     * Called when SetNewPrevHash invalidates all earlier jobs, even if it names the same previous block. {@link #onJob}
+     * follows with the job that it activates.
      */
     default void onJobsInvalidated() {}
 
-    /** The channel's target, extranonce prefix or group has changed, with effect for later jobs. */
+    /** Called when the channel's target, extranonce prefix or group changes. The change applies to later jobs. */
     default void onChannel(Sv2Channel channel) {}
 
-    /** The server rejected {@link Sv2Client#updateChannel}. */
+    /** Called when the server rejects {@link Sv2Client#updateChannel}. */
     default void onUpdateRefused(String errorCode) {}
 
-    /** The server sent something that is not understood; onDisconnected follows. */
+    /** Called when the server sends an invalid message; {@code onDisconnected} follows. */
     default void onError(ProtocolException error) {}
 
     /**
-     * A connection ended, or an attempt failed.
+     * Called when a connection closes or a connection attempt fails.
      *
-     * @param detail for a log
+     * @param detail a description for the log
      */
     default void onDisconnected(DisconnectReason reason, String detail) {}
 
     /**
-     * A connection ended, possibly with a redirect. The client calls this method, which by default calls the other
-     * overload.
+     * Called when a connection closes, possibly with a redirect. The default implementation calls the other overload.
      *
-     * @param redirect where the server wants the client to go; null when it has not said so
+     * @param redirect the address to which the server redirected the client, or null
      */
     default void onDisconnected(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
         onDisconnected(reason, detail);
     }
 
-    /** The client was closed or has given up; it will not connect again. */
+    /** Called when the client has been closed or has given up. It will not connect again. */
     default void onStopped() {}
 }

@@ -4,11 +4,12 @@
  * <pre>
  *              caller's threads                         one event loop per client (may be shared by thousands)
  *
- *   CpuMiner --submit--&gt; Sv2Client --&gt; Sv2Connection (one TCP connection, replaced on reconnect: ClientLife, MessageLink)
+ *   CpuMiner --submit--&gt; Sv2Client --&gt; Sv2Connection (one TCP connection, replaced on reconnect: ClientLife,
+ * MessageLink)
  *      ^                     |              |  setup, opening of the channel, share sequence numbers
  *      |                     |              v
  *      |                     |          ChannelDialog  everything about the channel, and custom jobs
- *      |                     |            JobBook        future and active jobs, a target and an extranonce for each
+ *      |                     |            JobTracker        future and active jobs, a target and an extranonce for each
  *      +---- Sv2Listener, WorkListener, SubmitListener ---+
  *
  *   Sv2Job (value) --load--&gt; WorkUnit (per thread: 80 header bytes) --&gt; PowHasher

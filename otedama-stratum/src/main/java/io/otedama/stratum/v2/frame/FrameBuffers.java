@@ -9,7 +9,7 @@ package io.otedama.stratum.v2.frame;
  * therefore encode a response while it is still reading a frame.
  */
 public final class FrameBuffers {
-    /** Longest overhead of a cipher that fits. */
+    /** The largest cipher overhead that the buffers can hold. */
     static final int MAX_OVERHEAD_BYTES = 16;
 
     final byte[] sealed = new byte[FrameHeader.MAX_CHUNK_BYTES + MAX_OVERHEAD_BYTES];

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decrypts a connection's inbound bytes and splits them into frames. One instance per connection, confined to the
- * event loop.
+ * Decrypts a connection's inbound bytes and splits them into frames. One instance per connection, confined to the event
+ * loop.
  *
  * <p>For each frame it decrypts the header, checks the length against the limit, decrypts the payload chunks and calls
  * the sink's {@code onFrame}. It has two buffers of its own: {@code pending} holds an incomplete header or chunk and
@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Both buffers grow only with bytes that have arrived, never with a length that the peer claims. A single-chunk
  * frame is decrypted into the loop's buffer, without allocation. A sink that is not ready stops reading its channel, so
- * that what waits is at most one read and one unfinished chunk. After {@code onFrameError} all further input is
- * discarded.
+ * at most one read and one incomplete chunk are buffered. After {@code onFrameError} all further input is discarded.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int NO_HEADER = -1;
@@ -41,9 +40,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private byte[] payload = NOTHING;
 
     /**
-     * @param cipher opens what the peer seals
-     * @param maxPayloadBytes a frame that claims more is refused at its header
-     * @param buffers of the event loop that the channel belongs to
+     * @param cipher decrypts inbound frames
+     * @param maxPayloadBytes a frame whose header claims more is rejected
+     * @param buffers the buffers of the channel's event loop
      */
     public FrameDecoder(FrameCipher cipher, int maxPayloadBytes, FrameBuffers buffers, FrameSink sink) {
         this.cipher = FrameBuffers.checked(cipher);
@@ -52,7 +51,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         maxPayloadBytes(maxPayloadBytes);
     }
 
-    /** From the next header on, frames that claim more are refused. */
+    /** Sets the payload limit, which applies from the next header. */
     public void maxPayloadBytes(int max) {
         if (max < 0 || max > FrameHeader.MAX_PAYLOAD_BYTES) {
             throw new IllegalArgumentException(
@@ -61,12 +60,12 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         maxPayloadBytes = max;
     }
 
-    /** True while a frame has begun and not ended. */
+    /** Returns whether a frame has been partly received. */
     public boolean isAmidFrame() {
         return length != NO_HEADER || pending != null;
     }
 
-    /** Bytes that wait, sealed or opened; what an unfinished frame holds. */
+    /** Returns the memory held for an incomplete frame, in bytes, both encrypted and decrypted. */
     int heldBytes() {
         return (pending == null ? 0 : pending.capacity()) + payload.length;
     }
@@ -81,7 +80,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         feed((ByteBuf) message);
     }
 
-    /** What has been read; takes over the reference. */
+    /** Decodes received bytes and takes ownership of the reference. */
     public void feed(ByteBuf in) {
         if (ended) {
             in.release();
@@ -101,15 +100,17 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         resume();
     }
 
-    /** Goes on with what waits as far as the sink is ready; called on the event loop when it is again. */
+    /**
+     * Decodes the pending bytes as long as the sink is ready. Call on the event loop when the sink becomes ready again.
+     */
     public void resume() {
         if (decoding || ended) {
-            return; // the loop that runs asks the sink before each frame
+            return; // The loop that is already running checks the sink before each frame.
         }
         decoding = true;
         try {
             while (mayRead() && advance()) {
-                // one piece after the other
+                // Each iteration decodes one header or chunk.
             }
         } catch (FrameException error) {
             ended = true;
@@ -124,7 +125,11 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         return !ended && (length != NO_HEADER || sink.isReady());
     }
 
-    /** Opens the next piece. @return false when it has not arrived whole */
+    /**
+     * Decrypts the next header or chunk.
+     *
+     * @return false if it has not fully arrived
+     */
     private boolean advance() throws FrameException {
         ByteBuf in = pending;
         boolean isHeader = length == NO_HEADER;
@@ -188,7 +193,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         sink.onFrame(extensionType, messageType, whole, 0, bytes);
     }
 
-    /** The socket's buffer goes back; an unfinished piece is copied aside. */
+    /** Releases the socket's buffer, first copying any undecoded bytes. */
     private void keepTheRest() {
         ByteBuf waiting = pending;
         if (waiting == null) {
@@ -207,7 +212,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** What waits, in a buffer of our own that can grow. */
+    /** Returns the pending bytes in a growable buffer that this decoder owns. */
     private ByteBuf own(ByteBuf waiting) {
         if (!borrowed) {
             return waiting;
@@ -219,7 +224,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         return own;
     }
 
-    /** The connection is gone: gives back what is held. */
+    /** Releases the buffers. Call when the connection has closed. */
     public void close() {
         ended = true;
         if (!decoding) {

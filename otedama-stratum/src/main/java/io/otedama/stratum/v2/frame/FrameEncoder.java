@@ -15,27 +15,28 @@ public final class FrameEncoder {
     private final FrameCipher cipher;
     private final byte[] sealed;
 
-    /** @param buffers of the event loop that calls */
+    /** @param buffers the buffers of the calling event loop */
     public FrameEncoder(FrameCipher cipher, FrameBuffers buffers) {
         this.cipher = FrameBuffers.checked(cipher);
         this.sealed = buffers.sealed;
     }
 
-    /** Bytes on the wire of a frame with that many plain payload bytes. */
+    /** Returns the size on the wire of a frame with the given plaintext payload size. */
     public int sealedBytes(int payloadBytes) {
         int chunks = (payloadBytes + FrameHeader.MAX_CHUNK_BYTES - 1) / FrameHeader.MAX_CHUNK_BYTES;
         return FrameHeader.BYTES + payloadBytes + (1 + chunks) * cipher.overheadBytes();
     }
 
-    /** Appends all finished frames of {@code frames}, sealed; leaves the writer as it is. */
+    /** Encrypts all completed frames of {@code frames} and appends them to {@code out}. The writer is not modified. */
     public void encode(FrameWriter frames, ByteBuf out) {
         encode(frames.array(), 0, frames.length(), out);
     }
 
     /**
-     * Appends plain frames, one behind the other, sealed: so that a message for many connections is written once.
+     * Encrypts consecutive plaintext frames and appends them to {@code out}, so that a message for many connections is
+     * serialized only once.
      *
-     * @throws IllegalArgumentException when the bytes are not whole frames
+     * @throws IllegalArgumentException if the bytes are not complete frames
      */
     public void encode(byte[] frames, int offset, int length, ByteBuf out) {
         int at = offset;

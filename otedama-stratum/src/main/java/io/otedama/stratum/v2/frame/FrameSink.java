@@ -3,21 +3,21 @@ package io.otedama.stratum.v2.frame;
 /** Receives the decoded frames of one connection, in order, on its event loop. */
 public interface FrameSink {
     /**
-     * Asked before each frame; false leaves the rest unread until {@link FrameDecoder#resume}. False, too, of a sink that
-     * has closed its connection.
+     * Returns whether the sink accepts another frame. If not, the rest stays unread until {@link FrameDecoder#resume}.
+     * A sink that has closed its connection also returns false.
      */
     boolean isReady();
 
     /**
-     * One frame, of a known extension or not.
+     * Receives one frame, whether or not its extension is known.
      *
-     * @param extensionType first two bytes of the header, channel bit included: see {@link FrameHeader#extensionId} and
-     *     {@link FrameHeader#CHANNEL_BIT}
-     * @param payload holds other bytes too; valid during the call only
-     * @param length plain bytes of the payload from {@code offset}, 0 to the decoder's limit
+     * @param extensionType the first two bytes of the header, including the channel bit; see
+     *     {@link FrameHeader#extensionId} and {@link FrameHeader#CHANNEL_BIT}
+     * @param payload a buffer that may also hold other bytes; valid only during the call
+     * @param length the payload length starting at {@code offset}, from 0 to the decoder's limit
      */
     void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length);
 
-    /** The stream cannot be understood any more; nothing follows. The connection must be closed. */
+    /** Reports that the stream can no longer be decoded. No more frames follow, and the connection must be closed. */
     void onFrameError(FrameException error);
 }

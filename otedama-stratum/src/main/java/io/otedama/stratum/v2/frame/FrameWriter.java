@@ -13,11 +13,11 @@ import java.util.List;
  * </pre>
  *
  * <p>A frame that was begun and not ended, because writing a field threw, is dropped by the next {@code begin}. Numbers
- * of 8 and 16 bits and lengths are checked ({@code IllegalArgumentException}); of {@code putU32} the
- * low bits count, so that an {@code int} may be passed as it is.
+ * of 8 and 16 bits and lengths are checked ({@code IllegalArgumentException}); {@code putU32} writes the low 32
+ * bits, so an {@code int} may be passed directly.
  */
 public final class FrameWriter {
-    /** An OPTION that is not there. */
+    /** Represents an absent OPTION value. */
     public static final long ABSENT = Long.MIN_VALUE;
 
     private static final int INITIAL_BYTES = 256;
@@ -46,9 +46,9 @@ public final class FrameWriter {
     }
 
     /**
-     * Completes the frame that was begun.
+     * Completes the current frame.
      *
-     * @throws IllegalArgumentException when its payload is too long for a frame
+     * @throws IllegalArgumentException if its payload is too long for a frame
      */
     public void end() {
         int payload = at - end - FrameHeader.BYTES;
@@ -63,23 +63,23 @@ public final class FrameWriter {
         end = at;
     }
 
-    /** The frames, from index 0; another array after more was written. */
+    /** Returns the backing array, with the frames starting at index 0. Further writes may replace the array. */
     public byte[] array() {
         return bytes;
     }
 
-    /** Bytes of all frames that are complete. */
+    /** Returns the total size of all completed frames. */
     public int length() {
         return end;
     }
 
-    /** Forgets all frames; the array stays. */
+    /** Discards all frames and keeps the array. */
     public void reset() {
         end = 0;
         at = 0;
     }
 
-    /** A copy of the frames, to keep. */
+    /** Returns a copy of the completed frames. */
     public byte[] toBytes() {
         return Arrays.copyOf(bytes, end);
     }
@@ -98,12 +98,12 @@ public final class FrameWriter {
         return putChecked(value, Short.BYTES);
     }
 
-    /** The low 32 bits. */
+    /** Writes the low 32 bits. */
     public FrameWriter putU32(long value) {
         return put(value, Integer.BYTES);
     }
 
-    /** All 64 bits, unsigned. */
+    /** Writes all 64 bits, unsigned. */
     public FrameWriter putU64(long value) {
         return put(value, Long.BYTES);
     }
@@ -124,19 +124,19 @@ public final class FrameWriter {
         return this;
     }
 
-    /** An OPTION[U32]. */
+    /** Writes an OPTION[U32]. */
     public FrameWriter putOption(long value) {
         return value == ABSENT ? putU8(0) : putU8(1).putU32(value);
     }
 
     // ---- sequences
 
-    /** SEQ0_255[U256]. */
+    /** Writes a SEQ0_255[U256]. */
     public FrameWriter putHashes255(List<Hash256> hashes) {
         return putU8(hashes.size()).putAll(hashes);
     }
 
-    /** SEQ0_64K[U256]. */
+    /** Writes a SEQ0_64K[U256]. */
     public FrameWriter putHashes64K(List<Hash256> hashes) {
         return putU16(hashes.size()).putAll(hashes);
     }
@@ -148,7 +148,7 @@ public final class FrameWriter {
         return this;
     }
 
-    /** SEQ0_64K[U16]. */
+    /** Writes a SEQ0_64K[U16]. */
     public FrameWriter putU16s(int[] values) {
         putU16(values.length);
         for (int value : values) {
@@ -157,7 +157,7 @@ public final class FrameWriter {
         return this;
     }
 
-    /** SEQ0_64K[U32]. */
+    /** Writes a SEQ0_64K[U32]. */
     public FrameWriter putU32s(long[] values) {
         putU16(values.length);
         for (long value : values) {
@@ -168,19 +168,19 @@ public final class FrameWriter {
 
     // ---- bytes
 
-    /** Bytes without a length. */
+    /** Writes bytes without a length prefix. */
     public FrameWriter putRaw(byte[] value, int offset, int length) {
         int start = room(length);
         System.arraycopy(value, offset, bytes, start, length);
         return this;
     }
 
-    /** STR0_255: UTF-8 with a length of one byte; control characters are refused. */
+    /** Writes a STR0_255: UTF-8 with a one-byte length prefix. Control characters are rejected. */
     public FrameWriter putString255(String value) {
         return putBytes(Text.encode(value), 0xff);
     }
 
-    /** At most {@code max} bytes behind their number: B0_32 to B0_16M. */
+    /** Writes at most {@code max} bytes with a length prefix (B0_32 to B0_16M). */
     public FrameWriter putBytes(byte[] value, int max) {
         if (value.length > max) {
             throw new IllegalArgumentException("the field takes at most " + max + " bytes, found " + value.length);
@@ -189,7 +189,7 @@ public final class FrameWriter {
         return put(value.length, lengthBytes).putRaw(value, 0, value.length);
     }
 
-    /** SEQ0_64K[B0_16M]. */
+    /** Writes a SEQ0_64K[B0_16M]. */
     public FrameWriter putTransactions(List<byte[]> transactions) {
         putU16(transactions.size());
         transactions.forEach(transaction -> putBytes(transaction, FrameHeader.MAX_PAYLOAD_BYTES));
@@ -203,7 +203,7 @@ public final class FrameWriter {
         return put(value, count);
     }
 
-    /** The low bytes of a number. */
+    /** Writes the low {@code count} bytes of a number. */
     private FrameWriter put(long value, int count) {
         set(room(count), value, count);
         return this;
@@ -215,7 +215,10 @@ public final class FrameWriter {
         }
     }
 
-    /** Makes room and returns where it starts; {@code bytes} may be another array afterwards. It never becomes much longer than the longest frame allowed. */
+    /**
+     * Reserves {@code count} bytes and returns their offset. This may replace {@code bytes}, which never grows much
+     * beyond the maximum frame size.
+     */
     private int room(int count) {
         int start = at;
         if (count > bytes.length - start) {

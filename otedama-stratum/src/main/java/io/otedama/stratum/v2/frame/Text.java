@@ -12,7 +12,8 @@ public final class Text {
     private Text() {}
 
     /**
-     * What a peer sent, fit for a log: control characters, line separators and bytes that are not UTF-8 become U+FFFD.
+     * Decodes a peer's text so that it is safe to log: control characters, line separators and invalid UTF-8 become
+     * U+FFFD.
      */
     public static String decode(byte[] bytes, int offset, int length) {
         return withoutControls(new String(bytes, offset, length, StandardCharsets.UTF_8));
@@ -38,7 +39,7 @@ public final class Text {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** True for what must not be in a text. */
+    /** Returns whether the character is a control character or line separator, which strings must not contain. */
     public static boolean isControl(int c) {
         return Character.isISOControl(c) || c == '\u2028' || c == '\u2029';
     }

@@ -9,7 +9,8 @@
  *           bit 15: the payload starts with a channel_id
  * </pre>
  *
- * <p>Header and payload chunks are sealed one by one; {@code PlainCipher} leaves them as they are. {@code FrameBuffers}
+ * <p>Header and payload chunks are encrypted separately; {@code PlainCipher} leaves them unchanged.
+ * {@code FrameBuffers}
  * belong to an event loop, coders to a connection.
  */
 @NullMarked

@@ -22,8 +22,8 @@ public final class CommonMessages {
      * Client to server, the first message of a connection: the client's protocol, version and device.
      *
      * @param protocol see Protocol
-     * @param flags what the client needs: see SetupFlags
-     * @param endpointHost name or address that the client dialled
+     * @param flags the features that the client requires; see SetupFlags
+     * @param endpointHost name or address that the client connected to
      * @param vendor maker of the device
      * @param deviceId unique for the device, or empty
      */
@@ -43,16 +43,16 @@ public final class CommonMessages {
     /**
      * Server to client: the connection may be used.
      *
-     * @param usedVersion within what the client offered
-     * @param flags what the server needs: see SetupFlags
+     * @param usedVersion a version in the range that the client offered
+     * @param flags the features that the server requires; see SetupFlags
      */
     public record SetupConnectionSuccess(int usedVersion, long flags) implements Message {}
 
     /**
-     * Server to client, which then closes: the connection cannot be used.
+     * Server to client: the setup failed, and the server closes the connection.
      *
      * @param flags the unsupported flags; 0 if the error has another cause
-     * @param errorCode see ErrorCodes; others may come and are only for the log
+     * @param errorCode see ErrorCodes; unknown codes are only logged
      */
     public record SetupConnectionError(long flags, String errorCode) implements Message {}
 

@@ -23,19 +23,19 @@ import java.util.List;
  *     |-----------------------------------&gt;|
  * </pre>
  */
-@SuppressWarnings("ArrayRecordComponent") // written or read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are written or read once, and never compared.
 public final class DeclarationMessages {
     private DeclarationMessages() {}
 
     /**
-     * Client to server: asks for a token to declare a job with.
+     * Client to server: requests a token for declaring a job.
      *
-     * @param userIdentifier who is paid, as the client names itself
+     * @param userIdentifier the account to be paid, as the client names it
      */
     public record AllocateMiningJobToken(String userIdentifier, long requestId) implements Message {}
 
     /**
-     * Server to client: a token and the outputs that the pool wants.
+     * Server to client: a token and the outputs that the pool requires.
      *
      * @param coinbaseTxOutputs CompactSize count and outputs; the first pays the pool, its value is 0 here
      */
@@ -47,7 +47,7 @@ public final class DeclarationMessages {
      *
      * @param version nVersion of the header
      * @param coinbaseTxPrefix coinbase with witness marker, up to the extranonce
-     * @param coinbaseTxSuffix coinbase with witness, behind the extranonce
+     * @param coinbaseTxSuffix coinbase with witness, after the extranonce
      * @param wtxidList without the coinbase
      * @param excessData extra data needed to validate the block on chains other than Bitcoin
      */
@@ -83,14 +83,14 @@ public final class DeclarationMessages {
      */
     public record ProvideMissingTransactions(long requestId, int[] unknownTxPositionList) implements Message {}
 
-    /** Client to server: the transactions, in the order asked for. */
+    /** Client to server: the missing transactions, in the requested order. */
     public record ProvideMissingTransactionsSuccess(
             long requestId, @As(SEQ0_64K_B0_16M) List<byte[]> transactionList) implements Message {}
 
     /**
      * Client to server: a block was found for the job declared last.
      *
-     * @param extranonce all of it, prefix included
+     * @param extranonce the complete extranonce, including the prefix
      * @param version nVersion of the header
      */
     public record PushSolution(

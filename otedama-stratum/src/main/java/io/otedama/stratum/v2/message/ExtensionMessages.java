@@ -9,7 +9,7 @@ package io.otedama.stratum.v2.message;
  *     |-----------------------------&gt;|
  * </pre>
  */
-@SuppressWarnings("ArrayRecordComponent") // written or read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are written or read once, and never compared.
 public final class ExtensionMessages {
     /** Id of this extension. */
     public static final int ID = 1;
@@ -25,8 +25,8 @@ public final class ExtensionMessages {
     /**
      * Server to client: none of the requested extensions is supported, or a required one is missing.
      *
-     * @param unsupportedExtensions of those that were asked for
-     * @param requiredExtensions those that the server insists on
+     * @param unsupportedExtensions the requested extensions that are not supported
+     * @param requiredExtensions the extensions that the server requires
      */
     public record RequestExtensionsError(int requestId, int[] unsupportedExtensions, int[] requiredExtensions)
             implements Message {}

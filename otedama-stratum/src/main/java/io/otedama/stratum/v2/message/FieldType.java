@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The wire types of message fields, named as in the specification. The first one listed for a Java type is its
  * default.
  */
-@SuppressWarnings("ImmutableEnumChecker") // method references have no state
+@SuppressWarnings("ImmutableEnumChecker") // Method references are stateless.
 enum FieldType {
     BOOL(boolean.class, FrameWriter::putBool, MessageReader::bool),
     U16(int.class, FrameWriter::putU16, MessageReader::u16),
@@ -43,14 +43,14 @@ enum FieldType {
     private final BiConsumer<FrameWriter, Object> putter;
     private final Getter<?> getter;
 
-    @SuppressWarnings("unchecked") // a component of this type has such values
+    @SuppressWarnings("unchecked") // A component with this field type always holds a value of type T.
     <T> FieldType(Class<?> javaType, BiConsumer<FrameWriter, T> putter, Getter<T> getter) {
         this.javaType = javaType;
         this.putter = (BiConsumer<FrameWriter, Object>) putter;
         this.getter = getter;
     }
 
-    /** At most so many bytes, behind their number. */
+    /** Creates a type for a length-prefixed byte array of at most {@code max} bytes. */
     FieldType(int max) {
         this(
                 byte[].class,

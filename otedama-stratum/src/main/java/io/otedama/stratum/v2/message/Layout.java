@@ -70,7 +70,7 @@ final class Layout {
         }
     }
 
-    /** As the specification lists them: {@code channel_id U32, maximum_target U256}. */
+    /** Lists the fields as the specification does: {@code channel_id U32, maximum_target U256}. */
     @Override
     public String toString() {
         return Stream.of(fields).map(field -> field.name + " " + field.type).collect(Collectors.joining(", "));

@@ -9,9 +9,9 @@ import io.otedama.stratum.v2.frame.FrameWriter;
  */
 public interface Message {
     /**
-     * Appends a frame. What every share or job needs is written by hand, so that it costs no more than its bytes.
+     * Appends this message as a frame. Messages that are sent for every share or job override this to avoid reflection.
      *
-     * @throws IllegalArgumentException when a field is longer than the specification lets it be
+     * @throws IllegalArgumentException if a field is longer than the specification allows
      */
     default void encode(FrameWriter out) {
         Layout.of(getClass()).write(this, out);

@@ -22,9 +22,9 @@ public final class MessageReader {
     private int end;
 
     /**
-     * Begins with another message.
+     * Points this reader at another message.
      *
-     * @param offset where its payload starts; {@code length} bytes belong to it
+     * @param offset the start of its payload, which is {@code length} bytes long
      */
     public MessageReader wrap(MessageType type, byte[] payload, int offset, int length) {
         this.type = type;
@@ -39,9 +39,9 @@ public final class MessageReader {
     }
 
     /**
-     * The whole message, once.
+     * Decodes the whole message. Call at most once per message.
      *
-     * @throws FrameException when a field is not whole or breaks its limit
+     * @throws FrameException if a field is truncated or exceeds its limit
      */
     public <M extends Message> M read(Class<M> message) throws FrameException {
         if (message != type.message()) {
@@ -50,7 +50,7 @@ public final class MessageReader {
         return message.cast(Layout.of(message).read(this));
     }
 
-    // ---- the next field; its name is for the error
+    // ---- field readers; the field name is used in error messages
 
     boolean bool(String field) throws FrameException {
         return (u8(field) & 1) != 0;
@@ -76,7 +76,7 @@ public final class MessageReader {
         return Float.intBitsToFloat((int) u32(field));
     }
 
-    /** {@link FrameWriter#ABSENT} when there is none. */
+    /** Reads an OPTION[U32]. Returns {@link FrameWriter#ABSENT} if it is empty. */
     public long option(String field) throws FrameException {
         return count(field, 1) == 0 ? FrameWriter.ABSENT : u32(field);
     }
@@ -94,7 +94,7 @@ public final class MessageReader {
         return Text.decode(payload, take(field, length), length);
     }
 
-    /** A number of one byte that has a limit of its own. */
+    /** Reads a one-byte count that must not exceed {@code max}. */
     private int count(String field, int max) throws FrameException {
         int count = u8(field);
         if (count > max) {
@@ -103,7 +103,7 @@ public final class MessageReader {
         return count;
     }
 
-    /** At most {@code max} bytes behind their number, which takes as many bytes as {@code max} needs. */
+    /** Reads a length-prefixed array of at most {@code max} bytes. The prefix is as wide as {@code max} requires. */
     byte[] bytes(String field, int max) throws FrameException {
         int length =
                 max <= 0xff ? count(field, max) : max <= 0xffff ? u16(field) : u16(field) | u8(field) << Short.SIZE;
@@ -111,7 +111,11 @@ public final class MessageReader {
         return Arrays.copyOfRange(payload, start, start + length);
     }
 
-    /** Copies bytes whose number comes first, at most as many as there is room for. @return how many */
+    /**
+     * Copies a length-prefixed array, which must fit into the destination.
+     *
+     * @return the number of bytes copied
+     */
     int copyBytes(String field, byte[] to) throws FrameException {
         int length = count(field, to.length);
         System.arraycopy(payload, take(field, length), to, 0, length);
@@ -142,7 +146,7 @@ public final class MessageReader {
         return List.of(hashes);
     }
 
-    /** What is kept grows with the transactions that are there, not with their claimed number. */
+    /** Reads a transaction list. Memory grows with the transactions actually present, not with their claimed count. */
     List<byte[]> transactions(String field) throws FrameException {
         List<byte[]> transactions = new ArrayList<>();
         for (int left = u16(field); left > 0; left--) {
@@ -151,14 +155,22 @@ public final class MessageReader {
         return transactions;
     }
 
-    /** Passes so many bytes. @return where they lie */
+    /**
+     * Consumes the given number of bytes.
+     *
+     * @return their offset in the payload
+     */
     private int take(String field, int bytes) throws FrameException {
         int start = at;
         at += require(field, bytes, 1);
         return start;
     }
 
-    /** @return the count, when so many elements are there */
+    /**
+     * Checks that the payload still holds {@code count} elements.
+     *
+     * @return the count
+     */
     private int require(String field, int count, int elementBytes) throws FrameException {
         if (count * elementBytes > end - at) {
             throw malformed(field, count * elementBytes + " bytes, " + (end - at) + " are left");

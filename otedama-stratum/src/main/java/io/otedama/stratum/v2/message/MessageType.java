@@ -81,7 +81,7 @@ public enum MessageType {
     }
 
     /**
-     * The message of a header, whatever its channel bit; null for one that is not known.
+     * Returns the type for a frame header, ignoring the channel bit, or null if it is unknown.
      *
      * @param extensionType with or without the channel bit
      */
@@ -91,10 +91,10 @@ public enum MessageType {
     }
 
     /**
-     * The message of a header, whatever its channel bit: only proxies need it to pass frames on, and what it must be has changed
-     * for some messages in May 2026.
+     * Returns the type for a frame header. The channel bit is ignored: only proxies need it to route frames, and its
+     * required value changed for some messages in May 2026.
      *
-     * @throws FrameException when it is unknown
+     * @throws FrameException if the type is unknown
      */
     public static MessageType require(int extensionType, int messageType) throws FrameException {
         MessageType type = find(extensionType, messageType);
@@ -105,14 +105,16 @@ public enum MessageType {
         return type;
     }
 
-    /** The record that holds its fields. */
+    /** Returns the record class of this message type. */
     public Class<? extends Message> message() {
         return message;
     }
 
-    /** Name as the specification writes it: {@code SubmitShares.Success}. */
+    /** Returns the name as the specification spells it, such as {@code SubmitShares.Success}. */
     public String title() {
-        return this == REQUEST_TRANSACTION_DATA // no class here ends in Data
+        return this
+                        == REQUEST_TRANSACTION_DATA // The record is named differently because no class name in this
+                                                    // project ends in Data.
                 ? "RequestTransactionData"
                 : message.getSimpleName().replaceFirst("(Success|Error)$", ".$1");
     }

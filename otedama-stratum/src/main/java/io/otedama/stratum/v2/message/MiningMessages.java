@@ -27,20 +27,20 @@ import java.util.List;
  *     |   CloseChannel, both ways                 |
  * </pre>
  *
- * <p>Times are unix seconds, {@code version} is nVersion of the header, {@code nbits} the network's compact target. An answer
- * repeats the request's id. A {@code merklePath} has the hashes to fold the coinbase txid with, deepest first, each on the right.
- * Of error codes see ErrorCodes; others may come and are only for the log.
+ * <p>Times are unix seconds, {@code version} is nVersion of the header, {@code nbits} the network's compact target.
+ * A response repeats its request's id. A {@code merklePath} lists the right-hand siblings of the coinbase txid, deepest
+ * first. Error codes are listed in ErrorCodes; unknown ones are only logged.
  */
-@SuppressWarnings("ArrayRecordComponent") // written or read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are written or read once, and never compared.
 public final class MiningMessages {
     private MiningMessages() {}
 
     // ---- channels
 
     /**
-     * Client to server: a channel for header-only mining.
+     * Client to server: requests a channel for header-only mining.
      *
-     * @param userIdentity who is paid, as the client names itself
+     * @param userIdentity the account to be paid, as the client names it
      * @param nominalHashRate the client's expected hashes per second; not validated, so it may be infinite or NaN
      * @param maxTarget easiest target that the client can work with
      */
@@ -60,13 +60,13 @@ public final class MiningMessages {
             @As(B0_32) byte[] extranoncePrefix,
             long groupChannelId) implements Message {}
 
-    /** Server to client: no channel, of either kind, was opened. */
+    /** Server to client: a standard or extended channel could not be opened. */
     public record OpenMiningChannelError(long requestId, String errorCode) implements Message {}
 
     /**
-     * Client to server: a channel with an extranonce to roll.
+     * Client to server: requests a channel with a rollable extranonce.
      *
-     * @param minExtranonceSize bytes of extranonce that the client needs at least
+     * @param minExtranonceSize the minimum extranonce size that the client needs, in bytes
      */
     public record OpenExtendedMiningChannel(
             long requestId, String userIdentity, float nominalHashRate, Target maxTarget, int minExtranonceSize)
@@ -75,7 +75,7 @@ public final class MiningMessages {
     /**
      * Server to client: an extended channel is open.
      *
-     * @param extranonceSize bytes that the client rolls, behind the prefix
+     * @param extranonceSize bytes that the client rolls, after the prefix
      * @param extranoncePrefix first bytes of the extranonce, fixed by the server
      */
     public record OpenExtendedMiningChannelSuccess(
@@ -108,7 +108,7 @@ public final class MiningMessages {
     /**
      * Server to client: work for a standard channel.
      *
-     * @param minNtime smallest time of a header; absent: a future job, kept until SetNewPrevHash names it
+     * @param minNtime the minimum header time; absent for a future job, which is kept until SetNewPrevHash activates it
      */
     public record NewMiningJob(
             long channelId, long jobId, @As(OPTION_U32) long minNtime, long version, Hash256 merkleRoot)
@@ -129,11 +129,10 @@ public final class MiningMessages {
     /**
      * Server to client: work for an extended channel or for a group.
      *
-     * @param minNtime the minimum header time; absent for a future job, which is kept until SetNewPrevHash activates
-     *     it
+     * @param minNtime the minimum header time; absent for a future job, which is kept until SetNewPrevHash activates it
      * @param versionRollingAllowed whether the miner may change bits 5 to 28 of the version
      * @param coinbaseTxPrefix coinbase without witness, up to the extranonce
-     * @param coinbaseTxSuffix coinbase without witness, behind the extranonce
+     * @param coinbaseTxSuffix coinbase without witness, after the extranonce
      */
     public record NewExtendedMiningJob(
             long channelId,
@@ -216,7 +215,7 @@ public final class MiningMessages {
             implements Message {}
 
     /**
-     * Server to client: shares were accepted, several at once.
+     * Server to client: a batch of shares was accepted.
      *
      * @param lastSequenceNumber newest submission that is acknowledged
      * @param newSubmitsAcceptedCount the number of shares accepted since the previous acknowledgement
@@ -256,7 +255,7 @@ public final class MiningMessages {
         }
     }
 
-    // ---- work of the client's own
+    // ---- custom jobs
 
     /**
      * Client to server: a job that the client has built itself.
@@ -285,7 +284,7 @@ public final class MiningMessages {
     /**
      * Server to client: the custom job is accepted.
      *
-     * @param jobId for the shares of that job
+     * @param jobId the ID to use in shares for this job
      */
     public record SetCustomMiningJobSuccess(long channelId, long requestId, long jobId) implements Message {}
 

@@ -9,7 +9,7 @@ public final class Protocol {
     public static final int JOB_DECLARATION = 1;
     public static final int TEMPLATE_DISTRIBUTION = 2;
 
-    /** The version of all three. */
+    /** The version of all three subprotocols. */
     public static final int VERSION = 2;
 
     private Protocol() {}

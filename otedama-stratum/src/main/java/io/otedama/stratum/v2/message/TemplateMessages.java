@@ -22,23 +22,26 @@ import java.util.List;
  *     |-----------------------------------&gt;|
  * </pre>
  */
-@SuppressWarnings("ArrayRecordComponent") // written or read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // The arrays are written or read once, and never compared.
 public final class TemplateMessages {
     private TemplateMessages() {}
 
-    /** Client to server, right after the setup: room in bytes and signature operations that templates must leave for outputs of the client. */
+    /**
+     * Client to server, right after the setup: the bytes and signature operations that templates must reserve for the
+     * client's coinbase outputs.
+     */
     public record CoinbaseOutputConstraints(long coinbaseOutputMaxAdditionalSize, int coinbaseOutputMaxAdditionalSigops)
             implements Message {}
 
     /**
      * Server to client: announces a block template.
      *
-     * @param futureTemplate true: kept until SetNewPrevHash names it
+     * @param futureTemplate whether the template is kept until SetNewPrevHash activates it
      * @param version nVersion of the header
-     * @param coinbasePrefix start of the scriptSig: height
-     * @param coinbaseTxValueRemaining base units that outputs of the client may take
+     * @param coinbasePrefix the start of the scriptSig, which holds the height
+     * @param coinbaseTxValueRemaining the base units available to the client's outputs
      * @param coinbaseTxOutputs outputs that must come last, without a count
-     * @param merklePath hashes to fold the coinbase txid with, deepest first, each on the right
+     * @param merklePath the right-hand siblings of the coinbase txid, deepest first
      */
     public record NewTemplate(
             @As(U64) long templateId,
@@ -85,7 +88,7 @@ public final class TemplateMessages {
     /**
      * Client to server: a block was found.
      *
-     * @param coinbaseTx whole, with witness
+     * @param coinbaseTx the complete coinbase, with witness
      */
     public record SubmitSolution(
             @As(U64) long templateId, long version, long headerTimestamp, long headerNonce, byte[] coinbaseTx)

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * the bytes 01 00 and the key's x coordinate, as in {@code stratum2+tcp://HOST:PORT/KEY}. Immutable.
  */
 public final class AuthorityKey {
-    /** Longest text that is looked at; a key has about 51 characters. */
+    /** The maximum length of text to parse; a key has about 51 characters. */
     static final int MAX_TEXT_CHARS = 64;
 
     private static final int VERSION_LOW = 1;
@@ -24,7 +24,7 @@ public final class AuthorityKey {
     }
 
     /**
-     * The key with this x coordinate.
+     * Returns the key with this x coordinate.
      *
      * @param x 32 bytes, big-endian, copied
      * @throws IllegalArgumentException if it is not on the curve
@@ -39,9 +39,9 @@ public final class AuthorityKey {
     }
 
     /**
-     * Reads {@link #toString()}.
+     * Parses the format of {@link #toString()}.
      *
-     * @throws IllegalArgumentException saying what is wrong with the text
+     * @throws IllegalArgumentException if the text is not a valid key
      */
     public static AuthorityKey parse(String text) {
         Libraries.requireNoise(AuthorityKey.class);
@@ -84,7 +84,7 @@ public final class AuthorityKey {
         return Curve.verify(signature, message, x);
     }
 
-    /** The x of the key, 32 bytes, big-endian; a copy. */
+    /** Returns a copy of the key's x coordinate: 32 bytes, big-endian. */
     public byte[] toBytes() {
         return x.clone();
     }
@@ -99,7 +99,7 @@ public final class AuthorityKey {
         return Arrays.hashCode(x);
     }
 
-    /** The text that {@link #parse} reads. */
+    /** Returns the text form, which {@link #parse} accepts. */
     @Override
     public String toString() {
         return Base58.encodeChecked(ByteArrays.concat(new byte[] {VERSION_LOW, VERSION_HIGH}, x));

@@ -19,10 +19,10 @@ import java.util.function.Function;
  * and never overwritten. Performs disk I/O, so do not use it on an event loop.
  */
 public final class AuthorityKeyFile {
-    /** Largest file that is read; a secret has about 50 characters. */
+    /** The maximum file size to read; a secret has about 50 characters. */
     static final int MAX_FILE_BYTES = 256;
 
-    /** As many replaced keys are kept: {@code FILE.1} and so on. */
+    /** The maximum number of replaced keys to keep, as {@code FILE.1} and so on. */
     static final int MAX_KEPT = 999;
 
     private final Path file;
@@ -56,7 +56,7 @@ public final class AuthorityKeyFile {
      * Replaces the key by a new one and keeps the old as {@code FILE.1}, or the next number that is free. Miners have
      * to be given the new public key: those that expect the old one reject the server from its next certificate on.
      *
-     * @throws PoolException when that is not possible; the old key is then still in place
+     * @throws PoolException if the key cannot be replaced; the old key is then still in place
      */
     public AuthorityKeyPair rotate(SecureRandom random) {
         load();
@@ -112,7 +112,7 @@ public final class AuthorityKeyFile {
             try {
                 return Files.createLink(file.resolveSibling(file.getFileName() + "." + number), file);
             } catch (FileAlreadyExistsException e) {
-                // the next number, then
+                // Try the next number.
             }
         }
         throw new IOException("there are already " + MAX_KEPT + " old keys beside it; move some elsewhere");

@@ -27,7 +27,7 @@ public final class AuthorityKeyPair {
     }
 
     /**
-     * From a private key.
+     * Creates a key pair from a private key.
      *
      * @param secret 32 bytes, big-endian, copied
      * @throws IllegalArgumentException if it is not a valid private key
@@ -42,9 +42,9 @@ public final class AuthorityKeyPair {
     }
 
     /**
-     * Reads a private key in base58check, 32 bytes without a version, as the reference implementation writes it.
+     * Parses a private key in base58check: 32 bytes without a version, as the reference implementation writes it.
      *
-     * @throws IllegalArgumentException saying what is wrong, without repeating the text
+     * @throws IllegalArgumentException if the text is invalid; the message never quotes it
      */
     public static AuthorityKeyPair parseSecret(String text) {
         byte[] payload = decode(text);
@@ -58,7 +58,7 @@ public final class AuthorityKeyPair {
         }
     }
 
-    /** No error repeats any of the text, nor has a cause that does. */
+    /** Decodes the secret. Neither the exception nor its cause quotes any of the text. */
     private static byte[] decode(String text) {
         if (text.length() > AuthorityKey.MAX_TEXT_CHARS) {
             throw new IllegalArgumentException(SECRET + ": the text is too long");
@@ -71,12 +71,12 @@ public final class AuthorityKeyPair {
         }
     }
 
-    /** The public key, which miners configure. */
+    /** Returns the public key, which miners configure. */
     public AuthorityKey publicKey() {
         return publicKey;
     }
 
-    /** The text that {@link #parseSecret} reads. */
+    /** Returns the secret in the format that {@link #parseSecret} accepts. */
     String secretText() {
         return Base58.encodeChecked(secret);
     }
@@ -91,7 +91,7 @@ public final class AuthorityKeyPair {
         Arrays.fill(secret, (byte) 0);
     }
 
-    /** Names the public key, never the secret. */
+    /** Shows the public key, never the secret. */
     @Override
     public String toString() {
         return "AuthorityKeyPair[" + publicKey + ']';

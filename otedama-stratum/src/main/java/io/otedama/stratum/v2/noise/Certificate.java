@@ -17,29 +17,29 @@ import java.util.Arrays;
  *   signed: SHA256(version | valid_from | not_valid_after | x of the static key), BIP 340
  * </pre>
  *
- * <p>Immutable; the signature is not to be changed.
+ * <p>Immutable; the signature array must not be modified.
  */
-@SuppressWarnings("ArrayRecordComponent") // written or checked, never compared
+@SuppressWarnings("ArrayRecordComponent") // The array is written or verified, never compared.
 record Certificate(int version, long validFrom, long notValidAfter, byte[] signature) {
     static final int ENCODED_BYTES = 74;
 
-    /** The only version there is. */
+    /** The only defined version. */
     static final int VERSION = 0;
 
-    /** How far the clocks of signer and verifier may differ, in seconds; what the reference implementation allows. */
+    /** The allowed clock skew between signer and verifier, in seconds, as in the reference implementation. */
     static final int CLOCK_SKEW_SECONDS = 10;
 
-    /** The last second that a U32 can name. */
+    /** The latest time that a U32 can represent. */
     static final long MAX_EPOCH_SECONDS = 0xffff_ffffL;
 
     private static final int SIGNED_BYTES = ENCODED_BYTES - Curve.SIGNATURE_BYTES;
 
     /**
-     * Makes one.
+     * Creates a signed certificate.
      *
-     * @param staticX x of the server's static key, 32 bytes
-     * @param validFrom seconds since 1970, as is {@code notValidAfter}
-     * @throws IllegalArgumentException for times that do not fit or are in the wrong order
+     * @param staticX the x coordinate of the server's static key, 32 bytes
+     * @param validFrom epoch seconds, like {@code notValidAfter}
+     * @throws IllegalArgumentException if the times are out of range or in the wrong order
      */
     static Certificate sign(
             AuthorityKeyPair authority, byte[] staticX, long validFrom, long notValidAfter, SecureRandom random) {
@@ -71,10 +71,10 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
     }
 
     /**
-     * Checks version, signature and time, in this order.
+     * Checks the version, the signature and the validity period, in that order.
      *
-     * @param staticX x of the static key that the server used, 32 bytes
-     * @param epochSeconds now
+     * @param staticX the x coordinate of the static key that the server used, 32 bytes
+     * @param epochSeconds the current time
      * @throws HandshakeException for the first check that fails
      */
     void verify(AuthorityKey authority, byte[] staticX, long epochSeconds) throws HandshakeException {

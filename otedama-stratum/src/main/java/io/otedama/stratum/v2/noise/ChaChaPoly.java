@@ -20,8 +20,8 @@ import org.bouncycastle.crypto.params.ParametersWithIV;
  *   this composition                        361 ns     0 B  367 ns     0 B  445 ns     0 B  399 ns     0 B
  * </pre>
  *
- * <p>Beyond some 200 bytes the JDK's is faster (400 bytes sealed and opened: 3.0 against 4.0 us), but what comes in for
- * each share is shorter.
+ * <p>Beyond some 200 bytes the JDK's is faster (3.0 against 4.0 us to encrypt and decrypt 400 bytes), but share
+ * messages are shorter.
  *
  * <p>Plaintext and ciphertext may be the same array at the same offset; other overlaps are not allowed. The tag is
  * checked before anything is deciphered, in constant time. Not thread-safe.
@@ -38,7 +38,7 @@ final class ChaChaPoly {
 
     private final ChaCha7539Engine chacha = new ChaCha7539Engine();
     private final Poly1305 poly = new Poly1305();
-    // both are filled anew for each message: their getters give the arrays themselves
+    // Both are refilled for each message; their getters return the backing arrays.
     private final ParametersWithIV nonce = new ParametersWithIV(null, new byte[NONCE_BYTES]);
     private final KeyParameter polyKey = new KeyParameter(new byte[KEY_BYTES]);
     private final byte[] firstBlock = new byte[CHACHA_BLOCK_BYTES];
@@ -51,7 +51,7 @@ final class ChaChaPoly {
         chacha.init(true, new ParametersWithIV(new KeyParameter(key), nonce.getIV()));
     }
 
-    /** Writes {@code length} + 16 bytes: the sealed text, then the tag over it and over {@code ad}. */
+    /** Encrypts and writes {@code length} + 16 bytes: the ciphertext, then the tag over it and {@code ad}. */
     void seal(long counter, byte[] ad, byte[] plain, int offset, int length, byte[] out, int outOffset) {
         begin(counter);
         chacha.processBytes(plain, offset, length, out, outOffset);
@@ -59,7 +59,7 @@ final class ChaChaPoly {
         System.arraycopy(tag, 0, out, outOffset + length, TAG_BYTES);
     }
 
-    /** Opens {@code length} bytes, tag included. When false is returned nothing was written. */
+    /** Verifies and decrypts {@code length} bytes, including the tag. If it returns false, nothing was written. */
     boolean open(long counter, byte[] ad, byte[] sealed, int offset, int length, byte[] out, int outOffset) {
         int size = length - TAG_BYTES;
         begin(counter);
@@ -72,7 +72,7 @@ final class ChaChaPoly {
         return true;
     }
 
-    /** Forgets the key as far as the engines let us; the object is of no use afterwards. */
+    /** Wipes the key as far as the engines allow. The object is unusable afterwards. */
     void destroy() {
         chacha.init(true, new ParametersWithIV(new KeyParameter(new byte[KEY_BYTES]), nonce.getIV()));
         Arrays.fill(polyKey.getKey(), (byte) 0);
@@ -80,7 +80,10 @@ final class ChaChaPoly {
         poly.init(polyKey);
     }
 
-    /** The first block of the key stream is the one-time key of Poly1305; the text starts with the second. */
+    /**
+     * Initializes both engines for a message. The first block of the key stream is the one-time Poly1305 key;
+     * encryption starts with the second.
+     */
     private void begin(long counter) {
         LittleEndian.LONGS.set(nonce.getIV(), COUNTER_AT, counter);
         chacha.init(true, nonce);
@@ -89,7 +92,7 @@ final class ChaChaPoly {
         poly.init(polyKey);
     }
 
-    /** ad, padding, sealed text, padding, both lengths. */
+    /** Computes the tag over the associated data and the ciphertext, each padded, followed by both lengths. */
     private void authenticate(byte[] ad, byte[] sealed, int offset, int length) {
         poly.update(ad, 0, ad.length);
         poly.update(ZEROS, 0, padding(ad.length));

@@ -11,15 +11,15 @@ import java.util.Objects;
  * thread-safe.
  */
 public final class CipherState implements FrameCipher {
-    /** The longest sealed piece, tag included: a Noise message. */
+    /** The maximum ciphertext size, including the tag, which is the limit of a Noise message. */
     public static final int MAX_SEALED_BYTES = 65_535;
 
     public static final int OVERHEAD_BYTES = ChaChaPoly.TAG_BYTES;
 
-    /** The longest piece that can be sealed. */
+    /** The maximum plaintext size of one chunk. */
     public static final int MAX_PLAIN_BYTES = MAX_SEALED_BYTES - OVERHEAD_BYTES;
 
-    private static final long LAST_NONCE = -1; // 2^64 - 1, which Noise reserves
+    private static final long LAST_NONCE = -1; // Noise reserves the nonce 2^64 - 1.
     private static final byte[] NO_AD = new byte[0];
     private static final String WORN_OUT =
             "this direction has used all 2^64 - 1 nonces of its key; close the connection, a new handshake makes new"
@@ -44,10 +44,10 @@ public final class CipherState implements FrameCipher {
     }
 
     /**
-     * Seals at most {@link #MAX_PLAIN_BYTES}.
+     * Encrypts one chunk of at most {@link #MAX_PLAIN_BYTES} bytes.
      *
-     * @throws IllegalArgumentException for a longer piece
-     * @throws IllegalStateException when the nonces are used up
+     * @throws IllegalArgumentException if the chunk is longer
+     * @throws IllegalStateException if the nonces are exhausted
      */
     @Override
     public int seal(byte[] plain, int offset, int length, byte[] out, int outOffset) {
@@ -92,18 +92,18 @@ public final class CipherState implements FrameCipher {
         return length - OVERHEAD_BYTES;
     }
 
-    /** How many pieces were sealed or opened; unsigned. */
+    /** Returns the number of chunks encrypted or decrypted so far, unsigned. */
     long nonce() {
         return nonce;
     }
 
-    /** Forgets the key; the object is of no use afterwards. */
+    /** Wipes the key. The object is unusable afterwards. */
     public void destroy() {
         cipher.destroy();
         nonce = LAST_NONCE;
     }
 
-    /** Says how far it is, never the key. */
+    /** Shows the nonce, never the key. */
     @Override
     public String toString() {
         return "CipherState[nonce=" + Long.toUnsignedString(nonce) + ']';

@@ -17,15 +17,15 @@ final class Curve {
     static final int KEY_BYTES = 32;
     static final int SIGNATURE_BYTES = 64;
 
-    private static final byte EVEN_Y = 2; // the first byte of a compressed public key
+    private static final byte EVEN_Y = 2; // The first byte of a compressed public key.
     private static final int COMPRESSED_BYTES = 1 + KEY_BYTES;
 
     private Curve() {}
 
     /**
-     * Loads the native library, once.
+     * Loads the native library on first use.
      *
-     * @throws PoolException when it cannot be loaded, with what to do
+     * @throws PoolException if it cannot be loaded; the message gives the remedy
      */
     static Secp256k1 library() {
         return load(() -> Holder.LIBRARY);
@@ -46,12 +46,15 @@ final class Curve {
         }
     }
 
-    /** A new private key, for the caller to wipe. */
+    /** Generates a private key, which the caller must wipe. */
     static byte[] newSecret(SecureRandom random) {
         byte[] secret = new byte[KEY_BYTES];
         do {
             random.nextBytes(secret);
-        } while (!library().secKeyVerify(secret)); // zero, or not below the order: once in 2^128
+        } while (!library()
+                .secKeyVerify(
+                        secret)); // Retry if the value is zero or not below the group order, which has probability
+                                  // 2^-128.
         return secret;
     }
 
@@ -59,12 +62,12 @@ final class Curve {
         return secret.length == KEY_BYTES && library().secKeyVerify(secret);
     }
 
-    /** The x of the public key. */
+    /** Returns the x coordinate of the public key. */
     static byte[] publicX(byte[] secret) {
         return xOf(library().pubkeyCreate(secret));
     }
 
-    /** Whether some point has this x. */
+    /** Returns whether a point on the curve has this x coordinate. */
     static boolean isX(byte[] x) {
         if (x.length != KEY_BYTES) {
             return false;
@@ -78,13 +81,14 @@ final class Curve {
     }
 
     /**
-     * The x of {@code secret} times the point at {@code x}, for the caller to wipe.
+     * Returns the x coordinate of {@code secret} times the point at {@code x}. The caller must wipe the result.
      *
-     * <p>The library's constant-time multiplication, {@code ecdh}, gives only a hash of the product; {@code tweakMul} gives
-     * the product, but its time depends on the number it multiplies with. So the secret is blinded: with a fresh random
-     * r, the product is (secret - r) * P + r * P, and neither number says anything of the secret. Splitting and joining
-     * are done by the library; the splitting, which sees the secret, takes constant time there. (Blinding by a factor
-     * would need the inverse of r, for which no library here has a constant-time function.)
+     * <p>The library's constant-time multiplication, {@code ecdh}, returns only a hash of the product; {@code tweakMul}
+     * returns the product, but its timing depends on the scalar. The secret is therefore blinded: with a fresh random
+     * r, the product is (secret - r) * P + r * P, and neither scalar reveals anything about the secret. The library
+     * does both the splitting and the combining, and the splitting, which sees the secret, runs in constant time.
+     * (Multiplicative blinding would need the inverse of r, for which no available library has a constant-time
+     * function.)
      */
     static byte[] sharedX(byte[] secret, byte[] x, SecureRandom random) {
         Secp256k1 library = library();
@@ -102,12 +106,12 @@ final class Curve {
         return shared;
     }
 
-    /** A signature of BIP 340 over a hash of 32 bytes. */
+    /** Creates a BIP 340 signature of a 32-byte hash. */
     static byte[] sign(byte[] hash, byte[] secret, byte[] auxiliary) {
         return library().signSchnorr(hash, secret, auxiliary);
     }
 
-    /** Checks a signature of BIP 340; false as well when {@code x} is no public key. */
+    /** Verifies a BIP 340 signature. Also returns false if {@code x} is not a valid public key. */
     static boolean verify(byte[] signature, byte[] hash, byte[] x) {
         try {
             return library().verifySchnorr(signature, hash, x);

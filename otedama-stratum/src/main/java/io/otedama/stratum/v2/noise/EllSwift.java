@@ -30,7 +30,7 @@ final class EllSwift {
     private static final ECFieldElement SEVEN = element(BigInteger.valueOf(7));
     private static final ECFieldElement HALF = TWO.invert();
 
-    /** The one of the two square roots of -3 that the encoding is defined with. */
+    /** The square root of -3, of the two that exist, with which the encoding is defined. */
     private static final ECFieldElement MINUS_3_SQRT =
             element(new BigInteger("0a2d2ba93507f1df233770c2a797962cc61f6d15da14ecd47d8d27ae1cd5f852", 16));
 
@@ -38,7 +38,7 @@ final class EllSwift {
 
     private EllSwift() {}
 
-    /** The x that 64 bytes stand for; never fails. */
+    /** Decodes 64 bytes to an x coordinate. Every 64-byte value is valid. */
     static byte[] decode(byte[] encoded) {
         if (encoded.length != ENCODED_BYTES) {
             throw new IllegalArgumentException(
@@ -56,12 +56,12 @@ final class EllSwift {
         if (isOnCurve(first)) {
             return first.getEncoded();
         }
-        ECFieldElement quotient = x.divide(y); // y is never zero: u^3 + 7 + t^2 would be, too
+        ECFieldElement quotient = x.divide(y); // y is never zero, because u^3 + 7 + t^2 would then be zero too.
         ECFieldElement second = quotient.negate().subtract(u).multiply(HALF);
         return (isOnCurve(second) ? second : quotient.subtract(u).multiply(HALF)).getEncoded();
     }
 
-    /** One of the encodings of {@code x}, drawn evenly from all of them; about four draws are needed. */
+    /** Returns a uniformly random encoding of {@code x}. This takes about four attempts. */
     static byte[] encode(byte[] x, SecureRandom random) {
         ECFieldElement target = element(new BigInteger(1, x));
         byte[] encoded = new byte[ENCODED_BYTES];
@@ -70,7 +70,7 @@ final class EllSwift {
             random.nextBytes(draw);
             BigInteger candidate = new BigInteger(1, draw, 0, ELEMENT_BYTES);
             if (candidate.signum() == 0 || candidate.compareTo(SecP256K1FieldElement.Q) >= 0) {
-                continue; // once in 2^223
+                continue; // This has probability 2^-223.
             }
             ECFieldElement t = inverse(target, element(candidate), draw[ELEMENT_BYTES] & (CASES - 1));
             if (t != null) {
@@ -81,7 +81,7 @@ final class EllSwift {
         }
     }
 
-    /** XSwiftECInv: the t with which u decodes to x, or null where this case has none. */
+    /** Implements XSwiftECInv: returns the t for which (u, t) decodes to x, or null if this case has none. */
     static byte @Nullable [] inverse(byte[] x, byte[] u, int inverseCase) {
         ECFieldElement t = inverse(element(new BigInteger(1, x)), element(new BigInteger(1, u)), inverseCase);
         return t == null ? null : t.getEncoded();
@@ -95,7 +95,7 @@ final class EllSwift {
                 return null;
             }
             v = x;
-            // the divisor is zero only where the check above already returned
+            // The divisor is zero only if the check above has already returned.
             s = curve(u).negate().divide(u.square().add(u.multiply(v)).add(v.square()));
         } else {
             s = x.subtract(u);
@@ -114,7 +114,9 @@ final class EllSwift {
         return w == null ? null : t(w, u, v, inverseCase);
     }
 
-    /** Signs and roots of the eight cases: bit 0 chooses the root of -3, bits 0 and 2 together the sign. */
+    /**
+     * Computes t for one of the eight cases: bit 0 selects the root of -3, and bits 0 and 2 together select the sign.
+     */
     private static ECFieldElement t(ECFieldElement w, ECFieldElement u, ECFieldElement v, int inverseCase) {
         boolean plusRoot = (inverseCase & 1) != 0;
         boolean upper = (inverseCase & 4) != 0;
@@ -124,8 +126,8 @@ final class EllSwift {
     }
 
     /**
-     * The shared secret of BIP 324, 32 bytes: a tagged hash over both encodings, the initiator's first whoever asks, and
-     * the x of the product. For the caller to wipe.
+     * Returns the 32-byte BIP 324 shared secret: a tagged hash of both encodings (always the initiator's first) and the
+     * x coordinate of the product. The caller must wipe the result.
      *
      * @param secret this side's private key
      * @param theirX the other side's public key, decoded

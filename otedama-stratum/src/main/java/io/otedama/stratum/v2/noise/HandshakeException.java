@@ -1,6 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
-/** A handshake that failed; the connection must be closed. The message says in which step and why. */
+/** Thrown when a handshake fails; the connection must be closed. The message gives the step and the cause. */
 public final class HandshakeException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -25,16 +25,16 @@ final class HandshakeState {
     private @Nullable CipherState cipher;
 
     HandshakeState() {
-        chainingKey = Sha256.of(PROTOCOL_NAME); // hashed, as it is longer than 32 bytes
+        chainingKey = Sha256.of(PROTOCOL_NAME); // The name is hashed because it is longer than 32 bytes.
         hash = chainingKey.clone();
-        mixHash(NOTHING); // the prologue
+        mixHash(NOTHING); // The prologue is empty.
     }
 
     void mixHash(byte[] sent) {
         hash = Sha256.of(hash, sent);
     }
 
-    /** @param shared wiped */
+    /** @param shared the shared secret, which this method wipes */
     void mixKey(byte[] shared) {
         byte[][] keys = hkdf(shared);
         Arrays.fill(shared, (byte) 0);
@@ -43,7 +43,7 @@ final class HandshakeState {
         cipher = cipherOf(keys[1]);
     }
 
-    /** Act 1 has a payload of no bytes, and at that time there is no key: it only enters the hash. */
+    /** Mixes in the empty payload of act 1. There is no key yet, so it only enters the hash. */
     void mixEmptyPayload() {
         mixHash(NOTHING);
     }
@@ -62,7 +62,10 @@ final class HandshakeState {
         return plain;
     }
 
-    /** The keys after the handshake: the first is for initiator to responder. Wipes what it is derived from. */
+    /**
+     * Derives the transport keys and wipes the handshake state. The first key is for messages from the initiator to the
+     * responder.
+     */
     NoiseKeys split(boolean initiator) {
         byte[][] keys = hkdf(NOTHING);
         CipherState toResponder = cipherOf(keys[0]);
@@ -91,14 +94,14 @@ final class HandshakeState {
         return Objects.requireNonNull(cipher, "there is no key before the first MixKey");
     }
 
-    /** @param key wiped */
+    /** @param key the key, which this method wipes */
     private static CipherState cipherOf(byte[] key) {
         CipherState made = new CipherState(key);
         Arrays.fill(key, (byte) 0);
         return made;
     }
 
-    /** The two outputs. */
+    /** Returns the two HKDF outputs. */
     private byte[][] hkdf(byte[] input) {
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
         hkdf.init(new HKDFParameters(input, chainingKey, NOTHING));

@@ -13,7 +13,7 @@ public final class NoiseInitiator {
     private static final int STATIC_AT = EllSwift.ENCODED_BYTES;
     private static final int CERTIFICATE_AT = STATIC_AT + EllSwift.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
 
-    /** Responder's ephemeral key, its static key sealed, its certificate sealed. */
+    /** The size of act 2: the responder's ephemeral key, its encrypted static key and its encrypted certificate. */
     public static final int ACT2_BYTES = CERTIFICATE_AT + Certificate.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
 
     private final @Nullable AuthorityKey authority;
@@ -36,18 +36,18 @@ public final class NoiseInitiator {
         state.mixEmptyPayload();
     }
 
-    /** What is sent first: {@link NoiseResponder#ACT1_BYTES} bytes. */
+    /** Returns the first handshake message, {@link NoiseResponder#ACT1_BYTES} bytes long. */
     public byte[] act1() {
         return ephemeral.encoded().clone();
     }
 
     /**
-     * Takes the server's answer and checks who it is.
+     * Processes the server's response and authenticates the server.
      *
      * @param act2 {@link #ACT2_BYTES} bytes
-     * @param epochSeconds now, for the certificate
-     * @throws HandshakeException when it is not the answer of a server that the authority vouches for
-     * @throws IllegalStateException when called twice
+     * @param epochSeconds the current time, for the certificate check
+     * @throws HandshakeException if the response is invalid or the authority has not certified the server
+     * @throws IllegalStateException if called twice
      */
     public NoiseKeys finish(byte[] act2, long epochSeconds) throws HandshakeException {
         if (used) {

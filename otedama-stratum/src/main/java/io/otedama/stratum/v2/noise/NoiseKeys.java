@@ -5,7 +5,7 @@ package io.otedama.stratum.v2.noise;
  * and destroys them when it closes.
  */
 public record NoiseKeys(CipherState sending, CipherState receiving) {
-    /** Forgets both keys. */
+    /** Wipes both keys. */
     public void destroy() {
         sending.destroy();
         receiving.destroy();

@@ -9,7 +9,7 @@ import java.security.SecureRandom;
  * callers must limit the rate.
  */
 public final class NoiseResponder {
-    /** The client's ephemeral key. */
+    /** The size of act 1, which is the client's ephemeral key. */
     public static final int ACT1_BYTES = EllSwift.ENCODED_BYTES;
 
     private final ServerIdentity identity;
@@ -21,10 +21,10 @@ public final class NoiseResponder {
     }
 
     /**
-     * Answers the first act, with the static key and the certificate that are current.
+     * Responds to act 1 with the current static key and certificate.
      *
-     * @param act1 {@link #ACT1_BYTES} bytes; any value of them is a key
-     * @throws HandshakeException when the length is another
+     * @param act1 {@link #ACT1_BYTES} bytes; any value is a valid key
+     * @throws HandshakeException if the length is wrong
      */
     public Answer respond(byte[] act1) throws HandshakeException {
         if (act1.length != ACT1_BYTES) {
@@ -33,7 +33,7 @@ public final class NoiseResponder {
         return answer(act1, identity.current(), EllSwiftKeyPair.generate(random), random);
     }
 
-    /** @param ephemeral wiped */
+    /** @param ephemeral the ephemeral key pair, which this method wipes */
     static Answer answer(byte[] act1, ServerIdentity.Current identity, EllSwiftKeyPair ephemeral, SecureRandom random) {
         byte[] clientX = EllSwift.decode(act1);
         HandshakeState state = new HandshakeState();
@@ -49,10 +49,10 @@ public final class NoiseResponder {
     }
 
     /**
-     * What is sent to the client, and the keys of all that follows.
+     * The response for the client, and the transport keys for all later messages.
      *
-     * @param act2 {@link NoiseInitiator#ACT2_BYTES} bytes, the caller's
+     * @param act2 {@link NoiseInitiator#ACT2_BYTES} bytes, owned by the caller
      */
-    @SuppressWarnings("ArrayRecordComponent") // sent once, never compared
+    @SuppressWarnings("ArrayRecordComponent") // The array is sent once and never compared.
     public record Answer(byte[] act2, NoiseKeys keys) {}
 }

@@ -11,19 +11,21 @@ import org.jspecify.annotations.Nullable;
  * unaffected. Thread-safe: the first thread to find them due renews them (about a millisecond) while others wait.
  */
 public final class ServerIdentity {
-    /** How long a certificate is valid unless something else is asked for. */
+    /** The default validity period of a certificate. */
     public static final Duration DEFAULT_VALIDITY = Duration.ofHours(24);
 
-    /** A shorter validity would be eaten up by clocks that differ. */
+    /** Clock skew would use up a shorter validity period. */
     public static final Duration MIN_VALIDITY = Duration.ofMinutes(1);
 
-    /** A longer one makes a stolen static key too useful; the authority's key is what lives long. */
+    /**
+     * A longer period would keep a stolen static key useful for too long; only the authority key should be long-lived.
+     */
     public static final Duration MAX_VALIDITY = Duration.ofDays(365);
 
-    /** Certificates start before now by this, for miners whose clock is slow. */
+    /** How far certificates are backdated, for miners whose clock is slow. */
     static final long BACKDATED_SECONDS = 3_600;
 
-    private static final int RENEWED_AFTER_PART = 2; // after half of the validity
+    private static final int RENEWED_AFTER_PART = 2; // Renew after half of the validity period.
 
     private final AuthorityKeyPair authority;
     private final long validitySeconds;
@@ -32,10 +34,10 @@ public final class ServerIdentity {
     private @Nullable Current current;
 
     /**
-     * Nothing is made before it is asked for.
+     * Creates an identity whose key and certificate are generated on first use.
      *
-     * @throws IllegalArgumentException when the validity is shorter than {@link #MIN_VALIDITY} or longer than {@link
-     *     #MAX_VALIDITY}
+     * @throws IllegalArgumentException if the validity is shorter than {@link #MIN_VALIDITY} or longer than
+     *     {@link #MAX_VALIDITY}
      */
     public ServerIdentity(AuthorityKeyPair authority, Duration validity, PoolClock clock, SecureRandom random) {
         if (validity.compareTo(MIN_VALIDITY) < 0 || validity.compareTo(MAX_VALIDITY) > 0) {
@@ -48,7 +50,7 @@ public final class ServerIdentity {
         this.random = random;
     }
 
-    /** What a handshake that begins now uses to its end. */
+    /** Returns the key and certificate for a new handshake, which must use them throughout. */
     synchronized Current current() {
         long now = Math.floorDiv(clock.epochMillis(), 1_000L);
         Current known = current;
@@ -59,13 +61,16 @@ public final class ServerIdentity {
         long from = Math.max(0, now - BACKDATED_SECONDS);
         Certificate certificate = Certificate.sign(authority, keys.publicX(), from, now + validitySeconds, random);
         Current fresh = new Current(keys, certificate, now, now + validitySeconds / RENEWED_AFTER_PART);
-        current = fresh; // the old key is not wiped: handshakes may still be using it
+        current = fresh; // The old key is not wiped, because handshakes may still be using it.
         return fresh;
     }
 
     /** A static key and its certificate, with the period in which new handshakes use them, in epoch seconds. */
     record Current(EllSwiftKeyPair keys, Certificate certificate, long madeAt, long renewAt) {
-        /** Not after a clock that was set back, either: it may have gone wrong when this was made. */
+        /**
+         * Returns whether new handshakes may use this key. Also false if the clock was set back, because it may have
+         * been wrong when the certificate was signed.
+         */
         boolean serves(long now) {
             return now >= madeAt - Certificate.CLOCK_SKEW_SECONDS && now < renewAt;
         }
