@@ -43,7 +43,7 @@ public final class TestPool implements AutoCloseable {
     /** A block takes 256 hashes: fast even with scrypt, yet hard enough to leave room for ordinary shares. */
     private static final int BLOCK_BITS = 0x2000ffff;
 
-    /** 16 hashes. */
+    /** A share takes 16 hashes on average. */
     private static final Target SHARE_TARGET = Target.ofCompact(0x200fffff);
 
     private final RegtestChain chain;
