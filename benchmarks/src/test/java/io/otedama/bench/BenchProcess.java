@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The jar of this module in a process of its own, as users start it; killed by its own id at the latest when the test ends. */
+/**
+ * This module's jar in a separate process, started as users do. It is killed by its process ID at the latest when the
+ * test ends.
+ */
 public final class BenchProcess implements AutoCloseable {
-    /** A JVM that starts quickly. */
+    /** The command line of a fast-starting JVM. */
     public static final List<String> JAVA = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
@@ -35,12 +38,12 @@ public final class BenchProcess implements AutoCloseable {
         this.reader = CompletableFuture.runAsync(() -> read(process.inputReader(StandardCharsets.UTF_8)));
     }
 
-    /** Starts a command; what it writes to either stream is kept. */
+    /** Starts a command and captures both of its output streams. */
     static BenchProcess start(String... arguments) {
         return start(List.of(), arguments);
     }
 
-    /** @param flags of its virtual machine */
+    /** @param flags the JVM options */
     static BenchProcess start(List<String> flags, String... arguments) {
         if (!Files.exists(JAR)) {
             throw new AssertionError(JAR + " is missing: it is made in the package phase");
@@ -57,7 +60,7 @@ public final class BenchProcess implements AutoCloseable {
         }
     }
 
-    /** Runs a command to its end; returns what it wrote. */
+    /** Runs a command to completion and returns its output. */
     static String run(String... arguments) throws Exception {
         try (BenchProcess command = start(arguments)) {
             if (command.awaitExit() != 0) {
@@ -81,7 +84,7 @@ public final class BenchProcess implements AutoCloseable {
         }
     }
 
-    /** The port at the end of {@code …: listening on HOST:PORT}. */
+    /** Waits for a {@code …: listening on HOST:PORT} line and returns its port. */
     int awaitPort() throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         synchronized (lines) {
@@ -104,12 +107,15 @@ public final class BenchProcess implements AutoCloseable {
         return Long.toString(process.pid());
     }
 
-    /** SIGTERM, by its own process id; {@code Process.destroy} would also close the stream that is being read. */
+    /**
+     * Sends SIGTERM through the process handle, because {@code Process.destroy} would also close the stream that is
+     * being read.
+     */
     void terminate() {
         process.toHandle().destroy();
     }
 
-    /** Waits for the end and returns the exit code. */
+    /** Waits for the process to exit and returns its exit code. */
     int awaitExit() throws Exception {
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("still running: " + output());

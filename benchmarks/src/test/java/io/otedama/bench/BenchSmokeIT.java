@@ -16,10 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the jar must have in it: servers that end when they are told to, and a load. Says nothing about speed. */
+/**
+ * Verifies that the jar contains working servers, which stop on SIGTERM, and the load generator. It does not measure
+ * speed.
+ */
 @Timeout(600)
 class BenchSmokeIT {
-    /** 128 + SIGTERM: a Java process that ends in good order when it is told to. */
+    /** 128 + SIGTERM: the exit code of a Java process that shuts down gracefully on that signal. */
     private static final int TERMINATED = 143;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -58,7 +61,7 @@ class BenchSmokeIT {
         }
     }
 
-    /** A runtime without the JDK's tools has nothing that could attach to it. */
+    /** A runtime without the JDK's tools has no program that could attach to the process. */
     @Test
     void aHistogramOfSessionsNeedsNoOtherProgram() throws Exception {
         try (BenchProcess sessions = BenchProcess.start(

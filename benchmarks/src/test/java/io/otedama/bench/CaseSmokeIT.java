@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each case that has no test of its own, as small as it goes, so that none rots. Says nothing about speed. */
+/**
+ * Runs each benchmark case that has no test of its own at its smallest size, so that none breaks unnoticed. It does not
+ * measure speed.
+ */
 @Timeout(300)
 class CaseSmokeIT {
     @TempDir

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script in a tree of its own, with a {@code java} that listens as a server and fails as a load generator. */
+/**
+ * Runs the script in a temporary source tree, with a fake {@code java} that listens as a server and fails as a load
+ * generator.
+ */
 @EnabledOnOs(OS.LINUX)
 class PerformanceScriptTest {
     private static final String JAVA = """

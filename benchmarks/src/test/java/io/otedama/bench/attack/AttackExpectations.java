@@ -4,14 +4,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a pool does to attackers, by the limits of a server and by its guard. The one place to say so; {@link AttackIT} asks for
- * both. Names that are guessed end nobody: attack detection raises an alarm.
+ * The single definition of how a pool treats attackers, through its server limits and its guard; {@link AttackIT}
+ * asserts both. Guessing names disconnects nobody: attack detection raises an alarm instead.
  */
 final class AttackExpectations {
-    /** Whether the pool under test has a guard: scores and bans, pace of connects, limits per network. */
+    /** Whether the pool under test has a guard: scores and bans, a connection rate limit and per-network limits. */
     static final boolean GUARDED = true;
 
-    /** Ended by limits that are in force: connections per address, time to a handshake, length of a line, strikes, slow consumers. */
+    /**
+     * Attacks that the server limits disconnect: connections per address, handshake timeout, line length, strikes and
+     * slow consumers.
+     */
     private static final Set<String> ENDED_TODAY = Set.of(
             "connection-hoard",
             "slow-handshakes",
@@ -22,16 +25,19 @@ final class AttackExpectations {
             "job-probing",
             "ban-evasion");
 
-    /** To be ended, or refused when they come again, by a guard: shares that are never good, connects without end. */
+    /**
+     * Attacks that the guard disconnects, or rejects on reconnection: shares that are never valid, and endless
+     * connection attempts.
+     */
     private static final Set<String> ENDED_BY_GUARD =
             Set.of("connect-flood", "share-flood", "bad-neighbour", "duplicate-storm");
 
-    /** To find the door closed when they come again: behaviour for which a guard bans an address. */
+    /** Attacks for which the guard bans the address, so that reconnections are rejected. */
     private static final Set<String> BANNED_BY_GUARD = Set.of("giant-lines", "malformed-json");
 
     private AttackExpectations() {}
 
-    /** Attacks some of whose connections the pool ends, before or after it has answered. */
+    /** Returns the attacks for which the pool closes some connections, before or after responding. */
     static Set<String> ended() {
         Set<String> names = new TreeSet<>(ENDED_TODAY);
         if (GUARDED) {
@@ -40,7 +46,7 @@ final class AttackExpectations {
         return names;
     }
 
-    /** Attacks some of whose connections the pool ends without a word. */
+    /** Returns the attacks for which the pool closes some connections without any response. */
     static Set<String> refused() {
         Set<String> names = new TreeSet<>(Set.of("connection-hoard", "slow-handshakes"));
         if (GUARDED) {

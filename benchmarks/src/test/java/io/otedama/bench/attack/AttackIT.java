@@ -26,8 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
- * Attacks for about a second each. Asks for what must hold on any machine: no honest share is lost, wronged or answered twice,
- * no honest miner is sent away, nothing leaks, attackers end where the pool promises it. Times are printed and not judged.
+ * Runs each attack for about a second and asserts what must hold on any host: no honest share is lost, wrongly rejected
+ * or responded to twice, no honest miner is disconnected, nothing leaks, and attackers are disconnected as the pool
+ * promises. Timings are printed but not asserted.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -47,7 +48,7 @@ class AttackIT {
     private AttackPool pool;
     private AttackSession session;
 
-    /** Any few in every build, all with the profile {@code long-runs}. */
+    /** Returns a few random attacks in every build, and all of them with the profile {@code long-runs}. */
     static List<String> attacks() {
         List<String> all = new ArrayList<>(
                 Attack.named(List.of()).stream().map(Attack::toString).toList());
@@ -101,7 +102,7 @@ class AttackIT {
             attackersAreTreatedAsPromised(name, outcome.count());
         } catch (AssertionError e) {
             if (seconds <= MOST_SECONDS) {
-                withstands(name, 4 * seconds); // on a busy machine neither side gets far in a second
+                withstands(name, 4 * seconds); // On a busy host neither side makes much progress in a second.
             } else if (!staysBelowRateLimit(name, outcome.count(), seconds)) {
                 throw e;
             }
@@ -176,7 +177,8 @@ class AttackIT {
             assertThat(count.addresses).isEqualTo(count.attempts);
         }
         if (name.equals("duplicate-storm")) {
-            // one good share per job: the guard sends another, and lets a dropped worker come again until it is banned
+            // Each job yields one valid share: the guard sends another job, and lets a dropped worker reconnect until
+            // it is banned.
             assertThat(count.sharesAccepted).isPositive();
             assertThat(count.sharesRejected).isGreaterThan(count.sharesAccepted);
         }

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What keeps the harness from being a weapon. */
+/** The limits that keep the harness from being used as a weapon. */
 class AttackLimitsTest {
     @Test
     void whatIsBeyondALimitIsRefused() {

@@ -22,11 +22,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 
-/** A pool in this process that exempts nobody, with limits that a short attack meets; beside it a web server that stands in for its gateway. */
+/**
+ * An in-process pool without exempt networks and with limits that a short attack reaches, plus a web server that stands
+ * in for its gateway.
+ */
 final class AttackPool implements AutoCloseable {
     static final int CONNECTIONS_PER_ADDRESS = 12;
-    static final int CONNECTS = 20; // at once, and a second
-    static final int HANDSHAKE_MILLIS = 4_000; // honest miners have to make it, too
+    static final int CONNECTS = 20; // Both the burst size and the rate per second.
+    static final int HANDSHAKE_MILLIS = 4_000; // Long enough for honest miners to finish their handshake.
     private static final int SLOW_CONSUMER_MILLIS = 200;
     private static final int SEND_BUFFER_BYTES = 4_096;
     private static final int HOLD_BYTES = 8_192;

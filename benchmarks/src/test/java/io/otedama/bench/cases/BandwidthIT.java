@@ -18,9 +18,9 @@ class BandwidthIT {
             assertThat((Long) numbers.get(name + ".shares")).as(name).isPositive();
             assertThat((Long) numbers.get(name + ".bytesPerJob")).as(name).isPositive();
         }
-        // 22 + 24 + 16 bytes: a sealed header, and a sealed SubmitSharesStandard
+        // 22 + 24 + 16 bytes: an encrypted header and an encrypted SubmitSharesStandard.
         assertThat((Long) numbers.get("v2_standard.bytesPerShareUp")).isEqualTo(62);
-        // nine bytes more: the extranonce and its length
+        // Nine more bytes: the extranonce and its length.
         assertThat((Long) numbers.get("v2_extended.bytesPerShareUp")).isEqualTo(71);
     }
 }

@@ -21,7 +21,7 @@ class CurvePictureTest {
     private static final int MAX_BYTES = 40_000;
     private static final int[] PERCENTS = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100, 110};
 
-    /** A report as a run writes it, of a server with a made-up queue. */
+    /** Returns a report in the format that a run writes, for a server with a simulated queue. */
     static ObjectNode report(String name, double saturated, boolean serverKnown) {
         ObjectNode report = new ObjectMapper().createObjectNode();
         report.put("name", name).put("date", "2026-01-31T12:00:00Z");

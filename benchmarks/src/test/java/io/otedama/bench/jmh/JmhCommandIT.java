@@ -24,11 +24,11 @@ class JmhCommandIT {
     @TempDir
     private Path directory;
 
-    /** The command line in a JVM of its own: JMH writes to its console. */
+    /** Runs the command in a separate JVM, because JMH writes to the console. */
     private String jmh(int exitCode, String... arguments) throws IOException, InterruptedException {
         Path output = directory.resolve("output");
         List<String> program = List.of(
-                "-Djmh.ignoreLock=true", // nothing is measured, so that others may measure meanwhile
+                "-Djmh.ignoreLock=true", // Nothing is measured here, so other JMH runs may proceed concurrently.
                 "-cp",
                 System.getProperty("java.class.path"),
                 BenchMain.class.getName(),

@@ -185,7 +185,7 @@ class LoadCommandIT {
         }
     }
 
-    /** What the first connection that says anything suggests; then it is closed. */
+    /** Returns the first difficulty suggestion that any connection sends, and closes that connection. */
     private static String suggestion(ServerSocket server) {
         while (true) {
             try (Socket miner = server.accept();

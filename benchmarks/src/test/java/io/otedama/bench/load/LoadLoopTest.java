@@ -40,7 +40,7 @@ class LoadLoopTest {
 
     @Test
     void sharesThatFoundNoRoomCountInTheirPhase() {
-        loop.miners.add(new Miner(PLAN.miners(), 0, loop)); // not connected: it never has room
+        loop.miners.add(new Miner(PLAN.miners(), 0, loop)); // The miner is not connected, so it can never submit.
         Pace pace = new Pace(LoadPlan.MAX_RATE);
         loop.begin(pace, 1);
         long end = System.nanoTime() + 1_000_000;

@@ -16,7 +16,7 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The generator against a real server over loopback sockets. */
+/** Runs the load generator against a real server over loopback sockets. */
 @Timeout(300)
 class LoadRunIT {
     /** One hash in sixteen is a share. */
@@ -43,7 +43,8 @@ class LoadRunIT {
         try (TestPool pool = new TestPool(Difficulty.MIN);
                 LoadRun run = new LoadRun(pool.plan(20, 2, "good=1", 0))) {
             run.connect();
-            // forty are under way: their time is small beside that of the phase only when there are many more
+            // Forty shares are in flight at a time. Their service time is small relative to the phase only if many more
+            // are accepted.
             Measurement measured = LongEnough.measure(run, new Pace(LoadPlan.MAX_RATE), m -> m.accepted() > 2_000);
             assertThat(run.drain()).isZero();
 
@@ -147,9 +148,9 @@ class LoadRunIT {
         }
     }
 
-    /** There is an hour for it; the server closes every connection that it takes. */
+    /** The connect timeout is an hour, and the server closes every connection that it accepts. */
     @Test
-    @SuppressWarnings("try") // closed early, which ends the other thread
+    @SuppressWarnings("try") // The server is closed early to stop the other thread.
     void nobodyIsWaitedForOnceAConnectionHasEndedWithoutWork() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> closing = CompletableFuture.runAsync(() -> closeAll(server));
@@ -170,7 +171,7 @@ class LoadRunIT {
                 server.accept().close();
             }
         } catch (IOException e) {
-            // the test is over
+            // The test is over.
         }
     }
 

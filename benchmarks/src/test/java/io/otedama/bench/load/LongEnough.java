@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Predicate;
 
-/** Measures until enough has happened: half a second may be too short for that on a busy machine. */
+/** Extends a measurement until it has enough data, because half a second may be too short on a busy host. */
 final class LongEnough {
     private static final double FIRST_SECONDS = 0.5;
     private static final double MOST_SECONDS = 30;
 
     private LongEnough() {}
 
-    /** The last phase of some, each twice as long as the one before; none of them may lose a share. */
+    /**
+     * Measures in phases, each twice as long as the previous one, and returns the last. The earlier phases must not
+     * lose a share.
+     */
     static Measurement measure(LoadRun run, Pace pace, Predicate<Measurement> isEnough) {
         double seconds = FIRST_SECONDS;
         Measurement measured = run.measure(pace, seconds);

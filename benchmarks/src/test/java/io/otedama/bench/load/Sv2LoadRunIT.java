@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The generator speaks Stratum V2 with a real server over loopback sockets. */
+/** Runs the load generator over Stratum V2 against a real server on loopback sockets. */
 @Timeout(300)
 class Sv2LoadRunIT {
     /** One hash in sixteen is a share. */

@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 
-/** A pool in this process for the generator to load. */
+/** An in-process pool as the target of the load generator. */
 public final class TestPool implements AutoCloseable {
     final FakeNode node = new FakeNode(FakeNode.HARD_BITS);
     final Pool pool;
@@ -33,17 +33,17 @@ public final class TestPool implements AutoCloseable {
         pool.start();
     }
 
-    /** Where miners connect. */
+    /** Returns the address to which miners connect. */
     public InetSocketAddress address() {
         return stratum.localAddress();
     }
 
-    /** What its certificate is signed with. */
+    /** Returns the authority key that signs the pool's Stratum V2 certificate. */
     public AuthorityKey authority() {
         return stratum.authorityKey();
     }
 
-    /** The plan of a small run against it. */
+    /** Returns the plan of a small run against this pool. */
     LoadPlan plan(int connections, int depth, String mix, int premine, String... more) {
         String line = "--server=127.0.0.1:%d --connections=%d --depth=%d --mix=%s --premine=%d --pid=%d"
                 .formatted(

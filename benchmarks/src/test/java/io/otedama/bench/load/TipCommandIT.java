@@ -39,7 +39,8 @@ class TipCommandIT {
                         .build()) {
             pool.start();
             String stratum = "127.0.0.1:" + server.localAddress().getPort();
-            String daemon = node.url().replace("127.0.0.1", "localhost"); // by one name, both would wait in one queue
+            // The daemon gets a different host name than the pool, or both would wait in one queue.
+            String daemon = node.url().replace("127.0.0.1", "localhost");
             String options = "tip --connections 5 --blocks 3 --seconds 300 --server " + stratum + " --node " + daemon;
             assertThat(BenchMain.execute((options + " --json " + file).split(" ", -1)))
                     .isZero();

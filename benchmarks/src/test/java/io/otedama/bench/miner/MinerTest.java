@@ -28,7 +28,7 @@ class MinerTest implements Miner.Listener {
     private int unasked;
     private long submitted;
 
-    /** The time at which a share is due stands for its id. */
+    /** Uses a share's due time as its id. */
     @Override
     public void onReply(Miner from, Miner.Submit submit, int code, String message) {
         if (code == 0) {
@@ -52,7 +52,7 @@ class MinerTest implements Miner.Listener {
         channel.writeInbound(Unpooled.copiedBuffer(line.replace('\'', '"') + "\n", StandardCharsets.UTF_8));
     }
 
-    /** The job comes before the handshake is answered, as of some servers. */
+    /** Completes the handshake. The job arrives before the handshake responses, as with some servers. */
     private void begin(String difficulty) {
         miner.join(channel);
         hear("{'method':'mining.set_difficulty','params':[" + difficulty + "]}");

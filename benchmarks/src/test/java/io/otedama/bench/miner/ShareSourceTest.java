@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ShareSourceTest {
     private static final int SHARES = 200_000;
 
-    /** Costs next to nothing, and depends on the nonce alone. */
+    /** A very cheap hash that depends only on the nonce. */
     private record Mixing(String name, CostClass costClass, long shareMultiplier) implements ProofOfWork {
         @Override
         public PowHasher newHasher() {

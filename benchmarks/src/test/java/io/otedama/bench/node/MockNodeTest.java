@@ -138,7 +138,7 @@ class MockNodeTest {
             CompletableFuture<Optional<Hash256>> waiting =
                     CompletableFuture.supplyAsync(() -> f.rpc().awaitBlock(WAIT));
             org.awaitility.Awaitility.await().until(() -> {
-                f.node().chain().newBlock(); // again, for the wait may not have begun
+                f.node().chain().newBlock(); // Repeated because the call may not have started waiting yet.
                 return waiting.isDone();
             });
             assertThat(waiting.join()).isPresent();
@@ -201,7 +201,7 @@ class MockNodeTest {
                 .body());
     }
 
-    /** How NOMP begins: the last question only finds out whether there is such a method. */
+    /** This is NOMP's startup batch; its last request only probes whether the method exists. */
     @Test
     void aBatchIsAnsweredInOrder() throws Exception {
         try (Fixture f = Fixture.of(3)) {

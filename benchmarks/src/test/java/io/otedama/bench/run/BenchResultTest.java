@@ -23,7 +23,7 @@ class BenchResultTest {
                     .start()
                     .waitFor();
         } catch (IOException e) {
-            return -1; // there is no git
+            return -1; // Git is not installed.
         }
     }
 

@@ -56,7 +56,7 @@ class ServerProcessTest {
 
     @Test
     void aProcessThatIsGoneIsSaid() {
-        long none = 4_194_305; // above what Linux gives out
+        long none = 4_194_305; // Higher than any process ID that Linux assigns.
         assertThat(Files.exists(Path.of("/proc/" + none))).isFalse();
         assertThatThrownBy(() -> new ServerProcess(List.of(none)).cpuNs()).hasMessageContaining("process " + none);
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Published numbers are those of the files in {@code benchmarks/results}, and no others. */
+/** The published numbers must be exactly those of the files in {@code benchmarks/results}. */
 class PublishedResultsTest {
     private static final Path ROOT = root();
     private static final Path PAGE = ROOT.resolve("docs/performance.md");

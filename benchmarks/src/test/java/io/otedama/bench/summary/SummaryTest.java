@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A directory that holds some results only, changed ones. */
+/** Summarises a directory that holds only a few modified results. */
 class SummaryTest {
     private static final Path PUBLISHED = Path.of("results").toAbsolutePath();
 

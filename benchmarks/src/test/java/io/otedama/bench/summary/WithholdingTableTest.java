@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What pages say about attack detection is what {@code benchmarks/results/withholding.json} says. */
+/** The documentation's figures for attack detection must match {@code benchmarks/results/withholding.json}. */
 class WithholdingTableTest {
     private static final Path ROOT = root();
 

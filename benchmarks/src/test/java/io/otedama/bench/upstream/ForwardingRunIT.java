@@ -16,7 +16,7 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The forwarding measurement around a pool in this process. Says nothing about speed. */
+/** Runs the forwarding measurement against an in-process pool. It does not measure speed. */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class ForwardingRunIT {
     @Test
