@@ -29,7 +29,7 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runnable jar as an integrator runs it: with the jar of examples/integrator in its folder plugins. */
+/** The runnable jar as an integrator runs it, with the jar of examples/integrator in its {@code plugins} folder. */
 class IntegratorIT {
     private static final String ALICE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
     private static final String BOB = "2MzQwSSnBHWHqSAqtTVQ6v47XtaisrJa1Vc";
@@ -49,7 +49,7 @@ class IntegratorIT {
             InetSocketAddress port = new InetSocketAddress("127.0.0.1", run.awaitPort());
             assertThatThrownBy(() -> new TestMiner(chain, port, "alice.rig", "guess"))
                     .hasMessageContaining("unknown user or password");
-            addCustomer("bob", BOB); // while the pool runs
+            addCustomer("bob", BOB); // The customer is added while the pool runs.
             try (TestMiner alice = new TestMiner(chain, port, "alice.rig", "secret of alice");
                     TestMiner bob = await().pollInterval(Duration.ofSeconds(1))
                             .ignoreException(IllegalStateException.class)
@@ -77,7 +77,7 @@ class IntegratorIT {
         requireThreeQuartersForAlice(jar);
     }
 
-    /** Another command finds the scheme too. */
+    /** Verifies that another command finds the scheme too. */
     private void requireThreeQuartersForAlice(Path jar) throws Exception {
         try (PoolProcess show = PoolProcess.startJar(
                 jar, "ledger", "show", "--data", directory.resolve("data").toString())) {
@@ -88,7 +88,10 @@ class IntegratorIT {
         }
     }
 
-    /** Before the phase package, a build has the sample's classes in a folder. */
+    /**
+     * Installs the runnable jar and the plugin. Before the {@code package} phase, the sample's classes are in a
+     * directory instead of a jar.
+     */
     private Path install() throws Exception {
         Path sample = Path.of(CustomersPlugin.class
                 .getProtectionDomain()
@@ -135,7 +138,7 @@ class IntegratorIT {
                 .formatted(name, HexFormat.of().formatHex(hash), address));
     }
 
-    /** The first value of the answer; empty when there is none. */
+    /** Executes a statement and returns the first value of its result, or an empty string if there is none. */
     private String sql(String text) throws SQLException {
         try (Connection connection = DriverManager.getConnection(database());
                 Statement statement = connection.createStatement()) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The runnable jar on a Java without the JDK's tools. */
+/** The runnable jar on a Java runtime without the JDK's tools. */
 class JreIT {
     private static final List<String> JRE = List.of("--limit-modules=java.se,jdk.unsupported,jdk.management.jfr");
     private static final Path JAR = Path.of("target", "otedama-pool.jar");

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * What the container image and the Debian package hold is started as plain processes that see nothing else, with bubblewrap.
- * The profile {@code package-test} builds both and runs this.
+ * Runs the contents of the container image and the Debian package as plain processes, isolated with bubblewrap. The
+ * profile {@code package-test} builds both and runs this check.
  */
 class PackagesCheck {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
@@ -126,7 +126,7 @@ class PackagesCheck {
                                         .filter(line -> line.startsWith("stratum: listening"))
                                         .count()
                                 == 2);
-                service.destroy(); // and no other process: so does systemd
+                service.destroy(); // Only the main process is signalled, as systemd does.
                 assertThat(pool.awaitExit()).as(pool.err()).isZero();
             }
         }
@@ -141,13 +141,13 @@ class PackagesCheck {
                 "OTEDAMA_HTTP", "127.0.0.1:0");
     }
 
-    /** As a container engine does: the signal goes to the first process inside. */
+    /** Stops the pool as a container engine does: the signal goes to the first process inside. */
     private static void end(PoolProcess pool) throws Exception {
         ProcessHandle.of(pool.pid()).orElseThrow().descendants().forEach(ProcessHandle::destroy);
         assertThat(pool.awaitExit()).as(pool.err()).isZero();
     }
 
-    /** The one of the compose file, for another port. */
+    /** Returns the health check of the compose file, adapted to another port. */
     private static List<String> healthCheck(String port) throws Exception {
         Map<String, Map<String, Map<String, Map<String, List<String>>>>> compose =
                 new Yaml().load(Files.readString(Path.of("packaging", "compose.yaml")));
@@ -159,7 +159,10 @@ class PackagesCheck {
                 .toList();
     }
 
-    /** A process that may write to its data and to {@code /tmp}, with the user and the environment of the image. */
+    /**
+     * Starts a process with the image's user and environment that may write only to its data directory and
+     * {@code /tmp}.
+     */
     private PoolProcess start(List<String> command, Map<String, String> settings) {
         String[] user = image.get("User").asText().split(":");
         List<String> all = new ArrayList<>(List.of("bwrap", "--unshare-user", "--unshare-pid", "--as-pid-1"));

@@ -32,7 +32,7 @@ class PluginFolderIT {
         }
     }
 
-    /** Else a pool that was given a new version would go on with the old one, unseen. */
+    /** Otherwise a pool that was given a new version would silently keep using the old one. */
     @Test
     void anOldVersionBesideTheNewOneIsNamed() throws Exception {
         Path jar = Files.copy(Path.of("target", "otedama-pool.jar"), directory.resolve("otedama-pool.jar"));
@@ -45,7 +45,7 @@ class PluginFolderIT {
         }
     }
 
-    /** The jar has what the store needs, too. */
+    /** Also verifies that the jar contains the query store's dependencies. */
     @Test
     void aSchemeInThePluginsFolderIsFoundByTheRunnableJar() throws Exception {
         Path jar = Files.copy(Path.of("target", "otedama-pool.jar"), directory.resolve("otedama-pool.jar"));
@@ -71,7 +71,7 @@ class PluginFolderIT {
         try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
             return store.position().sequence() > 0;
         } catch (StoreException e) {
-            return false; // not made yet
+            return false; // The store has not been created yet.
         }
     }
 

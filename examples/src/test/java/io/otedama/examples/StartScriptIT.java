@@ -68,7 +68,7 @@ class StartScriptIT {
         }
     }
 
-    /** The options file makes Java skip unknown options, which would hide a misspelt one of its own. */
+    /** The options file makes Java ignore unknown options, which would hide a misspelt option in the file itself. */
     @Test
     void javaKnowsEveryLongEstablishedOptionOfTheFile() throws Exception {
         List<String> command = new ArrayList<>(List.of(PoolProcess.JAVA));

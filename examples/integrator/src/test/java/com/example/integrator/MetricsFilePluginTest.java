@@ -25,7 +25,7 @@ class MetricsFilePluginTest extends MetricsPluginContract {
         return Map.of("file", directory.resolve("pool.metrics").toString());
     }
 
-    /** Whose file is read back. */
+    /** Returns the sink whose file is read back. */
     MetricsFile written() {
         return (MetricsFile) part();
     }

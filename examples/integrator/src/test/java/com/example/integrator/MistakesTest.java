@@ -26,9 +26,9 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** The contracts find mistakes that are put into these plug-ins on purpose. */
+/** The contracts detect mistakes that are deliberately put into these plugins. */
 class MistakesTest {
-    /** Names of the tests of a class that fail. */
+    /** Runs a test class and returns the names of its failing tests. */
     static List<String> failures(Class<?> test) {
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         LauncherFactory.create()
@@ -80,7 +80,7 @@ class MistakesTest {
 
         private MinerAuthenticator careless(MinerAuthenticator right) {
             return (user, password) -> {
-                LockSupport.parkNanos(1); // as if it asked the database
+                LockSupport.parkNanos(1); // Simulates a database query.
                 Admission answer = right.admit(user, password.isEmpty() ? password(user) : password);
                 return answer instanceof Admission.Admitted admitted
                         ? Admission.admitted(Owner.of(admitted.owner().account()))

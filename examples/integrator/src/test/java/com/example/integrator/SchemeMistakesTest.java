@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The contract finds the mistakes that authors make with time. A {@code SlidingWindow} leaves no room for them, so these books have none. */
+/**
+ * The contract detects the mistakes that scheme authors make with time. A {@code SlidingWindow} rules them out, so
+ * these {@code PayoutBook}s do not use one.
+ */
 class SchemeMistakesTest {
     private static final String CLOCK = "nowIsTheTimeOfTheLastShareAndNoClockIsRead";
     private static final String STEP_BACK = "aClockThatStepsBackBreaksNothing";
@@ -28,8 +31,8 @@ class SchemeMistakesTest {
 
     private static List<String> found(Class<? extends Proof> test) {
         List<String> failed = new ArrayList<>(failures(test));
-        failed.remove("itIsFoundByItsName"); // these are in no services file
-        failed.remove("onShareAllocatesNothingInSteadyState"); // they use BigInteger to stay short
+        failed.remove("itIsFoundByItsName"); // These schemes are not listed in a services file.
+        failed.remove("onShareAllocatesNothingInSteadyState"); // They use BigInteger for brevity.
         return failed;
     }
 
@@ -65,7 +68,7 @@ class SchemeMistakesTest {
         assertThat(found(WaitsForTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
     }
 
-    /** Rounds in which a share counts the more, the longer the pool has waited for it. */
+    /** A round-based scheme that weights each share by the time since the previous share. */
     private static class Book implements PayoutBook {
         final WorkSums round = new WorkSums();
         long lastMillis;
@@ -134,7 +137,7 @@ class SchemeMistakesTest {
         }
     }
 
-    /** Only in years would the answers differ. */
+    /** The results would differ only after years. */
     static class ReadsAClock extends Proof {
         @Override
         PayoutBook book() {

@@ -26,7 +26,7 @@ record Certificate(Path directory) {
         return directory.resolve("privkey.pem");
     }
 
-    /** Makes the start script on that host trust it. */
+    /** Makes the start script on that host trust this certificate. */
     void trustOn(Host host) {
         host.run("keytool -importcert -noprompt -keystore trust.p12 -storepass changeit -file '" + chain() + "'");
         host.export("JAVA_OPTS", "-Djavax.net.ssl.trustStore=trust.p12 -Djavax.net.ssl.trustStorePassword=changeit");

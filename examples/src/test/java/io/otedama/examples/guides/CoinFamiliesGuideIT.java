@@ -33,7 +33,7 @@ class CoinFamiliesGuideIT extends GuideRunner {
             PrintWriter out = new PrintWriter(socket.getOutputStream(), true, US_ASCII);
             out.println("login toyalice.rig");
             String job = in.readLine().split(" ", -1)[1];
-            out.println("share " + job + " 0"); // at difficulty 1, every nonce is a block
+            out.println("share " + job + " 0"); // At difficulty 1, every nonce is a block.
 
             assertThat(in.lines().filter(line -> !line.startsWith("work")).findFirst())
                     .contains("accepted");

@@ -79,7 +79,7 @@ record Command(String script, Process shell, Path log) {
         awaitSuccess();
     }
 
-    /** Ends the script and all that it has started, as {@code kill -9} does. */
+    /** Kills the script and all its descendants, as {@code kill -9} does. */
     void kill() {
         List<ProcessHandle> descendants = shell.descendants().toList();
         kill(shell.toHandle());

@@ -24,7 +24,10 @@ record Daemon(Host host, String coin) {
         return new Daemon(host, "bitcoin").start(configuration, "rpcport=8332\nlisten=0\nconnect=0\n");
     }
 
-    /** It serves block templates only once it has a peer and a recent block. */
+    /**
+     * Starts {@code litecoind} with a peer, because it serves block templates only once it has a peer and a recent
+     * block.
+     */
     static Daemon litecoindWithPeer(Host host, String configuration, Host peer) throws IOException {
         Host.require("litecoind", "litecoin-cli");
         Daemon daemon = new Daemon(host, "litecoin")

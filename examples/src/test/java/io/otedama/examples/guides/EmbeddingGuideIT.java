@@ -38,7 +38,10 @@ class EmbeddingGuideIT extends GuideRunner {
         assertThat(pool.awaitPayment(adminKey, node, MINER)).isPositive();
     }
 
-    /** Resolving them would need an installation into the user's repository; {@code QuickstartCheck} builds with both. */
+    /**
+     * Checks only the text, because resolving the dependencies would require installing them in the user's repository.
+     * {@code QuickstartCheck} builds with both.
+     */
     private void assertDependenciesAreThoseOfThisBuild() {
         String version = Page.pomValue("version");
         assertThat(mavenDependency.text())

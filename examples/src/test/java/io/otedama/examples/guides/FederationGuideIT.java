@@ -60,7 +60,7 @@ class FederationGuideIT extends GuideRunner {
         return host.run(printKey.text()).awaitOutput("^\\p{XDigit}{64}$");
     }
 
-    /** The guide's settings as another operator writes them. */
+    /** Returns the guide's settings as another operator would write them. */
     private String peersWith(String first, String second) {
         return peers.text().replace("KEY_OF_B@pool-b.example:3340", first).replace("KEY_OF_C", second);
     }

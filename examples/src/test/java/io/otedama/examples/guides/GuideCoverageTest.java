@@ -84,7 +84,7 @@ class GuideCoverageTest {
                 .toList();
     }
 
-    /** {@code docs/first-payout.md} is followed by {@code FirstPayoutGuideIT}. */
+    /** Returns the name of a guide's test, such as {@code FirstPayoutGuideIT} for {@code docs/first-payout.md}. */
     private static String testName(String guide) {
         String file = Path.of(guide).getFileName().toString().toLowerCase(Locale.ROOT);
         return Pattern.compile("(?:^|-)(\\w)")

@@ -238,7 +238,10 @@ final class Host {
         }
     }
 
-    /** A daemon has its PID file on its command line, unlike a process that has inherited the ID of a crashed one. */
+    /**
+     * Returns the daemon of a PID file. A daemon has that file on its command line, unlike a process that has reused
+     * the ID of a crashed one.
+     */
     private static Stream<ProcessHandle> daemonOf(Path pidFile) {
         try {
             return Files.readString(pidFile)
@@ -247,7 +250,7 @@ final class Host {
                     .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
                     .filter(process -> process.info().commandLine().orElse("").contains(pidFile.toString()));
         } catch (IOException e) {
-            return Stream.empty(); // a daemon that is stopping deletes its file
+            return Stream.empty(); // A daemon that is stopping deletes its PID file.
         }
     }
 

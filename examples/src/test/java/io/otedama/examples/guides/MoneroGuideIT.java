@@ -79,7 +79,7 @@ class MoneroGuideIT extends GuideRunner {
                 "{\"amount_of_blocks\":%d,\"wallet_address\":\"%s\"}".formatted(blocks, address));
     }
 
-    /** Proves with the transaction's key what it has paid to an address. */
+    /** Returns the amount that a transaction paid to an address, as proven by the transaction's key. */
     private long received(String txid, String address) throws IOException {
         String key = call(WALLET, "get_tx_key", "{\"txid\":\"" + txid + "\"}")
                 .path("tx_key")

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Marks a guide that only the profiles {@code guides-test} and {@code long-runs} follow. */
+/** Marks a guide test that runs only in the profiles {@code guides-test} and {@code long-runs}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")

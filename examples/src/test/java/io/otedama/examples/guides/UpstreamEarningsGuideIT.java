@@ -33,7 +33,7 @@ class UpstreamEarningsGuideIT extends GuideRunner {
         RunningPool pool = farm.startPool(Host.OTEDAMA + " run");
         String adminKey = pool.adminKey();
         pool.mineBlock(node, MINER);
-        // Far below the share's expected value, so that it matches no day even if one has just ended.
+        // The amount is far below the share's expected value, so that it matches no day even if one has just ended.
         farm.fillIn("TXID", node.cli("-rpcwallet=upstream sendtoaddress " + paysTo + " 5"));
         node.generate(6);
         await().pollInterval(Duration.ofSeconds(1)).until(() -> {

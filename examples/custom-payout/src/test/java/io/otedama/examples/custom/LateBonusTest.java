@@ -23,7 +23,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The engine takes the round of a late block out of the next one's, also where weights go by the finder and name no first share. */
+/**
+ * The engine excludes the round of a late-reported block from the next block's round, even if the weights depend on the
+ * finder and name no first share.
+ */
 class LateBonusTest {
     private static final Hash256 LATE = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
     private static final Hash256 NEXT = Hash256.ofDisplay("22".repeat(Hash256.BYTES));

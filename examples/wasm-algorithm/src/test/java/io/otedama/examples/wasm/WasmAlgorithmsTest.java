@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The example, and modules that a pool must not run; those are written out, byte by byte. */
+/** Tests the example module, and modules that a pool must reject, which are written out byte by byte. */
 class WasmAlgorithmsTest {
-    /** One function of two numbers, which does nothing. */
+    /** A module with one function of two integer parameters that does nothing. */
     private static final String IDLE = module("", "00", "02000b");
 
     private static final String ENDLESS = module("", "00", "0700" + "03400c000b" + "0b");
@@ -30,7 +30,7 @@ class WasmAlgorithmsTest {
     @TempDir
     Path folder;
 
-    /** Type, imports, function, memory, exports, code. */
+    /** Assembles a module from its sections: type, imports, function, memory, exports and code. */
     private static String module(String imports, String function, String body) {
         String code = "01" + body;
         return "0061736d01000000" + "0106" + "0160027f7f00" + imports + "03020100" + "0503010001"
@@ -109,7 +109,7 @@ class WasmAlgorithmsTest {
         assertThatThrownBy(algorithm::newHasher).hasMessageContaining("Write a header and its hash on each line");
     }
 
-    /** It does nothing, so the hash is what the memory has there: zeros. */
+    /** The module does nothing, so the hash is the initial content of its memory: zeros. */
     @Test
     void theTextMaySayHowDifficultyCounts() throws IOException {
         ProofOfWork algorithm = algorithm(IDLE, "multiplier: 256\n" + "00".repeat(80) + " " + "00".repeat(32) + "\n");
