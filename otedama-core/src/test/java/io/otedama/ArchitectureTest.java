@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may see whom inside the core, and what its rules must never do. */
+/** Enforces the package layering of the core, and keeps its domain logic deterministic and free of I/O. */
 class ArchitectureTest {
     private static final String ROOT = "io.otedama";
 
@@ -50,7 +50,7 @@ class ArchitectureTest {
     /** The only top-level types of {@code io.otedama} that are not public: logic that its public records share. */
     private static final Set<Class<?>> VALUE_LOGIC = Set.of(RequestChecks.class, WorkerSnapshots.class);
 
-    /** Each package sees its own classes and lower ranks only. A new package enters here first. */
+    /** A package may depend only on itself and on packages of lower rank. Add every new package here. */
     private static final List<Set<String>> RANKS = List.of(
             Set.of("annotation"),
             Set.of("error"),
@@ -69,14 +69,14 @@ class ArchitectureTest {
             Set.of("engine", "offline"),
             Set.of(FACADES));
 
-    /** The rules: time and randomness come in as parameters, the world stays outside. */
+    /** The domain logic packages: they receive time and randomness as parameters, and do no I/O. */
     private static final Set<String> RULES = Set.of("chain", "pow", "share", "ledger", "payout", "accounting");
 
-    /** Money, targets and credited work pass through these: no floating point. */
+    /** Packages that handle money, targets and credited work, and so must not use floating point. */
     private static final Set<String> EXACT = Set.of(
             "chain", "pow", "spi", "job", "ledger", "share", "block", "payout", "accounting", "merged", "payment");
 
-    /** Classes that make a queue without a capacity, each with the reason why it stays short. */
+    /** Classes that create an unbounded queue, each with the reason why it stays short. */
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
             "io.otedama.internal.Threads",
             "its timer holds one task for each call that is in progress",

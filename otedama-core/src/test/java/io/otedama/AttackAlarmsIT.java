@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** From counts to alarms, in a pool. */
+/** Tests that a running pool turns suspicious activity into alarms. */
 class AttackAlarmsIT {
     private static final Difficulty EASY = Difficulty.of("0.000001");
     private static final DetectionConfig OFTEN = DetectionConfig.DEFAULT.withSampleMs(5);

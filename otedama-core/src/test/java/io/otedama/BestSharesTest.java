@@ -27,7 +27,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Each new best share of a worker is a record of the journal, and no other share is. */
+/** A best-share record is journaled for each new best share of a worker, and for no other share. */
 class BestSharesTest {
     private static final int HARD_BITS = 0x1d00ffff;
 
@@ -59,7 +59,7 @@ class BestSharesTest {
         pool.close();
     }
 
-    /** The worst first. */
+    /** Returns shares in ascending order of difficulty. */
     private List<Share> shares(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> miner.solve(job, ++extranonce, Target.MAX, null))

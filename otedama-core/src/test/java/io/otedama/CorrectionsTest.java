@@ -58,14 +58,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an operator may move, in the books of a running pool and in the journal of a stopped one. */
+/** Tests operator balance corrections, both in the ledger of a running pool and in the journal of a stopped one. */
 @Timeout(60)
 class CorrectionsTest {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    /** A miner from a time when everybody was let in. */
+    /** An account from a time when any user name could log in. */
     private static final String OLD = "old.farm";
 
     private static final String RESERVE = "pool:reserve";
@@ -75,7 +75,7 @@ class CorrectionsTest {
     private final FaultyJournal journal = new FaultyJournal();
     private final ByteBuffer bytes = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);
 
-    /** The reserve, Alice and the old miner are owed the same. */
+    /** Credits the same amount to the reserve, Alice and the legacy account. */
     @BeforeEach
     void fund() {
         append(new BootRecord().encode(bytes, 0, 1, CHAIN.genesis(), "rig"));
@@ -270,7 +270,7 @@ class CorrectionsTest {
         }
     }
 
-    /** Something else took the money between the look at the balances and the record. */
+    /** Something else spent the balance between the balance check and the journal write. */
     @Test
     void aCorrectionThatComesTooLateMovesNothingAndStopsNobody() {
         try (SharePipeline ring = ring()) {
@@ -283,7 +283,7 @@ class CorrectionsTest {
         assertThat(payable(BOB)).isEqualTo(FUNDS);
     }
 
-    /** What the books pass over, the copy for queries passes over. */
+    /** The query store skips the records that the ledger skips. */
     @Test
     void aPaymentThatTheBooksRefuseIsNoRowOfTheStore() {
         Hash256 txid = CHAIN.genesis();
@@ -319,7 +319,7 @@ class CorrectionsTest {
         return ring;
     }
 
-    /** They are credited with the next block of the chain. */
+    /** Share earnings are credited with the chain's next block. */
     @Test
     void whatSharesHaveEarnedStaysInTheReserve() {
         int bits = NetworkBits.ofWork(1_000);

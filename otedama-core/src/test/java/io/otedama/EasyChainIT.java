@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A miner far stronger than its chain, as on every first try with a test network: each hash that it sends is a block. */
+/** Tests a miner far stronger than its chain, as is usual on a test network: every hash that it submits is a block. */
 class EasyChainIT {
     private static final int HEIGHTS = 150;
 

@@ -27,11 +27,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** On a chain whose difficulty changes at each block every job is the first one of its difficulty. */
+/** On a chain whose difficulty changes at every block, each job is the first job at its difficulty. */
 class FirstJobTest {
     private static final String OLD = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String NEW = "2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA";
-    private static final int HARD = 0x1f00ffff; // four times the work of the other
+    private static final int HARD = 0x1f00ffff; // Four times the work of EASY.
     private static final int EASY = 0x1f03fffc;
     private static final int CHANGES = 6;
     private static final int MAX_LATE = 20;
@@ -82,7 +82,7 @@ class FirstJobTest {
                         .isEqualTo(ShareVerdict.ACCEPTED);
                 int blocks = change + 1;
                 await().until(() -> node.submitted.size() == blocks);
-                // at once: the pool looks each second first, and then rarely
+                // Do this at once: the pool polls every second at first, and rarely after that.
                 node.submittedHashes().forEach(hash -> node.place(hash, BlockPosition.inChain(200)));
             }
             await().until(() -> pool.snapshot().blocks().stream().allMatch(block -> block.status() == Status.MATURE));
@@ -93,7 +93,7 @@ class FirstJobTest {
         assertThat(ledger.balance("pool:fee").orElseThrow().payable()).isEqualTo(CHANGES * 50_000_000L);
     }
 
-    /** Work of a quarter of the greater window, and all of the smaller one. */
+    /** Submits a share worth a quarter of the larger window, and all of the smaller one. */
     private void share(FakeMiner miner) throws Exception {
         MiningJob job = frontEnd.ingress().currentJob();
         miner.session.assign(job);
@@ -105,7 +105,10 @@ class FirstJobTest {
         return Hex.encode(Address.parse(address, Network.BITCOIN_REGTEST).script());
     }
 
-    /** When the books take half a second to answer, a job pays the pool alone: then the next block's counts, which is as new. */
+    /**
+     * Returns the first job of a new block. If the ledger takes half a second to respond, the job pays only the pool;
+     * the next block's first job is then used instead.
+     */
     private JobVariant firstJob() {
         JobVariant made = nextJob();
         for (int late = 0; late < MAX_LATE && made.splitId() == CoinbaseSplitSource.POOL_SPLIT; late++) {

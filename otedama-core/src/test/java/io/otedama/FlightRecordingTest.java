@@ -22,7 +22,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a flight recording sees of a pool when it asks, and that it sees nothing when it does not. */
+/** A JFR recording captures the pool's events only when they are enabled. */
 class FlightRecordingTest {
     private static final int SHARES = 8;
 
@@ -32,7 +32,10 @@ class FlightRecordingTest {
     private final FakeNode node = new FakeNode(FakeNode.EASY_BITS);
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
 
-    /** All shares are blocks: a network target is met by every second hash only. */
+    /**
+     * Mines shares that are all blocks. They must be solved for it, because only every second hash meets the network
+     * target.
+     */
     private void mine() throws InterruptedException {
         try (Pool pool = PlainPool.builder(node, frontEnd).build()) {
             pool.start();
@@ -107,7 +110,7 @@ class FlightRecordingTest {
             FakeMiner antminer = new FakeMiner(frontEnd, "alice", "x");
             FakeMiner unknown = new FakeMiner(frontEnd, "bob", "x");
             antminer.session.identify("bmminer/2.0");
-            antminer.session.identify("nicehash/1.0"); // the first word counts
+            antminer.session.identify("nicehash/1.0"); // Only the first identification counts.
             var miners = frontEnd.clients();
             assertThat(miners.open(ClientClass.ANTMINER)).isEqualTo(1);
             assertThat(miners.open(ClientClass.STANDARD)).isEqualTo(1);

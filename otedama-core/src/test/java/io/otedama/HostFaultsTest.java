@@ -21,7 +21,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 
-/** A part of the host's that throws where it must not is told of, and costs no more than what it does. */
+/**
+ * If a component supplied by the embedding application throws unexpectedly, the error is reported and only that
+ * component's function is lost.
+ */
 class HostFaultsTest {
     private final FakeNode node = new FakeNode(FakeNode.EASY_BITS);
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -31,7 +34,7 @@ class HostFaultsTest {
         return PlainPool.builder(node, frontEnd).errorHandler((where, error, fatal) -> errors.add(where));
     }
 
-    /** Its registry is closed already. */
+    /** A metrics sink whose registry is already closed. */
     private static final class ClosedMetrics implements MetricsSink {
         @Override
         public Counter counter(String name, String description) {
@@ -89,7 +92,7 @@ class HostFaultsTest {
         };
         Pool pool = builder().ledgerStore(away).build();
         pool.start();
-        pool.close(); // tries to take one
+        pool.close(); // Closing attempts a snapshot.
         assertThat(pool.health().toString())
                 .contains("the next one failed: the ledger store failed", "connection pool shut down");
         assertThat(errors).isEmpty();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A block that is told late is shared as it would have been when it was found. */
+/** A block that is reported late is distributed as it would have been when it was found. */
 class LateBlockTest extends TwoMachines {
     @ParameterizedTest
     @ValueSource(strings = {"prop", "pplns:fee=1000", "pps:reserve=900000000000", "solo:direct=no"})
@@ -61,7 +61,7 @@ class LateBlockTest extends TwoMachines {
         shares(CAROL, 2);
         if (!isNextFoundBefore) {
             tell(late);
-            start("b", "prop"); // from a snapshot
+            start("b", "prop"); // This start restores a snapshot.
         }
         Hash256 next = block(CAROL);
         judge(next, Status.IN_CHAIN);
@@ -146,7 +146,7 @@ class LateBlockTest extends TwoMachines {
         mature(late.block().hash());
         assertThat(books().blocks()).extracting(BlockBook.Entry::foundMillis).containsExactly(found);
         start("b", "prop");
-        start("b", "prop"); // from a snapshot
+        start("b", "prop"); // This start restores a snapshot.
         assertThat(pool.snapshot().blocks())
                 .extracting(BlockBook.Entry::status, BlockBook.Entry::foundMillis)
                 .containsExactly(tuple(Status.MATURE, found));
@@ -159,7 +159,7 @@ class LateBlockTest extends TwoMachines {
         start("b", "prop");
         shares(CAROL, 2);
 
-        tellUntil(late, written); // of WEIGHING and BLOCK
+        tellUntil(late, written); // The records are WEIGHING and BLOCK.
         start("b", "prop");
         Hash256 next = block(CAROL);
         judge(next, Status.IN_CHAIN);
@@ -178,7 +178,7 @@ class LateBlockTest extends TwoMachines {
         start("b", "pplns");
         shares(CAROL, 2);
 
-        tellUntil(late, written); // of SPLIT, WEIGHING and BLOCK
+        tellUntil(late, written); // The records are SPLIT, WEIGHING and BLOCK.
         start("b", "pplns");
         tell(late);
         mature(late.block().hash());
@@ -188,7 +188,10 @@ class LateBlockTest extends TwoMachines {
         assertThat(owed(books, ALICE, CAROL, "pool:fee", UNSHARED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
     }
 
-    /** The journal takes so many records, and no more. Nobody hears that it has the block: they would delete its claim. */
+    /**
+     * Reports the block while the journal accepts only the given number of records. No caller may see success, because
+     * it would then delete the block's claim.
+     */
     private void tellUntil(BlockClaim late, int records) {
         assertThat(pool.snapshot().blocks()).as("the ring is empty").isEmpty();
         long last = journal.appends() + records;
@@ -210,7 +213,7 @@ class LateBlockTest extends TwoMachines {
         tellUntil(late, 1);
 
         journal.failAppend = n -> false;
-        nextJob(); // what waits goes before it
+        nextJob(); // Pending records are written before the job.
 
         until(() -> pool.coins()
                 .get(0)
@@ -221,7 +224,7 @@ class LateBlockTest extends TwoMachines {
         assertThat(owed(books(), ALICE, BOB)).containsExactly(BLOCK / 4 * 3, BLOCK / 4);
     }
 
-    /** Bob's name never reached the journal, and Carol has his number now. */
+    /** Bob's name never reached the journal, and Carol now has his ID. */
     @Test
     void itsFinderIsKnownByName() throws Exception {
         start("a", "solo:fee=100");
@@ -329,7 +332,7 @@ class LateBlockTest extends TwoMachines {
         assertThat(audit().late()).extracting(LateBlock::fault).containsExactly(Fault.SPLIT_FORGOTTEN);
     }
 
-    /** As after a power loss that took records which counted as durable. */
+    /** Simulates a power loss that destroyed records that were considered durable. */
     @Test
     void aNumberThatWasGivenOutAgainIsNotItsMoment() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one start after another knows of coins that are mined along. */
+/** Tests the state of merge-mined coins across restarts. */
 @SuppressWarnings("removal")
 class MergedStartTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
@@ -62,7 +62,9 @@ class MergedStartTest {
                 .build();
     }
 
-    /** As a pool leaves it that dies before its journal has the block, or before it has cleaned up. */
+    /**
+     * Writes the proof file that a pool leaves behind if it crashes before journaling the block, or before cleaning up.
+     */
     private void leaveProof(Hash256 block) throws Exception {
         TrackedBlock found = new TrackedBlock(block, 7, 3, 40, 5_000, 0);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -81,7 +83,7 @@ class MergedStartTest {
             leaveProof(block);
             try (Pool pool = pool(NAMECOIN, 1)) {
                 pool.start();
-                // a start does not wait until the books have it
+                // Startup does not wait until the block is in the ledger.
                 await().untilAsserted(() -> assertThat(pool.merged().get(0).blocks())
                         .extracting(BlockBook.Entry::hash, BlockBook.Entry::status, BlockBook.Entry::coinbaseValue)
                         .containsExactly(tuple(block, Status.FOUND, 5_000L)));
@@ -141,7 +143,7 @@ class MergedStartTest {
         assertThat(told).containsExactly(1L, 2L);
     }
 
-    /** Also when no snapshot has its books yet. */
+    /** This must hold even if no snapshot contains the coin's ledger yet. */
     @ParameterizedTest
     @ValueSource(longs = {0, 150_000_000})
     void whatIsOwedOfACoinThatWasTakenOutIsSaidAtOnce(long owed) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What people are told of a coin that is mined along while something is wrong with it. */
+/** Tests the status reported for a merge-mined coin that has a problem. */
 class MergedStatusTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final Target EASY = ShareTarget.of(Difficulty.MIN, 1).target();

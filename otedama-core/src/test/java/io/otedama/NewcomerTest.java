@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A worker whose connection ends before its first share is in the journal is still the same worker afterwards. */
+/** A worker that disconnects before its first share is journaled keeps its identity. */
 class NewcomerTest {
     private static final Difficulty EASY = Difficulty.of("0.000001");
     private static final ShareTarget SHARE = ShareTarget.of(EASY, 1);
@@ -94,7 +94,7 @@ class NewcomerTest {
         return count;
     }
 
-    /** Takes nothing about workers and shares before it is told to. */
+    /** A journal that blocks on worker records, and so on shares, until the test releases it. */
     private static final class GatedJournal implements ShareJournal {
         private final CountDownLatch shares = new CountDownLatch(1);
         private final ShareJournal memory = new InMemoryJournal(2);

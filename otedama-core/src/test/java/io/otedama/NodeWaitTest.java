@@ -15,7 +15,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** After a power failure a daemon replays blocks for longer than any time-out, and says so all the while. */
+/**
+ * After a power failure a daemon may replay blocks for longer than any timeout, and reports throughout that it is
+ * starting.
+ */
 class NodeWaitTest {
     private static final int TIMES = 3;
 

@@ -22,20 +22,20 @@ import java.nio.ByteOrder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands for a stopped pool read what its newest snapshot does not know, and hardly more. */
+/** Offline commands read the journal from the newest snapshot onwards, and little else. */
 class OfflineBeginTest {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String RESERVE = "pool:reserve";
 
-    /** Where payments look for the newest job. */
+    /** The number of trailing records that payments scan for the newest job. */
     private static final int LAST_RECORDS = 1_000;
 
     private final FaultyJournal journal = new FaultyJournal();
     private final InMemoryLedgerStore snapshots = new InMemoryLedgerStore();
     private final ByteBuffer bytes = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);
 
-    /** Before and after the snapshot the same is owed to both. */
+    /** Credits both accounts the same amount before and after the snapshot. */
     @BeforeEach
     void fund() {
         for (int start = 0; start <= LAST_RECORDS; start++) {

@@ -32,7 +32,7 @@ final class OutcomeRig implements AutoCloseable {
     /** One hash in 16 is a share. */
     static final Difficulty SHARE = Difficulty.powerOfTwoFor(Target.ofCompact(0x200fffff), 1);
 
-    /** 16 times as much. */
+    /** 16 times the difficulty of {@link #SHARE}. */
     static final Difficulty HARDER = Difficulty.powerOfTwoFor(Target.ofCompact(0x2000ffff), 1);
 
     /** A block takes about 16 million hashes, so that a few shares are worth something. */
@@ -100,7 +100,7 @@ final class OutcomeRig implements AutoCloseable {
     }
 
     /** Submits a share, and waits until the last pipeline stage has counted it. */
-    @SuppressWarnings("ThreadPriorityCheck") // the stage runs within microseconds
+    @SuppressWarnings("ThreadPriorityCheck") // The stage runs within microseconds.
     ShareVerdict submit(FakeMiner miner, ShareSubmission share) {
         WorkerStatistics statistics = miner.worker.statistics();
         long counted = statistics.acceptedShares() + statistics.rejectedShares();
@@ -115,7 +115,7 @@ final class OutcomeRig implements AutoCloseable {
         }
     }
 
-    /** Runs the action and then lets a minute pass, so many times. */
+    /** Repeats {@code count} times: runs the action, then advances the clock by a minute. */
     void minutes(int count, Runnable action) {
         for (int i = 0; i < count; i++) {
             action.run();
@@ -123,7 +123,7 @@ final class OutcomeRig implements AutoCloseable {
         }
     }
 
-    /** Lets time pass, and then evaluates the checks once. */
+    /** Advances the clock, and then evaluates the checks once. */
     void pass(Duration time) {
         clock.advance(time);
         pool.evaluateOutcomes();
@@ -148,7 +148,7 @@ final class OutcomeRig implements AutoCloseable {
         assertThat(outcomes().status()).as("%s", outcomes()).isEqualTo(Status.UP);
     }
 
-    /** Asserts that the check fails for this cause, and that exactly these accounts are told. */
+    /** Asserts that the check fails with this cause, and that exactly these accounts have an issue. */
     void assertFails(String check, String cause, String... accounts) {
         assertThat(check(check).status()).as("%s", outcomes()).isEqualTo(Status.DEGRADED);
         assertThat(check(check).cause()).contains(cause);

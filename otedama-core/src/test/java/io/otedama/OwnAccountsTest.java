@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a host's authenticator may answer. */
+/** Tests the restrictions on what an application's authenticator may admit. */
 class OwnAccountsTest {
     private final MinerAuthenticator names = new OwnAccounts(MinerAuthenticator.everybody());
 

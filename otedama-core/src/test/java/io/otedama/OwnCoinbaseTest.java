@@ -26,7 +26,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Coinbase-direct payment through the whole engine: what a miner was sent is what his shares and blocks are judged by. */
+/**
+ * Tests direct coinbase payouts through the whole engine: a miner's shares and blocks are validated against the
+ * coinbase that it was sent.
+ */
 class OwnCoinbaseTest {
     private static final String MINER = "2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA";
     private static final String MINER_SCRIPT = "a91436e9f191e0b75036a77f65e2eaa4752443233fbe87";
@@ -62,7 +65,7 @@ class OwnCoinbaseTest {
         return frontEnd.ingress().currentJob();
     }
 
-    /** Takes 1 % in some outputs. */
+    /** Takes a 1% fee, divided among the given number of outputs. */
     private record Fee(int outputs, boolean perOwner) implements CoinbaseSplitSource {
         @Override
         public CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes) {
@@ -106,8 +109,8 @@ class OwnCoinbaseTest {
                 .distinct()
                 .count());
         for (String agent : List.of("NerdMinerV2/1", "Antminer S19/1", "Antminer S21/1", "whatsminer/v1", "other")) {
-            FakeMiner miner = miner(MINER + "." + agent.substring(0, 5), agent); // a worker keeps its difficulty
-            ShareTarget target = miner.session.currentTarget(); // the firmware may want a harder one
+            FakeMiner miner = miner(MINER + "." + agent.substring(0, 5), agent); // A worker keeps its difficulty.
+            ShareTarget target = miner.session.currentTarget(); // The firmware may require a harder target.
             assertThat(miner.submit(miner.solve(job(), 1, target.target(), null)))
                     .as(agent)
                     .isEqualTo(ShareVerdict.ACCEPTED);

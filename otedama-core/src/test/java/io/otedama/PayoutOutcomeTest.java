@@ -81,7 +81,8 @@ class PayoutOutcomeTest {
         rig.mine(rig.miner(ALICE), 50);
         rig.start(builder -> builder);
         rig.minutes(1, () -> {});
-        if (scheme.equals("pplns")) { // its window is far from full, so the work is worth less than a payout
+        // The PPLNS window is far from full, so the work is worth less than the minimum payout.
+        if (scheme.equals("pplns")) {
             rig.assertPasses();
         } else {
             rig.assertFails("payability", "no payout scheme", ALICE);
@@ -163,7 +164,7 @@ class PayoutOutcomeTest {
         rig.assertFails("payability", "cannot sign", ALICE);
     }
 
-    /** {@code monero-wallet-rpc} responds to nothing while it scans the chain. */
+    /** {@code monero-wallet-rpc} does not respond while it scans the chain. */
     @Test
     void aWalletThatRespondsLateDelaysNoStartAndIsStillChecked() {
         CompletableFuture<Void> scanned = new CompletableFuture<>();
@@ -243,7 +244,7 @@ class PayoutOutcomeTest {
         CountDownLatch wedged = new CountDownLatch(1);
         wallet.before = call -> {
             wedged.countDown();
-            Threads.sleep(Long.MAX_VALUE); // until the pool interrupts it
+            Threads.sleep(Long.MAX_VALUE); // Sleeps until the pool interrupts the thread.
             throw FakeWallet.unreachable(call);
         };
         rig.start(paying(HOURLY));
@@ -268,7 +269,7 @@ class PayoutOutcomeTest {
             rig.assertPasses();
             rig.owe(ALICE, DUE);
             rig.clock.advance(Duration.ofMinutes(50));
-            rig.owe(BOB, 1); // due only after the last of these
+            rig.owe(BOB, 1); // The balance becomes due only after the last of these credits.
             rig.start(settings);
             long started = rig.journal.durableSequence();
             OutcomeRig.awaitThat(() -> !hasStore || store.position().sequence() >= started);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What cannot work is said before anything runs, and leaves nothing running. */
+/** An invalid configuration is reported before anything runs, and leaves nothing running. */
 class PoolConfigurationTest {
     private static final String REGTEST = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String MAINNET = "bc1qvyq0cc6rahyvsazfdje0twl7ez82ndmuac2lhv";
@@ -259,7 +259,7 @@ class PoolConfigurationTest {
         assertThatThrownBy(pool::snapshot).isInstanceOf(IllegalStateException.class);
     }
 
-    /** Something that can only be closed. */
+    /** Returns a stub that supports only {@code close()}, and records that call. */
     private static <T> T part(Class<T> port, List<Class<?>> closed) {
         return port.cast(Proxy.newProxyInstance(
                 port.getClassLoader(), new Class<?>[] {port, AutoCloseable.class}, (proxy, method, arguments) -> {

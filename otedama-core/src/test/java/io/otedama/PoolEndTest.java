@@ -30,7 +30,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** However the host ends the pool, and whatever its parts do then, everything is finished and closed. */
+/**
+ * Shutdown completes and closes everything, however the application stops the pool and whatever its components do
+ * meanwhile.
+ */
 class PoolEndTest {
     private final FakeNode node = new FakeNode(FakeNode.EASY_BITS);
     private final FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -39,7 +42,9 @@ class PoolEndTest {
         return PlainPool.builder(by, to);
     }
 
-    /** The same part but for one method, which gets its arguments. */
+    /**
+     * Returns a proxy that delegates to the component, except for one method, whose arguments go to the replacement.
+     */
     private static <T> T but(Class<T> type, T part, String name, Function<Object[], Object> instead) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
@@ -66,7 +71,7 @@ class PoolEndTest {
         exit.get(60, TimeUnit.SECONDS);
     }
 
-    /** Else miners stay on old work for ever, and health is up. */
+    /** Otherwise miners would stay on old work forever while health reports UP. */
     @Test
     void aPoolWhoseHeapIsTooSmallEnds() {
         Pool pool = builder(node, frontEnd)
@@ -101,7 +106,7 @@ class PoolEndTest {
 
     @Test
     void anInterruptedThreadLetsABlockOnItsWayReachTheNode() throws Exception {
-        CountDownLatch tries = new CountDownLatch(4); // the fifth comes 400 ms later
+        CountDownLatch tries = new CountDownLatch(4); // The fifth attempt comes 400 ms later.
         BlockSubmitter counted = but(BlockSubmitter.class, node, "submit", block -> {
             tries.countDown();
             return node.submit((byte[]) block[0], (Hash256) block[1]);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole engine without sockets: what a front end and a node see of it. */
+/** Tests the whole engine without sockets, as a front end and a node see it. */
 class PoolEngineIT {
     private static final Difficulty EASY = Difficulty.of("0.000001");
     private static final ShareTarget SHARE = ShareTarget.of(EASY, 1);
@@ -85,14 +85,15 @@ class PoolEngineIT {
         FakeMiner miner = miner("bob");
         MiningJob first = currentJob();
         miner.session.authorize("bob2", "d=0.000002");
-        node.push(node.template(2, first.previousBlock()), true); // same previous block: not a new job yet
+        // The previous block is the same, so there is no new job yet.
+        node.push(node.template(2, first.previousBlock()), true);
         MiningJob second = awaitJob(node.pushBlock(3, 1).previousBlock());
         assertThat(miner.session.assign(second)).isTrue();
         ShareTarget harder = ShareTarget.of(Difficulty.of("0.000002"), 1);
-        // good enough for the old difficulty only
+        // This share meets only the old difficulty.
         ShareSubmission easy = miner.solve(second, 1, SHARE.target(), harder.target());
         assertThat(miner.submit(easy)).isEqualTo(ShareVerdict.LOW_DIFFICULTY);
-        // a far better hash is credited what was asked for, not what was found
+        // A much better hash is credited at the assigned difficulty, not at the achieved one.
         ShareSubmission good = miner.solve(
                 second, 2, ShareTarget.of(Difficulty.of("0.000008"), 1).target(), null);
         assertThat(miner.submit(good)).isEqualTo(ShareVerdict.ACCEPTED);
@@ -109,7 +110,7 @@ class PoolEngineIT {
         assertThat(second.purpose()).isEqualTo(MiningJob.Purpose.NEW_BLOCK);
         miner.session.assign(second);
         assertThat(miner.submit(late)).isEqualTo(ShareVerdict.STALE);
-        // the tip goes back to A: its jobs are current again, and what was not credited can be
+        // The tip returns to A: its jobs are current again, so shares that were not credited now can be.
         node.push(node.template(1, first.previousBlock()), true);
         awaitJob(first.previousBlock());
         assertThat(miner.submit(late)).isEqualTo(ShareVerdict.ACCEPTED);
@@ -216,7 +217,7 @@ class PoolEngineIT {
             PoolSnapshot snapshot = again.snapshot();
             assertThat(snapshot.creditedWork()).isEqualTo(before);
             assertThat(snapshot.workers()).extracting(WorkerSnapshot::name).containsExactly("frank");
-            // the same extranonce, but another boot number in the coinbase: other work
+            // The extranonce is the same, but the coinbase has another boot number, so the work differs.
             FakeMiner same = new FakeMiner(second, "frank", "x");
             same.session.assign(second.ingress().currentJob());
             assertThat(same.header(second.ingress().currentJob(), share).hash())

@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 
-/** What a pool says of itself to orchestrators and monitors, while all goes well and while it does not. */
+/** Tests the health that a pool reports to orchestrators and monitors, in normal operation and under failures. */
 class PoolHealthTest {
 
     private final FakeNode node = new FakeNode(FakeNode.HARD_BITS);
@@ -86,7 +86,7 @@ class PoolHealthTest {
         assertThat(running.started()).isTrue();
         assertThat(running.ready()).isTrue();
         assertThat(running.reasons()).isEmpty();
-        assertThat(running.status()).isEqualTo(Status.DEGRADED); // the fake node's clock stands in 2023
+        assertThat(running.status()).isEqualTo(Status.DEGRADED); // The fake node's clock is fixed in 2023.
         assertThat(component(running, "clock").status()).isEqualTo(Status.DEGRADED);
         frontEnd.accepting = false;
         assertThat(pool.health().ready()).isFalse();
@@ -212,7 +212,7 @@ class PoolHealthTest {
             FakeMiner miner = miner();
             submit(miner, 1);
             assertThat(pool.snapshot().creditedShares()).isEqualTo(1);
-            journal.failAppend = n -> true; // the disk is full
+            journal.failAppend = n -> true; // The disk is full.
             submit(miner, 2);
             assertThat(component(pool.health(), "journal").status()).isEqualTo(Status.DOWN);
             assertThat(pool.health().ready()).isFalse();
@@ -222,7 +222,7 @@ class PoolHealthTest {
             assertThat(pool.snapshot().creditedShares())
                     .as("what was promised is kept")
                     .isEqualTo(1);
-            journal.failAppend = n -> false; // somebody made room
+            journal.failAppend = n -> false; // Disk space has been freed.
             submit(miner, 2);
             assertThat(component(pool.health(), "journal").status()).isEqualTo(Status.UP);
             assertThat(pool.health().ready()).isTrue();
@@ -278,7 +278,7 @@ class PoolHealthTest {
             long before = frontEnd.ingress().currentJob().number();
             miner.session.requestJob();
             await().until(() -> frontEnd.ingress().currentJob().number() > before);
-            var unused = pool.coins().get(0).balances(); // follows that job through the ring
+            var unused = pool.coins().get(0).balances(); // This query follows that job through the ring buffer.
             assertThat(component(pool.health(), "pipeline").status()).isEqualTo(Status.DEGRADED);
 
             node.pushBlock(2, 1);
@@ -324,7 +324,7 @@ class PoolHealthTest {
         }
     }
 
-    /** A host's own sink. */
+    /** A metrics sink supplied by the embedding application. */
     private static final class Remembered implements MetricsSink {
         private final InMemoryMetrics memory = new InMemoryMetrics();
 

@@ -29,7 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Failing, draining, restarting, living beside another pool. */
+/** Tests pool failure, draining, restarts, and running beside another pool. */
 class PoolLifeTest {
 
     private final List<String> errors = new CopyOnWriteArrayList<>();
@@ -76,7 +76,7 @@ class PoolLifeTest {
                     })
                     .build();
             pool.start();
-            FakeMiner miner = miner(frontEnd, "alice"); // a pool that has failed lets nobody in
+            FakeMiner miner = miner(frontEnd, "alice"); // A failed pool admits no miners.
             ShareSubmission share = share(frontEnd, miner, 1);
             journal.failFlush = n -> {
                 throw new IllegalStateException("a bug");
@@ -111,7 +111,8 @@ class PoolLifeTest {
         assertThat(miner.verdicts).hasSize(2_000);
         assertThat(miner.verdicts.values()).containsOnly(ShareVerdict.ACCEPTED);
         assertThat(journal.durableSequence() - BestSharesTest.records(journal))
-                .isEqualTo(2_000 + 4); // boot, job, worker, mark of the books
+                .isEqualTo(
+                        2_000 + 4); // The four extra records are the boot, the job, the worker and the snapshot record.
     }
 
     @Test
@@ -129,7 +130,7 @@ class PoolLifeTest {
             assertThat(miner.submit(block)).isEqualTo(ShareVerdict.JOURNAL_UNAVAILABLE);
             await().until(() -> node.submittedHashes().contains(hash));
             assertThat(pool.snapshot().blocks()).as("not in the books yet").isEmpty();
-            await().until(() -> journal.refused() >= 2); // the share, and the block's record as well
+            await().until(() -> journal.refused() >= 2); // Appends fail for the share and for the block's record.
             journal.failAppend = n -> false;
             assertThat(miner.submit(block)).as("sent once more").isEqualTo(ShareVerdict.ACCEPTED);
             assertThat(pool.snapshot().blocks()).extracting(b -> b.hash()).containsExactly(hash);
@@ -175,7 +176,7 @@ class PoolLifeTest {
         }
     }
 
-    /** Some of them may be machines that have not been upgraded yet. */
+    /** Some readers of the journal may be hosts that have not been upgraded yet. */
     @Test
     void aStartWritesWhatEverybodyReadsWhoHasTheJournal() {
         FaultyJournal journal = new FaultyJournal();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Other pools, as a pool uses them. */
+/** Tests how a pool uses a block relay to peer pools. */
 class PoolRelayTest {
 
     private final FakeNode node = new FakeNode(FakeNode.HARD_BITS);
@@ -36,10 +36,10 @@ class PoolRelayTest {
     private final List<Network> attached = new CopyOnWriteArrayList<>();
     private RelayHost host = RelayHost.SILENT;
 
-    /** The block without which the node has no work; null: it gets some at once. */
+    /** The block that the node needs before it has work, or null if it gets work at once. */
     private @Nullable Hash256 awaited;
 
-    /** Brings the blocks without which the node has no work. */
+    /** A relay that supplies the blocks that the node needs before it has work. */
     private final class Helper implements BlockRelay {
         @Override
         public void host(RelayHost pool) {
@@ -120,7 +120,7 @@ class PoolRelayTest {
     void otherPoolsHearOfABlockOfAnEarlierStartBeforeTheNodeHasWork(@TempDir Path data) throws IOException {
         node.silent = true;
         keep(data, 3, new byte[90]);
-        keep(data, 4, block(2)); // without its transactions, which only a Template Provider has
+        keep(data, 4, block(2)); // This block lacks its transactions, which only a Template Provider has.
         awaited = keep(data, 5, block(1));
         try (Pool pool = PlainPool.builder(node, new FakeFrontEnd())
                 .dataDirectory(data)
@@ -140,7 +140,7 @@ class PoolRelayTest {
             first.start();
         }
         awaited = keep(data, 5, block(1));
-        node.unreachable = true; // until the others have the block
+        node.unreachable = true; // The node is unreachable until the peers have the block.
         try (Pool pool = PlainPool.builder(node, new FakeFrontEnd())
                 .journal(journal)
                 .dataDirectory(data)

@@ -15,7 +15,7 @@ import io.otedama.testkit.FakeSessionStore;
 import io.otedama.testkit.PlainPool;
 import org.junit.jupiter.api.Test;
 
-/** Workers over a restart whose journal remembers nothing. */
+/** Tests worker sessions across a restart with an empty journal. */
 class PoolSessionsTest {
     private static final Difficulty HARD = Difficulty.of("0.000001");
 
@@ -68,7 +68,9 @@ class PoolSessionsTest {
             assertThat(pool.snapshot().health())
                     .filteredOn(h -> h.status() == Status.DEGRADED)
                     .extracting(ComponentHealth::component)
-                    .containsExactly("clock", "session store"); // the fake node lives in another year
+                    .containsExactly(
+                            "clock",
+                            "session store"); // The clock is degraded because the fake node's time is in another year.
         }
         assertThat(store.closed).isTrue();
     }

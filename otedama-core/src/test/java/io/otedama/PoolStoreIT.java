@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A pool beside a store that comes and goes. */
+/** Tests a pool whose query store is intermittently unavailable. */
 class PoolStoreIT {
     private static final Difficulty EASY = Difficulty.of("0.000001");
     private static final ShareTarget SHARE = ShareTarget.of(EASY, 1);
@@ -53,13 +53,13 @@ class PoolStoreIT {
         pool.close();
     }
 
-    /** Keeps nothing but where it is and how many shares it was told of. */
+    /** A store that keeps only its position and the batches that it received. */
     private static final class FlakyStore implements QueryStore {
         private final List<StoreBatch> batches = new CopyOnWriteArrayList<>();
         private volatile StorePosition position = StorePosition.NONE;
         private volatile boolean gone = true;
 
-        /** Takes the next batch, and throws this nevertheless. */
+        /** If set, the store applies the next batch and then throws this anyway. */
         private volatile Throwable afterwards;
 
         private volatile boolean closed;

@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Miners who are served old work never look for their back-up pool. */
+/**
+ * Ports close while there is no fresh work, because miners that are served old work never fail over to their backup
+ * pool.
+ */
 class PortWatchTest {
     private final List<String> done = new ArrayList<>();
     private final List<Throwable> errors = new ArrayList<>();

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Rounds as blocks come and go. */
+/** Tests how rounds change as blocks are found, orphaned and reconnected. */
 class RoundRowsTest {
     private static final int BITS = 0x1b0404cb;
     private static final ShareTarget SHARE = ShareTarget.of(Difficulty.of(16), 1);
@@ -61,7 +61,7 @@ class RoundRowsTest {
         }
     }
 
-    /** A block share, and that it was found. */
+    /** Journals a block share and the block's FOUND record. */
     private void find(int block) {
         share(hash(block), ShareRecord.FLAG_BLOCK);
         tell(block, Status.FOUND);
@@ -72,7 +72,7 @@ class RoundRowsTest {
         journal.append(new BlockRecord().encode(bytes, millis, status, block, hash(block), 1, 1, 1, 50, 0));
     }
 
-    /** As a store does it. */
+    /** Applies the new records and merges the changed rounds, as a store does. */
     private List<StoredRound> project() {
         while (cursor.next()) {
             rows.apply(cursor.record());
@@ -97,7 +97,7 @@ class RoundRowsTest {
         return all.toString().trim();
     }
 
-    /** In the rounds of a merged coin no share has the mark. */
+    /** In the rounds of a merged coin no share has the block flag. */
     @Test
     void aRoundWithoutSuchAShareEndsWhenTheBlockIsFound() {
         journal.append(
@@ -127,7 +127,7 @@ class RoundRowsTest {
         assertThat(stored.get(1).lastSequence()).isEqualTo(8);
     }
 
-    /** Shares say how hard blocks of the pool's own chain are. */
+    /** Shares carry the network difficulty of the primary chain only. */
     @Test
     void ofAMergedChainTheJournalSaysHowHardItsBlocksAre() {
         RoundRows merged = new RoundRows(false);

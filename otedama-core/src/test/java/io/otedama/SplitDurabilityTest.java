@@ -23,7 +23,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A coinbase pays accounts only when the journal is sure to know it: else they would be owed the same once more. */
+/**
+ * A coinbase pays accounts only once its split is durable in the journal. Otherwise the same amounts would be owed
+ * again.
+ */
 class SplitDurabilityTest {
     private static final String POOL_SCRIPT =
             Hex.encode(Address.parse(PlainPool.ADDRESS, Network.BITCOIN_REGTEST).script());
@@ -52,7 +55,7 @@ class SplitDurabilityTest {
                 .build();
         pool.start();
         FakeMiner miner = new FakeMiner(frontEnd, MINER + ".rig", "x");
-        assertThat(scripts(miner, nextJob())).containsExactly(POOL_SCRIPT); // nobody had a share before
+        assertThat(scripts(miner, nextJob())).containsExactly(POOL_SCRIPT); // Nobody had submitted a share before.
         assertThat(scripts(miner, jobThatPays(miner))).containsExactly(MINER_SCRIPT);
 
         journal.failAppend = n -> true;
@@ -62,14 +65,17 @@ class SplitDurabilityTest {
         assertThat(scripts(miner, jobThatPays(miner))).containsExactly(MINER_SCRIPT);
     }
 
-    /** The first job on a new previous block. */
+    /** Returns the first job on a new tip. */
     private MiningJob nextJob() {
         Hash256 previous = node.pushBlock(++height, 1).previousBlock();
         await().until(() -> frontEnd.ingress().currentJob().previousBlock().equals(previous));
         return frontEnd.ingress().currentJob();
     }
 
-    /** When books, journal or node take half a second to answer, a job pays the pool: then a later one counts. */
+    /**
+     * Returns a job that pays the miner. If the ledger, journal or node takes half a second to respond, a job pays only
+     * the pool, so a later one is used.
+     */
     private MiningJob jobThatPays(FakeMiner miner) {
         MiningJob job = nextJob();
         for (int late = 0; late < MAX_LATE && !pays(job, miner); late++) {
@@ -83,7 +89,7 @@ class SplitDurabilityTest {
         return Hex.encode(variant.coinbaseSuffix()).contains(MINER_SCRIPT);
     }
 
-    /** Solves a job and returns whom the block pays. */
+    /** Solves a job and returns the scripts that the block pays. */
     private List<String> scripts(FakeMiner miner, MiningJob job) throws Exception {
         int known = node.submitted.size();
         miner.session.assign(job);

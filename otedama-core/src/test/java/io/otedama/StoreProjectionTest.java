@@ -41,7 +41,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What the store is told of a journal. */
+/** Tests the projection of a journal into the query store. */
 class StoreProjectionTest {
     private final ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
 
@@ -102,7 +102,7 @@ class StoreProjectionTest {
         return new BlockRecord().encode(bytes, 1, status, 7, Hash256.ZERO, 1, 1, 1, 1_000, 0);
     }
 
-    /** A start catches up while miners come back. */
+    /** At startup the projector catches up while miners reconnect. */
     @Test
     void readingUpToTheStoresPositionPausesBesideAPool() {
         InMemoryJournal journal = new InMemoryJournal();

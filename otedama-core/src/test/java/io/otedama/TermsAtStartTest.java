@@ -34,16 +34,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What one start after another writes about payouts, and says before. */
+/** Tests the payout terms that successive starts write to the journal, and how {@code check} previews them. */
 class TermsAtStartTest {
     private static final String TYPED = PlainPool.ADDRESS.toUpperCase(Locale.ROOT);
 
     private final FaultyJournal journal = new FaultyJournal();
 
-    /** Accounts of workers that the last life knew before anybody came. */
+    /** The accounts of the workers that the last run had restored before any miner connected. */
     private List<String> remembered = List.of();
 
-    /** A pool that lives for one share. */
+    /** Runs a pool for one share. */
     private void life(@Nullable String payout) throws Exception {
         FakeFrontEnd frontEnd = new FakeFrontEnd();
         PoolBuilder builder = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), frontEnd)
@@ -143,7 +143,7 @@ class TermsAtStartTest {
                 0x20000000, tip, 1_700_000_050, FakeNode.HARD_BITS, 2, height, -1, outputs.array(), 0, List.of());
     }
 
-    /** A template provider tells the reward alone. */
+    /** A Template Provider reports only the total reward. */
     @Test
     void whereFeesAreUnknownTheyAreNoSubsidy() throws Exception {
         FakeNode node = new FakeNode(FakeNode.HARD_BITS);

@@ -50,7 +50,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machine a finds a block that its journal does not get. Machine b goes on with the same journal, and is told of it later. */
+/**
+ * A two-host fixture. Host a finds a block that never reaches the journal. Host b takes over the same journal, and
+ * learns of the block later.
+ */
 abstract class TwoMachines {
     static final long BLOCK = 5_000_000_000L;
     static final int BITS = 0x2000ffff;
@@ -140,7 +143,7 @@ abstract class TwoMachines {
         return miner.header(job, share).hash();
     }
 
-    /** The journal takes nothing from here on. */
+    /** Finds a block after making all journal appends fail, and returns the claim saved for it. */
     BlockClaim lastMoment(String finder) throws Exception {
         assertThat(pool.snapshot().blocks()).as("the ring has passed the job").isNotNull();
         journal.failAppend = n -> true;
@@ -150,7 +153,10 @@ abstract class TwoMachines {
                 Files.readString(left("blocks", hash + ".block.claim").get(0)));
     }
 
-    /** The folder itself is made on another thread, after the start. */
+    /**
+     * Lists host a's files with this suffix. The folder may not exist yet, because another thread creates it after
+     * startup.
+     */
     List<Path> left(String folder, String end) throws IOException {
         return Directories.list(machines.resolve("a").resolve(folder), "*" + end);
     }
@@ -159,7 +165,7 @@ abstract class TwoMachines {
         pool.coins().get(0).recover(claim).join();
     }
 
-    /** Ends the pool, and records what the chain says of a block. */
+    /** Stops the pool, and journals the block's chain status. */
     void judge(Hash256 block, Status status) {
         pool.close();
         BlockBook.Entry found = audit().ledger().blocks().stream()
@@ -197,7 +203,7 @@ abstract class TwoMachines {
         await().pollInterval(Duration.ofMillis(2)).until(condition);
     }
 
-    /** Recomputed, and compared with every snapshot. */
+    /** Stops the pool, and returns the ledger recomputed from the journal and compared with every snapshot. */
     OfflineLedger books() {
         pool.close();
         LedgerAudit audit = audit();
@@ -228,7 +234,10 @@ abstract class TwoMachines {
         return lastMoment(ALICE);
     }
 
-    /** A job pays the pool alone when books or node are slow: then a later one counts. */
+    /**
+     * Waits for a job that pays the address. A job pays only the pool when the ledger or the node is slow, so later
+     * ones are tried.
+     */
     void awaitJobThatPays(String address, String finder) {
         FakeMiner miner = miner(finder);
         String script =
@@ -256,7 +265,7 @@ abstract class TwoMachines {
         return lastMoment(ALICE);
     }
 
-    /** As versions wrote it whose claims had no moment. */
+    /** Returns the claim as written by older versions, which did not record the journal position of the find. */
     static BlockClaim older(BlockClaim claim) {
         return BlockClaim.parse(String.join(
                 "\n",
@@ -267,7 +276,10 @@ abstract class TwoMachines {
                         .toList()));
     }
 
-    /** Until the newest snapshots, which are younger than the block, need nothing of its time. */
+    /**
+     * Prunes the start of the journal, keeping only snapshots that are newer than the block and need no records from
+     * its time.
+     */
     void dropTheBeginning(String terms) {
         start("b", terms);
         long begin = journal.durableSequence();
@@ -281,7 +293,7 @@ abstract class TwoMachines {
         start("b", terms);
     }
 
-    /** As those versions told it. */
+    /** Journals the block as older versions did, without its weights. */
     void tellBare(BlockClaim claim) {
         pool.close();
         append(claim.block(), Status.FOUND);

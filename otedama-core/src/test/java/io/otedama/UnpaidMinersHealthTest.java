@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Health reports work and balances that nothing is going to pay. */
+/** Health reports work and balances that the current configuration will never pay. */
 class UnpaidMinersHealthTest {
     private static final String MINER = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String SCHEME = "payout scheme";

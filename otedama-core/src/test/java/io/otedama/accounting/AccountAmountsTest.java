@@ -82,7 +82,7 @@ class AccountAmountsTest {
     private long amount(Map<Integer, BigInteger> weights) {
         return switch (random.nextInt(5)) {
             case 0 -> Long.MAX_VALUE - random.nextInt(3);
-            case 1 -> (long) weights.size() * random.nextInt(Integer.MAX_VALUE); // equal weights leave no remainder
+            case 1 -> (long) weights.size() * random.nextInt(Integer.MAX_VALUE); // Equal weights leave no remainder.
             case 2 -> tyingAmount(weights);
             default -> random.nextLong() >>> (1 + random.nextInt(63));
         };

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Books behind a journal in memory: every record is written, read back and applied, as a pool does. One thread. */
+/** A ledger on an in-memory journal: every record is written, read back and applied, as in a pool. Not thread-safe. */
 final class AccountingRig {
     private static final int WORDS = 4;
     private static final int FORMAT_OFFSET = 5;
@@ -41,7 +41,7 @@ final class AccountingRig {
     final InMemoryJournal journal = new InMemoryJournal();
     final Accounting books = new Accounting(journal);
 
-    /** Of the blocks that come now. */
+    /** The height of subsequent blocks. */
     int height = 7;
 
     private final JournalCursor follow = journal.readFrom(1);
@@ -53,7 +53,7 @@ final class AccountingRig {
     private int bits;
     private long subsidy;
 
-    /** Job, bits and subsidy from before the last change of either. */
+    /** The job number, bits and subsidy from before the last change of bits or subsidy. */
     private long[] earlier = {};
 
     AccountingRig() {
@@ -66,7 +66,7 @@ final class AccountingRig {
         append(start);
     }
 
-    /** Whose journal a version wrote that began it with that format of {@link BootRecord}, until {@link #start}. */
+    /** Returns a rig whose journal begins with that {@link BootRecord} format, which applies until {@link #start}. */
     static AccountingRig ofFormat(int format) {
         ByteBuffer start = ByteBuffer.allocate(128).order(ByteOrder.LITTLE_ENDIAN);
         RecordView boot = new BootRecord().encode(start, 1, 1, Hash256.ZERO, "rig");
@@ -74,14 +74,14 @@ final class AccountingRig {
         return new AccountingRig(boot);
     }
 
-    /** Another start of the pool. */
+    /** Journals another start of the pool. */
     void start() {
         append(new BootRecord()
                 .encode(bytes, millis, ++starts, Hash256.ZERO, "rig")
                 .withNewestRules());
     }
 
-    /** A hash like no other number's. */
+    /** Returns a hash that is unique to the number. */
     static Hash256 hash(long number) {
         ByteBuffer filled = ByteBuffer.allocate(Hash256.BYTES);
         for (int i = 0; i < WORDS; i++) {
@@ -98,7 +98,7 @@ final class AccountingRig {
         books.ledger().checkInvariant();
     }
 
-    /** A job on another previous block. */
+    /** Journals a job on a new tip. */
     void job(int networkBits, long subsidyUnits) {
         if (jobs > 0 && (bits != networkBits || subsidy != subsidyUnits)) {
             earlier = new long[] {jobs, bits, subsidy};
@@ -110,7 +110,7 @@ final class AccountingRig {
         append(new JobRecord().encode(bytes, millis, job, subsidyUnits, subsidyUnits, 0));
     }
 
-    /** As versions recorded them that forgot unpaid work. */
+    /** Journals payout terms as did the older versions that discarded unpaid work. */
     void terms(String text) {
         PayoutTerms terms = PayoutTerms.parse(text);
         append(new ConfigRecord()
@@ -125,9 +125,9 @@ final class AccountingRig {
     }
 
     /**
-     * As a start records them.
+     * Journals payout terms as a start does.
      *
-     * @param text empty: the pool keeps everything from now on
+     * @param text the terms; if empty, the pool keeps all rewards from now on
      */
     void change(String text) {
         PayoutTerms terms = text.isEmpty() ? new PayoutTerms("", Map.of(), 0, 0, "") : PayoutTerms.parse(text);
@@ -142,12 +142,12 @@ final class AccountingRig {
                         terms.donationAccount()));
     }
 
-    /** Two accounts are one from now on. */
+    /** Merges two accounts into one. */
     void join(String from, String to) {
         append(new JoinRecord().encode(bytes, millis, from, to, "test"));
     }
 
-    /** Number of the worker of that name, whose account has the same name. */
+    /** Returns the ID of the worker with that name, whose account has the same name. */
     int worker(String name) {
         Integer known = workers.get(name);
         if (known == null) {
@@ -166,7 +166,7 @@ final class AccountingRig {
         share(miner, BigInteger.valueOf(work));
     }
 
-    /** A share on a job from before the last change of difficulty or subsidy, if there was one. */
+    /** Journals a share on a job from before the last change of difficulty or subsidy, if there was one. */
     LateShare lateShare(String miner, BigInteger work) {
         if (earlier.length == 0) {
             share(miner, work);
@@ -182,10 +182,10 @@ final class AccountingRig {
         return new LateShare((int) earlier[1], earlier[2]);
     }
 
-    /** What its job said: compact target, and base units. */
+    /** The compact target and the subsidy, in base units, of a late share's job. */
     record LateShare(int bits, long subsidy) {}
 
-    /** A share that is a block. */
+    /** Journals a share that is a block. */
     void blockShare(String miner, BigInteger work, Hash256 hash) {
         share(miner, work, ShareRecord.FLAG_BLOCK, hash);
     }
@@ -204,16 +204,16 @@ final class AccountingRig {
         append(new BlockRecord().encode(bytes, millis, status, height, hash, jobs, worker(finder), 0, value, splitId));
     }
 
-    /** A coinbase that pays accounts itself. */
+    /** Journals a coinbase that pays accounts directly. */
     void split(long id, long value, Map<String, Long> amounts) {
         split(id, value, 0, amounts, Map.of());
     }
 
     /**
-     * A coinbase that pays debts beside.
+     * Journals a coinbase that also pays debts.
      *
-     * @param shares of the block, by account
-     * @param carried debts, by account
+     * @param shares each account's part of the block
+     * @param carried each account's debt
      */
     void split(long id, long value, int flags, Map<String, Long> shares, Map<String, Long> carried) {
         TreeMap<String, Long> amounts = new TreeMap<>(shares);
@@ -247,7 +247,7 @@ final class AccountingRig {
         return account < 0 ? 0 : books.ledger().balance(account, bucket);
     }
 
-    /** Every balance that is not zero, as {@code name BUCKET}. */
+    /** Returns every non-zero balance, keyed by {@code name BUCKET}. */
     Map<String, Long> balances() {
         TreeMap<String, Long> all = new TreeMap<>();
         for (String name : books.accounts().names()) {
@@ -260,7 +260,7 @@ final class AccountingRig {
         return all;
     }
 
-    /** New books that read a state and then the rest of the journal, as after a restart. */
+    /** Returns a new ledger restored from a state and the rest of the journal, as after a restart. */
     Accounting restored(byte[] state) {
         Accounting other = new Accounting(journal);
         other.restore(state);
@@ -272,7 +272,7 @@ final class AccountingRig {
         return other;
     }
 
-    /** New books that read all of the journal. */
+    /** Returns a new ledger replayed from the whole journal. */
     Accounting replayed() {
         Accounting other = new Accounting(journal);
         try (JournalCursor all = journal.readFrom(1)) {

@@ -25,7 +25,7 @@ class BlockLifeTest {
         rig.job(NetworkBits.ofWork(1000), VALUE);
     }
 
-    /** A has 700, B 250, C 50 and the block. */
+    /** Mines a round in which A does 700 work, B 250 and C 50. C finds the block. */
     private void round() {
         rig.share("A", 700);
         rig.share("B", 250);
@@ -115,7 +115,7 @@ class BlockLifeTest {
         assertThat(rig.balances()).isEqualTo(shared(Bucket.PAYABLE));
     }
 
-    /** A late share may solve a block and is not credited. */
+    /** A stale share may solve a block without being credited. */
     @Test
     void aBlockWithoutACreditedShareIsWeighedWhenItIsFoundToo() {
         rig.terms("prop");
@@ -188,7 +188,7 @@ class BlockLifeTest {
     @Test
     void aBlockThatPerShareSchemesFindFillsTheReserveAndSharesArePaidWithoutIt() {
         rig.terms("pps:fee=200,reserve=1000000000");
-        rig.share("A", 10); // 1 % of a block
+        rig.share("A", 10); // This is 1% of a block.
         rig.blockShare("B", BigInteger.TEN, BLOCK);
         rig.block(Status.MATURE, BLOCK, "B", VALUE);
         assertThat(rig.balance("A", Bucket.PAYABLE)).isEqualTo(3_062_500);
@@ -207,7 +207,7 @@ class BlockLifeTest {
                         "A PAYABLE", 200L, "B PAYABLE", 250L, "pool:reserve PAYABLE", 550L, "chain PAYABLE", -1000L));
     }
 
-    /** Its weights would stay in memory and in every snapshot. */
+    /** Otherwise its weights would stay in memory and in every snapshot. */
     @ParameterizedTest
     @CsvSource({"pplns, 2, true", "pplns, 3, false", "prop, 3, false"})
     void anOrphanThatLiesDeepLeavesOnceItsRoundIsPaid(String terms, int format, boolean stays) {

@@ -10,7 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BookTailsTest {
-    /** A book that opens its tail when it first needs one does so behind the change of scheme after every start from a snapshot. */
+    /**
+     * A payout book opens its tail lazily, so after a start from a snapshot it opens it later than the scheme change.
+     */
     @Test
     void aTailHidesLaterSharesWheneverItWasOpened() {
         SchemeJournal journal = new SchemeJournal();

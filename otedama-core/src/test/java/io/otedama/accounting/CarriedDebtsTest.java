@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A is owed 300,000 from an earlier block, and coinbases of later ones pay it. */
+/** A is owed 300,000 from an earlier block, and the coinbases of later blocks pay that debt. */
 class CarriedDebtsTest {
     private static final long VALUE = 1_000_000;
     private static final long DEBT = 300_000;
@@ -24,7 +24,7 @@ class CarriedDebtsTest {
 
     private final AccountingRig rig = new AccountingRig();
 
-    /** A did not fit into the first block. */
+    /** A did not fit into the first block's coinbase. */
     @BeforeEach
     void begin() {
         rig.job(NetworkBits.ofWork(1000), VALUE);
@@ -36,7 +36,7 @@ class CarriedDebtsTest {
         rig.blockShare("B", BigInteger.valueOf(700), first);
         rig.block(Status.MATURE, first, "B", VALUE, 1);
         assertThat(owed()).isEqualTo(DEBT);
-        rig.share("B", 1000); // from here on A has no share of blocks
+        rig.share("B", 1000); // From here on A has no part in new blocks.
         rig.split(2, VALUE, 0, Map.of("B", 600_000L), Map.of("A", DEBT));
     }
 
@@ -98,7 +98,7 @@ class CarriedDebtsTest {
             become(Status.ORPHANED, ONE);
             become(Status.ORPHANED, ONE);
             assertThat(rig.balances()).isEqualTo(before).isNotEqualTo(found);
-            become(Status.FOUND, ONE); // submitted again
+            become(Status.FOUND, ONE); // The block is resubmitted.
             assertThat(rig.balances()).isEqualTo(before);
             become(Status.IN_CHAIN, ONE);
             assertThat(rig.balances()).isEqualTo(inChain);
@@ -155,7 +155,7 @@ class CarriedDebtsTest {
         assertThat(held()).isEqualTo(DEBT);
     }
 
-    /** As after a start with a wallet, when a block of the time without one is still under way. */
+    /** This happens after a restart with a wallet, while a block found before the restart is still pending. */
     @Test
     void aPaymentThatWasDecidedBeforeTheNewsOfABlockHasItsMoney() {
         find(ONE);

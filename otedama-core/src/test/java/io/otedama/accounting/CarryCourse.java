@@ -30,10 +30,10 @@ final class CarryCourse {
     private static final byte[] SCRIPT = new byte[22];
     private static final Hash256 GENESIS = AccountingRig.hash(0);
 
-    /** What mature coinbases have paid each account. */
+    /** The amount that mature coinbases have paid each account. */
     final Map<String, Long> received = new TreeMap<>();
 
-    /** What mature blocks have brought each account, whenever and by whom it is paid. */
+    /** The amount that each account has earned from mature blocks, regardless of when and how it is paid. */
     final Map<String, Long> earned = new TreeMap<>();
 
     long poolReceived;
@@ -73,7 +73,7 @@ final class CarryCourse {
         }
     }
 
-    /** No more blocks come; those that there are become mature. */
+    /** Stops finding blocks, and lets the existing ones mature. */
     void end() {
         for (int i = 0; i < MATURITY; i++) {
             foreignBlock();
@@ -84,7 +84,7 @@ final class CarryCourse {
         return "miner" + (int) (MINERS * Math.pow(random.nextDouble(), 2));
     }
 
-    /** A coinbase as the books of now want it. */
+    /** Plans a coinbase from the current ledger. */
     private Plan plan() {
         long value = 60_000L + random.nextInt(300_000);
         CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.books, value - value * feeBasisPoints / 10_000, true);
@@ -116,7 +116,7 @@ final class CarryCourse {
         if (job.previous.equals(tip)) {
             moveTo(block.hash);
             if (random.nextBoolean()) {
-                issue(early, block.hash); // this job did not know of its own previous block
+                issue(early, block.hash); // This job was planned before its own previous block was known.
             }
         } else {
             orphans++;
@@ -130,7 +130,7 @@ final class CarryCourse {
         moveTo(block.hash);
     }
 
-    /** Another block that is not buried becomes the tip. */
+    /** Makes another block whose fork point is not yet mature the tip. */
     private void reorganise() {
         List<Hash256> candidates = new ArrayList<>();
         List<Hash256> chain = chain(tip);
@@ -146,7 +146,7 @@ final class CarryCourse {
         }
     }
 
-    /** From the oldest that is not mature to the block itself. */
+    /** Returns the chain from the oldest immature block to the given block. */
     private List<Hash256> chain(Hash256 end) {
         List<Hash256> chain = new ArrayList<>();
         for (Block at = blocks.get(end); at != null && !mature.contains(at); at = blocks.get(at.previous)) {

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the chain does: what an account received and is owed is what it earned, and the pool has what it owes. */
+/**
+ * Whatever the chain does, what an account received plus what it is owed equals what it earned, and the pool holds what
+ * it owes.
+ */
 class CarryPropertyTest {
     private static final int COURSES = SeededRandom.rounds(6, 12);
     private static final int STEPS = 1_200;

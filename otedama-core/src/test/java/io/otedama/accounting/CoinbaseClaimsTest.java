@@ -16,7 +16,7 @@ class CoinbaseClaimsTest {
 
     private final AccountingRig rig = new AccountingRig();
 
-    /** Of every block A has 600,000, B 200,000, C 190,000 and D 10,000, when there is no fee. */
+    /** Without a fee, each block earns A 600,000, B 200,000, C 190,000 and D 10,000. */
     @BeforeEach
     void begin() {
         rig.job(NetworkBits.ofWork(1000), VALUE);
@@ -82,12 +82,12 @@ class CoinbaseClaimsTest {
 
     @Test
     void theShareOfWhoGetsNoOutputPaysDebtsOfOthers() {
-        rig.terms("tides:window=1"); // an empty window
+        rig.terms("tides:window=1"); // This empties the window.
         rig.share("A", 800);
         rig.share("B", 191);
         rig.share("C", 9);
         owe("A", 100_000);
-        owe("C", 5_000); // with it he had enough for an output, but the pool's own has nothing
+        owe("C", 5_000); // With this debt C has enough for an output, but the pool's output has nothing to pay it from.
         owe("B", 4_000);
         assertThat(pay(claims(), 9, VALUE)).containsExactly("A 800000+0", "B 191000+4000");
     }
@@ -100,7 +100,7 @@ class CoinbaseClaimsTest {
 
     @Test
     void whatIsTooLittleForAnOutputIsNotPaidAndOneThatTheDebtLiftsIs() {
-        rig.terms("tides:window=1"); // an empty window
+        rig.terms("tides:window=1"); // This empties the window.
         rig.share("A", 991);
         rig.share("B", 9);
         assertThat(pay(claims(), 9, VALUE)).containsExactly("A 991000+0");

@@ -30,7 +30,7 @@ final class EarningsRig {
 
     final AccountingRig ledger;
 
-    /** Of the own node's next template, and of the block of the next receipt. */
+    /** The height of the local node's next template, and of the next receipt's block. */
     int height = 8;
 
     private long transactions;
@@ -50,7 +50,9 @@ final class EarningsRig {
         return (FIRST_DAY * 24 + hour) * EarningsPeriod.HOUR_MILLIS;
     }
 
-    /** An upstream job that lies about its height and target, while the own node's template has this value. */
+    /**
+     * Journals an upstream job that misstates its height and target, while the local node's template has this value.
+     */
     void job(long coinbaseValue) {
         BlockTemplate own = BlockTemplate.builder()
                 .version(1)
@@ -101,20 +103,20 @@ final class EarningsRig {
         return receipt;
     }
 
-    /** Returns whether the ledger accepted it. */
+    /** Assigns the receipt to a range of days, and returns whether the ledger accepted that. */
     boolean assign(WalletReceipt receipt, long firstDay, long lastDay) {
         ledger.append(
                 AssignmentRecord.of(0, receipt.txid(), ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
         return !ledger.books.isRefused(ledger.books.lastSequence());
     }
 
-    /** Returns whether the ledger accepted it. */
+    /** Writes off a range of days, and returns whether the ledger accepted that. */
     boolean writeOff(long firstDay, long lastDay) {
         ledger.append(WriteOffRecord.of(0, ADDRESS, FIRST_DAY + firstDay, FIRST_DAY + lastDay, "why"));
         return !ledger.books.isRefused(ledger.books.lastSequence());
     }
 
-    /** Journals the unassigned receipts again that match by now, as a round of the payout service does. */
+    /** Journals again the unassigned receipts that now match, as a run of the payout service does. */
     void matchAgain() {
         ledger.books.earnings().nextMatchable().ifPresent(receipt -> {
             ledger.append(ReceiptRecord.of(0, receipt));

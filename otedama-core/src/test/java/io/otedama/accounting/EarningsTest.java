@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the ledger shares what upstream pools pay. */
+/** Tests how the ledger distributes payments from upstream pools. */
 class EarningsTest {
 
     private static EarningsRig rig(String payout, String pays) {
@@ -164,7 +164,7 @@ class EarningsTest {
         rig.height++;
         rig.job(REWARD);
         rig.mine(2, "alice", 9_000);
-        rig.height--; // the block before that work
+        rig.height--; // This receipt is from the block before that work.
         rig.receive(2, 1_000, false);
         assertThat(rig.unassigned()).as("not a coinbase").isEqualTo(1_000);
 

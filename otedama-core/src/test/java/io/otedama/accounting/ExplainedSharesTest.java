@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shares that an explanation names are those that the weights count. */
+/** The shares that a block explanation lists are those that its weights count. */
 class ExplainedSharesTest {
     private static final long NETWORK_WORK = 1_000;
     private static final long WINDOW = 2 * NETWORK_WORK;
@@ -72,7 +72,7 @@ class ExplainedSharesTest {
         checkBoth(rig.books, next, first);
     }
 
-    /** One has done four parts of the work, the other one. */
+    /** Asserts that account a did four fifths of the work, and account b one fifth. */
     private void checkBoth(Accounting books, Hash256 block, long first) {
         BlockExplanation why = books.explain(block).orElseThrow();
         int a = rig.account("a");

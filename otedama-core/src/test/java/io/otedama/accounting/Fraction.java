@@ -2,7 +2,7 @@ package io.otedama.accounting;
 
 import java.math.BigInteger;
 
-/** An exact part of something; the denominator is positive. */
+/** An exact fraction with a positive denominator. */
 record Fraction(BigInteger numerator, BigInteger denominator) implements Comparable<Fraction> {
     static final Fraction ZERO = new Fraction(BigInteger.ZERO, BigInteger.ONE);
     static final Fraction ONE = new Fraction(BigInteger.ONE, BigInteger.ONE);

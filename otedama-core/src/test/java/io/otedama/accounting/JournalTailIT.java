@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A tail gives the same shares and errors at the same places, read ahead of time or not. */
+/** A tail returns the same shares and errors at the same positions, with or without read-ahead. */
 @Timeout(300)
 class JournalTailIT {
     private static final int STEPS = SeededRandom.rounds(1_000, 3_000);
@@ -246,7 +246,7 @@ class JournalTailIT {
         rig.readers.get(0).join(TimeUnit.SECONDS.toMillis(60));
         assertThat(rig.readers.get(0).isAlive()).isFalse();
         assertThat(rig.journal.openCursors()).isZero();
-        while (!rig.isAtTheEnd()) { // still usable
+        while (!rig.isAtTheEnd()) { // The tail is still usable.
             assertThat(rig.next()).isEqualTo(rig.expected());
         }
     }

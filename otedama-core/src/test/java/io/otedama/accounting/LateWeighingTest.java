@@ -26,7 +26,7 @@ class LateWeighingTest {
         return rig;
     }
 
-    /** Its writer dies once between two of them, and a snapshot falls between two others. */
+    /** The writer crashes once between two of the records, and a snapshot is taken between two others. */
     @Test
     void theWeightsOfManyAccountsTakeSeveralRecords() {
         AccountingRig atOnce = mined();

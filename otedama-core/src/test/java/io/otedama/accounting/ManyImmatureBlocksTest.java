@@ -11,7 +11,10 @@ import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
-/** Shares wait while a block is posted, so it must not cost more when many others are immature. Allocation says how much was computed. */
+/**
+ * Shares wait while a block is posted, so posting must not cost more when many other blocks are immature. Allocated
+ * bytes measure the cost.
+ */
 class ManyImmatureBlocksTest {
     private static final int MINERS = 200;
     private static final int FEW = 3;
@@ -29,7 +32,7 @@ class ManyImmatureBlocksTest {
         rig.block(Status.IN_CHAIN, hash, "miner0", 1_000_000_007);
     }
 
-    /** Of the last block in the chain, to books that were restored right before it. */
+    /** Mines a block, and returns the bytes that a freshly restored ledger allocates to post it as in the chain. */
     private long costOfTheNext() {
         byte[] before = rig.books.state();
         long from = rig.books.lastSequence() + 1;

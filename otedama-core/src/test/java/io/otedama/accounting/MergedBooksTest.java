@@ -98,7 +98,7 @@ class MergedBooksTest {
         assertThat(balances(doge.books())).isEqualTo(Map.of("D1 IMMATURE", 800L));
     }
 
-    /** Half of the window has no shares yet, whoever has named an address. */
+    /** Half of the window is still empty, regardless of which miners have supplied an address. */
     @Test
     void theReserveKeepsNoMoreThanThePartOfTheWindowThatIsMissing() {
         PayoutTerms own = PayoutTerms.parse("pplns:window=1");
@@ -162,7 +162,7 @@ class MergedBooksTest {
         assertThat(balances(doge.books())).isEmpty();
     }
 
-    /** Whoever has the journal recomputes the same with the ordinary reader of books. */
+    /** Anyone with the journal can recompute the same state with the ordinary ledger reader. */
     @Test
     void theTranslatedJournalIsOneOfItsOwn() {
         rig.share(FIRST, 300);

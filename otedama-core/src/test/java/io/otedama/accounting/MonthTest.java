@@ -17,15 +17,18 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-/** A month of a thousand miners under a changing difficulty, against {@link PlainBooks}. */
+/**
+ * Simulates a month with a thousand miners and a changing difficulty, and compares the ledger with {@link PlainBooks}.
+ */
 class MonthTest {
     private static final int MINERS = 1_000;
     private static final int FEE = 137;
     private static final int SHARES = SeededRandom.rounds(20_000, 60_000);
-    private static final int SHARES_PER_RETARGET = SHARES / 9; // every three and a half days
+    private static final int SHARES_PER_RETARGET = SHARES / 9; // One retarget every three and a half days.
     private static final int SHARES_PER_BLOCK = SHARES / 40;
-    private static final int SHARES_PER_LATE = 200; // on a job of the difficulty and subsidy before
-    private static final int MATURITY = 4; // blocks
+    // A late share is on a job with the previous difficulty and subsidy.
+    private static final int SHARES_PER_LATE = 200;
+    private static final int MATURITY = 4; // In blocks.
 
     /** Network work at each retarget, relative to the first. */
     private static final String[] DIFFICULTY = {"1", "1.31", "0.9", "0.4", "0.7", "1.1", "1.29", "0.8", "1.2"};
@@ -42,7 +45,7 @@ class MonthTest {
     private long blocks;
     private long orphans;
 
-    /** A month; {@code sharing} says how a block of a value is shared now. */
+    /** Mines for a month; {@code distribution} returns the expected division of a block's value at that moment. */
     private void mine(String terms, BiFunction<Long, BigInteger, Map<String, Long>> sharing) {
         bits = 0x1a01aa3d;
         firstNetworkWork = NetworkBits.workOf(bits);
@@ -73,7 +76,7 @@ class MonthTest {
     }
 
     private void share(BiFunction<Long, BigInteger, Map<String, Long>> sharing) {
-        // few large miners, many small ones
+        // A few large miners and many small ones.
         String miner = "miner" + (int) (MINERS * Math.pow(random.nextDouble(), 3));
         BigInteger work = firstNetworkWork
                 .multiply(BigInteger.valueOf(1 + random.nextInt(4000)))
@@ -130,7 +133,10 @@ class MonthTest {
         compare();
     }
 
-    /** Falls to a third and rises by more than a half again: the window grows backwards over shares that had left. */
+    /**
+     * The difficulty falls to a third and then rises by more than half, so the window grows back over shares that had
+     * left it.
+     */
     @Test
     void tidesAgreesToTheBaseUnit() {
         mine("tides:direct=no,fee=" + FEE, (value, network) -> plain.tides(value, 8, network));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Journals that older versions wrote give the books that those versions had. */
+/** A journal written by an older version replays to the same ledger as it did in that version. */
 class OldJournalTest {
     private static final int STEPS = 1_000;
 
@@ -44,7 +44,7 @@ class OldJournalTest {
         assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
     }
 
-    /** These versions kept the work that no block had paid, and brought windows along with an orphan's round. */
+    /** These versions kept unpaid work, and carried windows forward with an orphan's round. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -69,7 +69,7 @@ class OldJournalTest {
         assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
     }
 
-    /** Guessed books would pay wrongly. */
+    /** A ledger built by guessing the rules would pay the wrong amounts. */
     @Test
     void booksByNewerRulesAreRefused() {
         assertThatThrownBy(() -> AccountingRig.ofFormat(BootRecord.newestFormat() + 1))
@@ -77,7 +77,7 @@ class OldJournalTest {
                 .hasMessageContaining("newer version");
     }
 
-    /** These versions kept the weights of an orphan for ever. */
+    /** These versions kept an orphan's weights forever. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -17,11 +17,11 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Balances are those of a run in which the orphaned blocks never were; their shares were ordinary ones. */
+/** Balances equal those of a run in which the orphaned blocks never existed and their shares were ordinary shares. */
 class OrphanTest {
     private static final int BLOCKS = 40;
     private static final int MATURITY = 20;
-    /** One depth of so many is tried, others in the next build. */
+    /** The stride between tested depths. The offset is random, so other builds test other depths. */
     private static final int STEP = SeededRandom.rounds(4, 1);
 
     private static final int TERMS_BLOCKS = 7;
@@ -35,7 +35,7 @@ class OrphanTest {
         leaveNoTrace(terms);
     }
 
-    /** Of what an orphan's miners have worked nothing counts twice, whichever schemes share the next block. */
+    /** No work of an orphan's miners counts twice, whichever schemes distribute the next block. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -64,8 +64,9 @@ class OrphanTest {
     }
 
     /**
-     * @param depth blocks that come after an orphan before the chain leaves it; the others go and come back with it
-     * @param theyWere whether the orphans were blocks at all
+     * @param depth the number of blocks found after an orphan before it is disconnected; those blocks are disconnected
+     *     with it and then reconnected
+     * @param theyWere whether the orphans are mined as blocks at all
      */
     private static AccountingRig run(String terms, long seed, Set<Integer> orphans, int depth, boolean theyWere) {
         Random course = new Random(seed);
@@ -106,7 +107,7 @@ class OrphanTest {
         return rig;
     }
 
-    /** The chain goes back behind a block, and all that came after it come back on another branch. */
+    /** Disconnects a block and its successors, and then reconnects the successors on another branch. */
     private static void reorganise(AccountingRig rig, List<Hash256> chain, Map<Hash256, String> finders, int gone) {
         for (int block = chain.size() - 1; block >= gone; block--) {
             become(rig, Status.ORPHANED, block, finders);

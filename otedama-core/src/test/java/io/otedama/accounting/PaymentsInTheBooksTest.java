@@ -35,7 +35,7 @@ class PaymentsInTheBooksTest {
         rig.block(BlockRecord.Status.MATURE, AccountingRig.hash(1), "B", 1000);
     }
 
-    /** A's fee of 10 comes off his part; B's is the pool's. */
+    /** A's fee of 10 is deducted from A's output; the pool pays B's fee. */
     private List<Output> outputs() {
         return List.of(new Output(rig.account("A"), 600, 590), new Output(rig.account("B"), 300, 300));
     }
@@ -123,7 +123,7 @@ class PaymentsInTheBooksTest {
         assertThat(rig.balances()).isEqualTo(before);
     }
 
-    /** Nothing changes, now and in every replay, and the refusal is named. */
+    /** Asserts that no balance changes, now or on replay, and that the rejection is reported. */
     private void assertRefused(Runnable payment, String why) {
         Map<String, Long> before = rig.balances();
         payment.run();

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Payout rules as one would write them down with no thought of speed: a list of all shares, walked backwards for every block.
- * Shares nothing with the books it checks.
+ * A naive reference implementation of the payout rules: a list of all shares, walked backwards for every block. It
+ * shares no code with the ledger that it checks.
  */
 public final class PlainBooks {
     static final String RETAINED = "pool:reserve";
@@ -22,8 +22,10 @@ public final class PlainBooks {
     }
 
     /**
-     * @param networkWork expected hashes of a block when the share came
-     * @param subsidy base units, when the share came
+     * Adds a share.
+     *
+     * @param networkWork the expected hashes per block when the share arrived
+     * @param subsidy the subsidy when the share arrived, in base units
      */
     public void share(String miner, BigInteger work, BigInteger networkWork, long subsidy) {
         shares.add(new Share(miner, work, networkWork, subsidy));
@@ -31,7 +33,7 @@ public final class PlainBooks {
 
     private static final int SCORE_BITS = 96;
 
-    /** Window X = numerator/denominator; what nobody has earned is retained. */
+    /** Divides a block by PPLNS with the window X = numerator/denominator. The unearned part is retained. */
     public Map<String, Long> pplns(long value, long numerator, long denominator) {
         BigInteger window = BigInteger.valueOf(numerator).shiftLeft(SCORE_BITS).divide(BigInteger.valueOf(denominator));
         TreeMap<String, BigInteger> weights = new TreeMap<>();
@@ -49,7 +51,7 @@ public final class PlainBooks {
         return divide(value, weights);
     }
 
-    /** Window of so many times the network's work as it is now. */
+    /** Divides a block by TIDES, with a window of {@code factor} times the current network work. */
     Map<String, Long> tides(long value, long factor, BigInteger networkWorkNow) {
         TreeMap<String, BigInteger> weights = new TreeMap<>();
         BigInteger left = networkWorkNow.multiply(BigInteger.valueOf(factor));
@@ -61,7 +63,7 @@ public final class PlainBooks {
         return divide(value, weights);
     }
 
-    /** What every miner has earned so far: exact fractions, added up, then rounded down once. */
+    /** Returns every miner's PPS earnings so far: exact fractions, summed and then rounded down once. */
     Map<String, Long> pps() {
         TreeMap<String, BigInteger[]> exact = new TreeMap<>();
         for (Share share : shares) {

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What everybody has of one coin by the rules of the page on payouts, added up anew from all that happened whenever it is asked, but for
- * the parts of final blocks. Knows nothing of the books but their accounts' names.
+ * A naive reference model of one coin's balances, following the manual's page on payouts. Each query recomputes
+ * everything from the full history, except the division of mature blocks. It shares nothing with the ledger but account
+ * names.
  */
 final class PlainCoin {
     private static final int NEVER = Integer.MAX_VALUE;
@@ -30,14 +31,15 @@ final class PlainCoin {
     private final Map<Block, Map<String, Long>> finalParts = new HashMap<>();
     private final String ticker;
     private final Map<String, Long> paidForShares = new TreeMap<>();
-    /** The positions of the shares that an ended {@code pps} has paid. */
+    /** The positions of the shares that a replaced {@code pps} scheme has paid. */
     private final BitSet paidByReserve = new BitSet();
 
     private Terms terms = new Terms("");
 
     /**
-     * @param shares of the pool, which others add to
-     * @param ticker by which miners name an address in the coin; empty for the pool's own, which all of them get
+     * @param shares the pool's shares, to which the caller appends
+     * @param ticker the ticker with which miners give an address for this coin; empty for the primary coin, which pays
+     *     every miner
      */
     PlainCoin(List<Share> shares, String ticker) {
         this.shares = shares;
@@ -77,7 +79,10 @@ final class PlainCoin {
         terms = next;
     }
 
-    /** Where new shares count, or will when a pause is over; null when the last one paid them at once. */
+    /**
+     * Returns the scheme under which new shares count, or will count after a pause; null if the last scheme paid them
+     * immediately.
+     */
     private Scheme inForce() {
         return schemes.stream()
                 .filter(scheme -> scheme.end == NEVER)
@@ -102,7 +107,7 @@ final class PlainCoin {
                         blocks.size()));
     }
 
-    /** A round that another scheme has left open is over when a block that came after it is final. */
+    /** Sets a block's status. A round left open by a replaced scheme ends when a later block matures. */
     void become(long id, Status status) {
         Block block = blocks.get(id);
         block.status = status;
@@ -111,7 +116,9 @@ final class PlainCoin {
         }
     }
 
-    /** A window that has passed the shares of its own time is over, however large it would be later. */
+    /**
+     * Drops each replaced window that no longer covers any share of its own period, even if it would grow again later.
+     */
     void onDifficulty(BigInteger networkWork) {
         Block now = new Block("", 0, networkWork, shares.size(), terms, schemes, blocks.size());
         schemes.removeIf(scheme -> scheme.end != NEVER
@@ -120,7 +127,7 @@ final class PlainCoin {
                         .containsAll(weights(scheme, now, false).keySet()));
     }
 
-    /** Base units by account and {@code IMMATURE} or {@code PAYABLE}; what is paid is payable here. */
+    /** Returns base units by account and {@code IMMATURE} or {@code PAYABLE}. Paid amounts count as payable here. */
     Map<String, Long> balances() {
         TreeMap<String, Long> all = new TreeMap<>();
         blocks.values().stream().filter(block -> block.status != Status.OUTSIDE).forEach(block -> {
@@ -140,7 +147,10 @@ final class PlainCoin {
         return all;
     }
 
-    /** Each share at once, less what the pool takes of a block; less than a unit waits with its miner until terms change. */
+    /**
+     * Pays each share immediately, less the pool's fee and donation. Fractions of a base unit accumulate per miner
+     * until the terms change.
+     */
     private Map<String, Long> payShares(Scheme scheme) {
         TreeMap<String, Map<Integer, Share>> worked = new TreeMap<>();
         for (Share share : shares.subList(scheme.begin, shares.size())) {
@@ -179,7 +189,10 @@ final class PlainCoin {
         return parts;
     }
 
-    /** Each scheme gives what it would have given to the miners of its time; those after it share the rest. */
+    /**
+     * Returns each account's fraction of the block. Each scheme gives the miners of its period what it would have given
+     * them; later schemes divide the rest.
+     */
     private Map<String, Fraction> fractions(Block block) {
         Map<String, Fraction> all = new HashMap<>();
         Fraction rest = Fraction.ONE;
@@ -209,7 +222,10 @@ final class PlainCoin {
         return ticker.isEmpty() ? all : amongNamed(all);
     }
 
-    /** Whom an older scheme pays beside has the fee taken from his part: in the reserve it is in the price of a share. */
+    /**
+     * Deducts the fee from miners that a replaced scheme still pays. For the reserve's part, the fee is already in the
+     * price of a share.
+     */
     private static void takeFee(Map<String, Fraction> all, Terms terms) {
         BigInteger fee = BigInteger.valueOf(terms.number("fee"));
         BigInteger rest = BigInteger.valueOf(10_000 - terms.number("donation"));
@@ -223,7 +239,9 @@ final class PlainCoin {
         all.merge(POOL, taken, Fraction::plus);
     }
 
-    /** The reserve keeps its part; the others share what is left. */
+    /**
+     * Redistributes the part of miners without an address: the reserve keeps its part, and the others divide the rest.
+     */
     private static Map<String, Fraction> amongNamed(Map<String, Fraction> all) {
         Fraction unnamed = all.get(POOL);
         Fraction kept = all.getOrDefault(RESERVE, Fraction.ZERO);
@@ -262,13 +280,13 @@ final class PlainCoin {
             default -> {}
         }
         repayReserve(weights, scheme, block);
-        if (weights.isEmpty()) { // nobody has worked for it
+        if (weights.isEmpty()) { // No work counts for this block.
             weights.put(isLast ? block.finder : LATER, BigInteger.ONE);
         }
         return weights;
     }
 
-    /** The reserve gets the part of the later work that it has paid for. */
+    /** Gives the reserve the part of the later work that it has already paid for. */
     private void repayReserve(Map<String, BigInteger> weights, Scheme scheme, Block block) {
         int begin = scheme.terms.scheme.equals("prop") ? Math.max(scheme.end, blockBefore(block)) : scheme.end;
         Scheme newest = block.schemes.get(block.schemes.size() - 1);
@@ -294,7 +312,7 @@ final class PlainCoin {
                 .toBigInteger();
     }
 
-    /** Backwards from the block's own share; returns what is left of the window. */
+    /** Walks backwards from the block's own share, and returns the unfilled part of the window. */
     private BigInteger walk(
             Map<String, BigInteger> weights, Scheme scheme, Block block, BigInteger limit, boolean isScored) {
         BigInteger left = limit;
@@ -317,7 +335,10 @@ final class PlainCoin {
         }
     }
 
-    /** Where the last block before it was that is in the chain and was shared by terms: a round begins there. */
+    /**
+     * Returns where the block's round begins: at the last earlier block that is in the chain and was distributed by a
+     * scheme.
+     */
     private int blockBefore(Block block) {
         int begin = 0;
         for (Block other : blocks.values()) {
@@ -331,7 +352,7 @@ final class PlainCoin {
         return begin;
     }
 
-    /** By largest remainder, ties by name. */
+    /** Divides the value by largest remainder, breaking ties by name. */
     private static Map<String, Long> divide(long value, Map<String, Fraction> fractions) {
         TreeMap<String, Long> parts = new TreeMap<>();
         Map<String, Fraction> remainders = new HashMap<>();
@@ -359,12 +380,12 @@ final class PlainCoin {
     }
 
     /**
-     * @param period in which the difficulty was the same
-     * @param counts not while there are no terms
+     * @param period identifies a period of constant difficulty
+     * @param counts false while there is no payout scheme
      */
     record Share(String miner, BigInteger work, BigInteger networkWork, int period, boolean counts) {}
 
-    /** As an operator writes them. */
+    /** Payout terms, parsed from the text that an operator writes. */
     private static final class Terms {
         private final String scheme;
         private final Map<String, String> text = new TreeMap<>();
@@ -391,9 +412,9 @@ final class PlainCoin {
     }
 
     /**
-     * From share to share.
+     * A scheme and the range of share positions in which it applied.
      *
-     * @param endBlocks found before another scheme came
+     * @param endBlocks the number of blocks found before another scheme replaced it
      */
     private record Scheme(Terms terms, int begin, int end, int endBlocks) {}
 

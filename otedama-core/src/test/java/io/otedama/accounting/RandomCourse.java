@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Anything that may happen to a pool, in random order; every step is legal. */
+/** Generates everything that can happen to a pool, in random order; every step is legal. */
 final class RandomCourse {
     private static final int MINERS = 15;
     private static final int MAX_OPEN_BLOCKS = 6;
@@ -59,7 +59,7 @@ final class RandomCourse {
 
     private void find() {
         Found found = new Found(AccountingRig.hash(++hashes), miner(), 100_000L + random.nextInt(5000), split());
-        if (random.nextInt(10) > 0) { // now and then a block is seen whose share was not credited
+        if (random.nextInt(10) > 0) { // Occasionally a block is found whose share was not credited.
             rig.blockShare(found.finder, BigInteger.valueOf(1 + random.nextInt(40)), found.hash);
         } else {
             rig.worker(found.finder);
@@ -68,7 +68,10 @@ final class RandomCourse {
         open.add(found);
     }
 
-    /** Sometimes the coinbase pays somebody itself, and debts; now and then more than there are. */
+    /**
+     * Sometimes journals a coinbase split that pays a miner directly and repays a debt, occasionally more than is owed.
+     * Returns its ID, or 0.
+     */
     private long split() {
         String lucky = miner();
         String creditor = miner();
@@ -82,7 +85,10 @@ final class RandomCourse {
         return splits;
     }
 
-    /** Chains end at any block; only the oldest becomes mature or is forgotten. */
+    /**
+     * Changes the status of an open block. Any block may leave or join the chain; only the oldest matures or is
+     * dropped.
+     */
     private void moveBlock() {
         if (open.isEmpty()) {
             return;
@@ -112,14 +118,14 @@ final class RandomCourse {
             return;
         }
         PaymentStatusRecord.Status[] all = EnumSet.complementOf(EnumSet.of(PaymentStatusRecord.Status.UNDONE))
-                .toArray(PaymentStatusRecord.Status[]::new); // that is for one that is over
+                .toArray(PaymentStatusRecord.Status[]::new); // UNDONE applies only to a finished payment.
         Hash256 txid = any.transactions()
                 .get(random.nextInt(any.transactions().size()))
                 .txid();
         rig.payment(any.id(), all[random.nextInt(all.length)], txid);
     }
 
-    /** A greater fee for the same coins. */
+    /** Replaces a payment with one that spends the same UTXOs at a higher fee. */
     private void replace(Payment payment) {
         rig.intent(
                 payment.id(),

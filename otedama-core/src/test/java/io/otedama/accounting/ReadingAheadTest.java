@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading ahead is about speed only: the books are the same, bit for bit, after every record. */
+/** Read-ahead affects only speed: the ledger is bit-for-bit the same after every record. */
 class ReadingAheadTest {
     private static final int STEPS = SeededRandom.rounds(2_500, 8_000);
     private static final int EVERY = 97;
@@ -30,7 +30,7 @@ class ReadingAheadTest {
         for (int i = 0; i < STEPS; i++) {
             course.step();
             if (i == STEPS / 2) {
-                rig.terms(terms); // the window begins anew, its tail is closed
+                rig.terms(terms); // The window restarts, so its tail is closed.
             }
         }
         List<byte[]> plain = replay(rig, false);
@@ -55,7 +55,7 @@ class ReadingAheadTest {
             byte[] state = rig.books.state();
             assertThat(rig.replayed().state()).isEqualTo(state);
             rig.books.stopReadingAhead();
-            course.step(); // usable without it
+            course.step(); // The ledger is still usable without read-ahead.
         });
         assertThat(threads.alive()).isEmpty();
     }

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which work an upstream payment settles when payments are short, missing, split or made in the middle of an hour. */
+/**
+ * Tests which work an upstream payment settles when payments are short, missing, split or made in the middle of an
+ * hour.
+ */
 class ReceiptMatchingTest {
     /** The last BOOT format under which each receipt is matched on its own, and by whole hours. */
     private static final int OLDER_FORMAT = 5;
@@ -46,7 +49,7 @@ class ReceiptMatchingTest {
         rig.job(REWARD);
     }
 
-    /** Returns the short payment. */
+    /** Receives a short payment and then a full one, and returns the short one. */
     private WalletReceipt payShortThenInFull() {
         rig.mine(1, "alice", 10_000);
         rig.mine(25, "bob", 10_000);
@@ -140,7 +143,7 @@ class ReceiptMatchingTest {
         assertThat(rig.account().unsettledDays()).isEmpty();
     }
 
-    /** One share in the hour before the block, six in its hour, and more right after it. */
+    /** Mines one share in the hour before the block, six in the block's hour, and more right after it. */
     private void findABlockWithinAnHour() {
         rig.mine(0, "early", 1_000);
         nextBlock();
@@ -197,7 +200,7 @@ class ReceiptMatchingTest {
         assertThat(rig.payable("bob")).as("the older receipt now delays others").isZero();
     }
 
-    /** Returns the second payment, which matches its day since the first was assigned. */
+    /** Returns the second payment, which matches its day now that the first is assigned. */
     private WalletReceipt leaveAMatchingPaymentUnassigned() {
         start(OLDER_FORMAT, "daily");
         rig.mine(1, "alice", 10_000);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Blocks that leave the chain after they were mature, and what statements say about them. */
+/** Tests blocks that leave the chain after maturing, and how statements show them. */
 class ReversalTest {
     private static final long VALUE = 1_000;
     private static final Hash256 FIRST = AccountingRig.hash(1);
@@ -43,7 +43,7 @@ class ReversalTest {
         rig.job(0x1d00ffff, VALUE);
     }
 
-    /** Alice gets 600, Bob 300 and the pool 100. */
+    /** Mines a block of which Alice gets 600, Bob 300 and the pool 100. */
     private void mine(Hash256 block, Status last) {
         rig.share("alice", 2);
         rig.blockShare("bob", BigInteger.ONE, block);
@@ -208,7 +208,7 @@ class ReversalTest {
         assertThat(payable()).containsExactly(0L, 0L, -600L);
     }
 
-    /** As after a restore, when a payment is booked that paid for work which the backup lacks. */
+    /** This happens after a restore, when a recorded payment paid for work that the backup lacks. */
     @Test
     void whatAPaymentSentBeyondTheBalanceIsACorrectionAndNoFee() {
         mine(FIRST, Status.MATURE);
@@ -300,7 +300,7 @@ class ReversalTest {
         assertThat(paid()).containsExactly(700L, 300L);
     }
 
-    /** A block that is still credited holds payouts. */
+    /** A lost block that is still credited suspends payouts. */
     @Test
     void anInterruptedReversalLeavesTheBlockUndecided() {
         int miners = ReversalRecord.MAX_CREDITS + 10;

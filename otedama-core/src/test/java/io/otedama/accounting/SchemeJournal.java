@@ -17,14 +17,17 @@ import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Journal records in a list, given to a book by the engine's own tail. For {@link io.otedama.payout.SchemeBench}. One thread. */
+/**
+ * A list of journal records that a payout book reads through the engine's own tail. Used by
+ * {@link io.otedama.payout.SchemeBench}. Not thread-safe.
+ */
 public final class SchemeJournal implements JournalSource, ShareOwners {
-    /** The account of the shares that come behind {@link #replaceScheme()}. */
+    /** The account of the shares appended after {@link #replaceScheme()}. */
     public static final int LATER = ReplacedScheme.LATER;
 
     private final List<RecordView> records = new ArrayList<>();
 
-    /** By id. */
+    /** Indexed by worker ID. */
     private final List<Worker> workers = new ArrayList<>();
 
     private final SchemeTails tails =
@@ -35,7 +38,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
 
     public SchemeJournal() {}
 
-    /** The same records, without the tails. */
+    /** Returns a journal with the same records and no open tails. */
     public SchemeJournal copy() {
         SchemeJournal copy = new SchemeJournal();
         copy.records.addAll(records);
@@ -45,14 +48,14 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
         return copy;
     }
 
-    /** The worker has a new id from now on, and a record that is no share says so. */
+    /** Gives the worker a new ID, and appends the worker record for it. */
     public void introduce(Worker worker, long millis) {
         workers.add(worker);
         append(new WorkerRecord()
                 .encode(LittleEndian.bytes(512), millis, workers.size() - 1, worker.name(), "account"));
     }
 
-    /** Appends a share, and returns it as a book is told of it: the same object every time. */
+    /** Appends a share, and returns it as a payout book receives it. The returned object is reused. */
     public CreditedShare share(Worker worker, Work work, int bits, long subsidy, long millis) {
         if (!workers.contains(worker)) {
             workers.add(worker);
@@ -78,7 +81,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
         record.assignSequence(records.size());
     }
 
-    /** From now on shares show neither account nor worker. */
+    /** Replaces the scheme, so that later shares show neither account nor worker. */
     public void replaceScheme() {
         replacedAt = records.size();
         tails.tellApartUntil(replacedAt);
@@ -122,7 +125,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
 
             @Override
             public void close() {
-                // holds nothing
+                // There is nothing to release.
             }
         };
     }

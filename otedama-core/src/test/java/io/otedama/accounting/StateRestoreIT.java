@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The books are a function of the journal, wherever one begins to read it. */
+/** The ledger is a function of the journal, whichever snapshot the replay starts from. */
 class StateRestoreIT {
     private static final int STEPS = 4_000;
     private static final int EVERY = SeededRandom.rounds(397, 61);

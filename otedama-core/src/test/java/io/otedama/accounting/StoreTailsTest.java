@@ -19,7 +19,9 @@ import java.lang.reflect.Proxy;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The books behind a query store, and those of a stopped pool, read the tail of a payout window, too. */
+/**
+ * The ledgers of a query store and of a stopped pool also read the tail of a payout window, and must close its cursor.
+ */
 class StoreTailsTest {
     private final AccountingRig rig = new AccountingRig();
     private final WatchedJournal journal = new WatchedJournal(rig.journal);

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 
-/** A journal of shares and other records, what its shares are, and a tail that reads them again. One thread. */
+/** A journal of shares and other records, the expected shares, and a tail that reads them back. Not thread-safe. */
 final class TailRig implements AutoCloseable {
-    /** Account of a worker in this rig: another number than the worker's. */
+    /** Added to a worker's ID to get its account ID, so that the two differ. */
     static final int ACCOUNT_OFFSET = 1_000_000;
 
     final InMemoryJournal memory = new InMemoryJournal();
@@ -26,7 +26,7 @@ final class TailRig implements AutoCloseable {
     final TailReader reader = new TailReader();
     final List<Thread> readers = new CopyOnWriteArrayList<>();
 
-    /** Threads that asked whose a worker is. */
+    /** The threads that looked up a worker's account. */
     final List<Thread> askers = new CopyOnWriteArrayList<>();
 
     final JournalTail tail;
@@ -96,12 +96,12 @@ final class TailRig implements AutoCloseable {
         return nextShare == shares.size();
     }
 
-    /** What the tail should give next. */
+    /** Returns the share that the tail should return next. */
     Credited expected() {
         return shares.get(nextShare++);
     }
 
-    /** What it gives. */
+    /** Returns the share that the tail actually returns. */
     Credited next() {
         CreditedShare share = tail.next();
         return new Credited(
@@ -119,6 +119,6 @@ final class TailRig implements AutoCloseable {
         reader.stop();
     }
 
-    /** A share by value. */
+    /** An immutable copy of a credited share. */
     record Credited(long sequence, int account, long workHi, long workLo, int bits, String worker, long epochMillis) {}
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shares that are not paid for yet outlive a change of terms. */
+/** Unpaid shares survive a change of payout terms. */
 class TermsChangeTest {
     private static final long VALUE = 1_000_000;
     private static final int NETWORK_WORK = 1_000;
@@ -40,7 +40,7 @@ class TermsChangeTest {
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
     }
 
-    /** The last share is a block, which becomes mature. */
+    /** Mines a share that is a block, and lets the block mature. */
     private void block(String finder, long work) {
         Hash256 hash = AccountingRig.hash(++blocks);
         rig.blockShare(finder, BigInteger.valueOf(work), hash);
@@ -58,7 +58,7 @@ class TermsChangeTest {
         return owed;
     }
 
-    /** Old work has 400 parts of 500, whatever shares it out; the rest goes by the new terms. */
+    /** The old work is 400 parts of 500 under either scheme; the new terms divide the rest. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -80,7 +80,8 @@ class TermsChangeTest {
                 "tides:window=0.5 | tides:window=1,fee=100"
             })
     void whoWorkedBeforeIsPaidAsIfNothingHadChanged(String before, String after) {
-        for (boolean older : new boolean[] {true, false}) { // the first new record comes after an old one, or a new one
+        // The first record of the new format follows either a legacy record or a new one.
+        for (boolean older : new boolean[] {true, false}) {
             TermsChangeTest one = new TermsChangeTest();
             one.begin();
             if (older) {
@@ -118,7 +119,7 @@ class TermsChangeTest {
         assertThat(owed())
                 .isEqualTo(
                         Map.of("A", 594_000L, "B", 198_000L, "C", 118_800L, "D", 79_200L, "pool:fee", VALUE + 10_000L));
-        rig.share("C", 500); // the window passes the shares that did not count
+        rig.share("C", 500); // The window skips the shares that did not count.
         block("C", 1);
         assertThat(owed()).containsEntry("A", 594_000L).containsEntry("B", 198_000L);
         assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
@@ -141,7 +142,7 @@ class TermsChangeTest {
         assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 1_400_000L));
     }
 
-    /** A coinbase that paid the old work alone would leave its finder's new work to others. */
+    /** A coinbase that paid only the old work would give the finder's new work to others. */
     @ParameterizedTest
     @ValueSource(strings = {"pplns:window=0.5", "tides:window=0.5"})
     void aFinderWithOldWorkHasAllOfHisBlockUnderSolo(String terms) {
@@ -189,7 +190,7 @@ class TermsChangeTest {
         assertThat(rig.books.schemes().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
     }
 
-    /** The price of a share leaves fee and donation in the reserve; of a block the donation is paid at once. */
+    /** The price of a share leaves the fee and the donation in the reserve; a block's donation is paid immediately. */
     @Test
     void ppsDonatesAPartOfEveryBlock() {
         String terms = "pps:fee=100,donation=500,donation-to=charity,reserve=2000000";
@@ -205,7 +206,7 @@ class TermsChangeTest {
         assertThat(old.balance("A", Bucket.PAYABLE)).as("as it was recorded").isEqualTo(495_000);
     }
 
-    /** A claims 300 parts of 500; the pool has its fee of that, and the price of B's share has left it in the reserve. */
+    /** A has 300 parts of 500, from which the pool takes its fee. The fee on B's share stays in the reserve. */
     @Test
     void ppsAfterAWindowPaysTheWindowToo() {
         rig.change("pplns:window=0.5");
@@ -286,7 +287,7 @@ class TermsChangeTest {
                 .containsExactly(4L);
     }
 
-    /** Live, from the first record and from any snapshot: the same books. */
+    /** The ledger is the same live, replayed from the first record, and restored from any snapshot. */
     @Test
     void theBooksAreAFunctionOfTheJournalThroughAnyChanges() {
         SeededRandom random = SeededRandom.forTest(getClass());
@@ -320,7 +321,10 @@ class TermsChangeTest {
         }
     }
 
-    /** Older versions wrote a window of one wide digit, and failed with it at that start and each later one. */
+    /**
+     * Older versions journaled a window written as a full-width digit, and then failed on it at that start and every
+     * later one.
+     */
     @Test
     void termsWithWhichAStartFailedArePassedOver() {
         rig.change("pplns:window=2,fee=100");

@@ -28,8 +28,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Thirty virtual days of a pool that mines two coins along: terms change, blocks are orphaned and come back, daemons tell late, the pool is
- * started anew. Each day every balance is that of {@link PlainCoin}. {@code -Dotedama.months=100} makes as many months.
+ * Simulates thirty days of a pool that merge-mines two coins: terms change, blocks are orphaned and reconnected,
+ * daemons report late, and the pool restarts. Each day every balance must equal that of {@link PlainCoin}.
+ * {@code -Dotedama.months=100} sets the number of months.
  */
 class ThirtyDaysTest {
     private static final int DAYS = 30;
@@ -40,7 +41,10 @@ class ThirtyDaysTest {
     private static final int DAYS_PER_DIFFICULTY = 3;
     private static final int[] NETWORK_WORK = {700, 1000, 1300, 1900, 2500};
 
-    /** Shares after which a block is final, and within which the chain may judge it in any way, however late its daemon tells. */
+    /**
+     * The number of shares after which a block is mature. Until then its status may change in any way, however late its
+     * daemon reports.
+     */
     private static final int MATURITY = 250;
 
     private static final String[] TERMS = {
@@ -62,7 +66,7 @@ class ThirtyDaysTest {
         }
     }
 
-    /** One pool. Has a seed of its own, so that one month is enough to see it again. */
+    /** One simulated pool. It has its own seed, so a failure can be reproduced with a single month. */
     private static final class Month {
         private final SeededRandom random = SeededRandom.forTest(ThirtyDaysTest.class);
         private final AccountingRig rig = new AccountingRig();
@@ -93,7 +97,7 @@ class ThirtyDaysTest {
                     }
                     share();
                 }
-                job(networkWork); // so shares that are paid at once are in the books
+                job(networkWork); // A new job posts the earnings of per-share schemes to the ledger.
                 coins.forEach(coin -> coin.check(story));
             }
             assertThat(LedgerSnapshot.digest(rig.replayed().state()))
@@ -134,7 +138,7 @@ class ThirtyDaysTest {
             }
         }
 
-        /** The daemon tells when it likes; what it said last before the block is final holds. */
+        /** Finds a block and schedules status reports at random times. The last one before maturity decides. */
         private void find(Coin coin, String finder, Hash256 hash) {
             long id = ++ids;
             long value = 100_000L + random.nextInt(5_000);
@@ -152,7 +156,7 @@ class ThirtyDaysTest {
             }
         }
 
-        /** One coin: its books, and the plain way. */
+        /** One coin: its ledger and its reference model. */
         private final class Coin {
             private final String ticker;
             private final int sharesPerBlock;

@@ -6,22 +6,22 @@ import io.otedama.spi.RecordView;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 
-/** A journal that tells a test what is read, on the thread that reads, and may be made to wait or fail there. */
+/** A journal that calls a test's hooks on the reading thread, so that the test can observe, block or fail each read. */
 final class WatchedJournal implements JournalSource {
     private final JournalSource journal;
     private final AtomicInteger open = new AtomicInteger();
 
-    /** Told the sequence before a cursor moves to it. */
+    /** Called with the sequence before a cursor moves to it. */
     volatile LongConsumer onRead = sequence -> {};
 
-    /** Told the sequence after a cursor has moved to it. */
+    /** Called with the sequence after a cursor has moved to it. */
     volatile LongConsumer onMoved = sequence -> {};
 
     WatchedJournal(JournalSource journal) {
         this.journal = journal;
     }
 
-    /** Cursors that were opened and not closed. */
+    /** Returns the number of cursors that were opened and not closed. */
     int openCursors() {
         return open.get();
     }

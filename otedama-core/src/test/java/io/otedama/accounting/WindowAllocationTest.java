@@ -22,7 +22,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Time and worker reach a window, at its head and at its tail, without an object. */
+/** A window reads each share's time and worker, at its head and at its tail, without allocating. */
 class WindowAllocationTest implements SchemeContext {
     private static final int WORKERS = 500;
     private static final int SHARES = 30_000;

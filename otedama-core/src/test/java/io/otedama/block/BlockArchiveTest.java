@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is kept of a block while the disk fails. */
+/** Tests what the archive saves of a block while the disk fails. */
 class BlockArchiveTest {
     @TempDir
     Path directory;
@@ -85,7 +85,7 @@ class BlockArchiveTest {
         assertThat(archive.health()).isNull();
     }
 
-    /** The one is cut short, the other is no UTF-8. Without its claim nobody is paid for the block. */
+    /** One claim is truncated, the other is not valid UTF-8. Without its claim, nobody is paid for the block. */
     @ParameterizedTest
     @ValueSource(strings = {"hash=half", "\u00ff"})
     void aBlockGoesOutWithADamagedClaimAndWaitsUntilThatIsMended(String damage) throws IOException {

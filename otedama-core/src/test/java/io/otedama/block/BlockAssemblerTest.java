@@ -89,7 +89,7 @@ class BlockAssemblerTest {
                 .isEqualTo(Hex.encode(s.header()) + "02" + Hex.encode(coinbase) + "0908");
     }
 
-    /** Anybody can make up such an address, and be paid by every coinbase of the pool. */
+    /** Anybody can construct such an address, and have every coinbase of the pool pay it. */
     @Test
     void rule11_anAddressThatLooksLikeACommitmentIsNone() {
         byte[] script = Hex.decode("76a914" + "6a24aa21a9ed" + "00".repeat(14) + "88ac");
@@ -125,7 +125,7 @@ class BlockAssemblerTest {
     void rule09_mwebIsAppendedAndTheHogExStaysLast() {
         BlockTemplate template = TemplateSample.of("litecoin_regtest_gbt.json").template();
         assertThat(template.transactions()).hasSize(2);
-        Job job = job(template); // recomputes the node's commitment and finds the same
+        Job job = job(template); // This recomputes the node's commitment, and gets the same value.
         byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), new byte[12]);
         CoinbaseText parsed = new CoinbaseText(coinbase);
         assertThat(parsed.sum()).isEqualTo(625_024_600);
@@ -134,7 +134,7 @@ class BlockAssemblerTest {
         String block = Hex.encode(BlockAssembler.assemble(s).toBytes());
         String pegIn = Hex.encode(template.transactions().get(0).data());
         String hogEx = Hex.encode(template.transactions().get(1).data());
-        assertThat(hogEx).startsWith("020000000008"); // flag 08: the integrating transaction
+        assertThat(hogEx).startsWith("020000000008"); // Flag 08 marks the integrating (HogEx) transaction.
         assertThat(block).startsWith(Hex.encode(s.header()) + "03" + "020000000001" + "01");
         assertThat(block)
                 .endsWith("0120" + "00".repeat(32) + "ce010000" + pegIn + hogEx + "01" + Hex.encode(template.mweb()));

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A class that cannot be read any more, or too little memory: what is thrown then is no exception. No block is lost by it. */
+/** No block is lost to an {@code Error}, such as a class that can no longer be loaded or a lack of memory. */
 class BlockErrorTest {
     @TempDir
     private Path directory;
@@ -82,7 +82,7 @@ class BlockErrorTest {
                     return block.toBytes();
                 },
                 handler);
-        calls.set(1); // the node is well
+        calls.set(1); // The node does not fail in this test.
         try (BlockSubmission submission =
                 new BlockSubmission(List.of(node), directory, recorder, handler, meters, 0, bytes)) {
             submission.onSolution(solution);
@@ -111,7 +111,7 @@ class BlockErrorTest {
                 throw new NoClassDefFoundError("taken");
             }
         };
-        calls.set(1); // the node is well
+        calls.set(1); // The node does not fail in this test.
         try (BlockSubmission submission = open(broken)) {
             submission.onSolution(solution);
             await().until(() -> broken.submitted.size() == 1 && errors.size() == 2);

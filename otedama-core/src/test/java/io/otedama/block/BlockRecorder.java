@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes down what a submission tells. */
+/** A listener that records the events of a block submission. */
 class BlockRecorder implements BlockListener {
     final List<Solution> found = new CopyOnWriteArrayList<>();
     final List<BlockClaim> recovered = new CopyOnWriteArrayList<>();

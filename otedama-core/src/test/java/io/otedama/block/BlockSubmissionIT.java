@@ -70,7 +70,7 @@ class BlockSubmissionIT {
                 new BlockMeters(metrics, PoolClock.system()));
     }
 
-    /** Each on a previous block of its own. */
+    /** Returns a solution with a previous block of its own. */
     static Solution solution(int nonce) {
         return solution(nonce, nonce);
     }
@@ -141,7 +141,7 @@ class BlockSubmissionIT {
         release.countDown();
         await().until(() -> recorder.submitted.size() == 2);
         assertThat(recorder.found).hasSize(2);
-        submission.onTip(solution(1, 0).job().previousBlock()); // the chain has gone back
+        submission.onTip(solution(1, 0).job().previousBlock()); // The tip has moved back.
         submission.onSolution(solution(1, 500));
         await().until(() -> good.taken.size() == 3);
     }
@@ -202,7 +202,7 @@ class BlockSubmissionIT {
         assertThat(good.taken).hasSize(1);
     }
 
-    /** A kill right behind it would leave a block in the chain of which the books never hear. */
+    /** Otherwise a crash right after submission would leave a block in the chain that the ledger never learns of. */
     @Test
     void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() {
         recorder.journal = CompletableFuture.failedFuture(new IllegalStateException("the disk is full"));
@@ -261,7 +261,7 @@ class BlockSubmissionIT {
         }
         submission.onSolution(solution(0));
         submission.onSolution(solution(BlockSubmission.REMEMBERED_HASHES - 1));
-        submission.onSolution(solution(BlockSubmission.REMEMBERED_HASHES)); // pushes 0 out
+        submission.onSolution(solution(BlockSubmission.REMEMBERED_HASHES)); // This evicts hash 0.
         submission.onSolution(solution(0));
         await().until(() -> good.taken.size() == BlockSubmission.REMEMBERED_HASHES + 2);
         await().until(() -> recorder.submitted.size() == BlockSubmission.REMEMBERED_HASHES + 2);
@@ -275,7 +275,7 @@ class BlockSubmissionIT {
         open(blocks, recorder);
         Solution s = solution(5);
         submission.onSolution(s);
-        Path file = blocks.resolve("77-" + s.blockHash() + ".block.done"); // a node holds it
+        Path file = blocks.resolve("77-" + s.blockHash() + ".block.done"); // A node has the block.
         await().until(() -> Files.exists(file) && good.taken.size() == 1);
         assertThat(Files.readAllBytes(file)).isEqualTo(good.taken.get(0));
         try (var files = Files.list(blocks)) {
@@ -318,7 +318,7 @@ class BlockSubmissionIT {
         open(null, new BlockRecorder() {
             @Override
             public CompletableFuture<?> onFound(Solution solution) {
-                hang(release); // as if the ring were full
+                hang(release); // Blocks as if the ring buffer were full.
                 throw new IllegalStateException("listener");
             }
         });
@@ -334,7 +334,7 @@ class BlockSubmissionIT {
     @Test
     void aBlockThatNoJournalHasIsRecordedByTheNextStart() throws IOException {
         Node good = node("good");
-        recorder.journal = new CompletableFuture<>(); // the process dies before it says anything
+        recorder.journal = new CompletableFuture<>(); // The process dies before the journal confirms anything.
         open(directory, recorder);
         submission.onSolution(solution(1));
         await().until(() -> recorder.submitted.size() == 1);
@@ -372,7 +372,7 @@ class BlockSubmissionIT {
         assertThat(recorder.recovered).containsExactly(recorder.claim(solution(1)));
     }
 
-    /** His node sends it, so it may be in the chain while the journal here takes nothing. */
+    /** The miner's node broadcasts the block, so it may be in the chain while the pool's journal is failing. */
     @Test
     void aBlockOfAMinersOwnWorkIsKeptUntilTheJournalHasIt() throws IOException {
         Node good = node("good");
@@ -410,7 +410,7 @@ class BlockSubmissionIT {
     void rule13_whatIsUnderWayReachesTheNodesBeforeTheEnd() {
         Node good = node("good");
         open(directory, recorder);
-        int blocks = 10; // the disk has three seconds for all of them
+        int blocks = 10; // The disk has three seconds for all of these blocks.
         for (int i = 0; i < blocks; i++) {
             submission.onSolution(solution(i));
         }
@@ -430,7 +430,7 @@ class BlockSubmissionIT {
         }
     }
 
-    /** A node that behaves as told. */
+    /** A scriptable node. */
     private class Node implements BlockSubmitter {
         private final String name;
         private final List<byte[]> taken = new CopyOnWriteArrayList<>();

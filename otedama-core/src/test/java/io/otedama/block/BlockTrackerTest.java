@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every block is followed, however many came before. */
+/** Every block is tracked, however many came before it. */
 class BlockTrackerTest {
     private static final int MATURITY = 10;
 
@@ -59,7 +59,7 @@ class BlockTrackerTest {
         return height == null ? ChainView.BlockPosition.UNKNOWN : ChainView.BlockPosition.inChain(tip - height + 1);
     }
 
-    /** Rounds are the test's, not those of its thread. */
+    /** Stops the tracker's thread, so that the test drives the polling rounds itself. */
     @BeforeEach
     void endItsThread() {
         tracker.close();

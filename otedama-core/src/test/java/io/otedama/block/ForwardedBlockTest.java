@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Blocks that a miner sends beside its shares. */
+/** Tests whole blocks that a miner sends in addition to its shares. */
 class ForwardedBlockTest {
     private final List<Hash256> taken = new CopyOnWriteArrayList<>();
 
@@ -30,7 +30,7 @@ class ForwardedBlockTest {
         }
     };
 
-    /** Blocks are megabytes, and each waits for every node. */
+    /** Blocks are megabytes in size, and each waits for every node. */
     @Test
     void aBlockThatIsSentAgainAndAgainGoesToTheNodesOnce() {
         Solution first = BlockSubmissionIT.solution(1);

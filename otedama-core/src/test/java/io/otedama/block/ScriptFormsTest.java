@@ -27,7 +27,7 @@ class ScriptFormsTest {
     private static final int HEADER_AND_COUNT = 81;
     private static final long PATIENCE_MS = 60_000;
 
-    /** Scripts of each block that was proposed. */
+    /** The coinbase scripts of each proposed block. */
     private final List<List<String>> asked = new ArrayList<>();
 
     private ScriptForms forms(Function<List<String>, Optional<String>> verdict) {

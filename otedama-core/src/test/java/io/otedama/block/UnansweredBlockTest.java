@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The only node is away for longer than it is asked: here for one call. */
+/** The only node is unreachable for longer than the retry period, which here is a single call. */
 class UnansweredBlockTest {
     @TempDir
     Path directory;

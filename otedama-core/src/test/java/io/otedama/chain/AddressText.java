@@ -4,13 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.Arrays;
 
-/** Writes addresses, right and wrong ones: the way back from what {@link Address} reads. */
+/** Encodes valid and invalid addresses: the inverse of the parsing in {@link Address}. */
 final class AddressText {
     private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
     private AddressText() {}
 
-    /** Version byte, payload and checksum in base 58. */
+    /** Encodes the version byte, payload and checksum in Base58. */
     static String base58(int version, byte[] payload) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.write(version);
@@ -29,7 +29,7 @@ final class AddressText {
         return text.reverse().toString();
     }
 
-    /** A witness address with the checksum that its version asks for. */
+    /** Encodes a witness address with the checksum variant that its version requires. */
     static String segwit(String prefix, int version, byte[] program) {
         return segwit(prefix, version, program, version == 0 ? Bech32.Variant.BECH32 : Bech32.Variant.BECH32M);
     }

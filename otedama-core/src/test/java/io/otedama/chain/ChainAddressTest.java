@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Addresses of chains that differ from Bitcoin in their form. Cashaddr vectors: its specification. */
+/** Tests chains whose address formats differ from Bitcoin's. The CashAddr vectors are from its specification. */
 class ChainAddressTest {
     static final List<Network> WITHOUT_SEGWIT =
             Network.known().stream().filter(n -> !n.rules().segwit()).toList();
@@ -109,7 +109,7 @@ class ChainAddressTest {
                 .hasMessageContaining("belongs to bitcoin-cash, this pool");
     }
 
-    /** Base58 can begin like a witness address: this one lacks nothing. */
+    /** A valid Base58 address can begin with the prefix of a witness address. */
     @Test
     void aBase58AddressIsNeverTakenForAWitnessAddress() {
         Network namecoin = Network.named("namecoin").orElseThrow();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The chains that are known, against real headers of each, and descriptions that operators write. */
+/** Tests the built-in chains against real headers, and the chain definitions that operators write. */
 class ChainsTest {
     private static final String OWN = """
         name: mycoin
@@ -221,7 +221,10 @@ class ChainsTest {
         assertThatThrownBy(() -> read("ticker: X\n")).hasMessageContaining("before the first name");
     }
 
-    /** Fractal Bitcoin's addresses begin as Bitcoin's do, so no question about them tells the two apart. */
+    /**
+     * Fractal Bitcoin's addresses have the same prefixes as Bitcoin's, so validating an address cannot distinguish the
+     * two.
+     */
     @Test
     void aTwinOfBitcoinNeedsABlockOfItsOwn() {
         String twin = OWN.replaceAll("genesis.*", "genesis: " + Network.BITCOIN.genesis());
@@ -264,7 +267,7 @@ class ChainsTest {
         assertThat(Network.BITCOIN.rules().demands()).isEqualTo(CoinbaseDemands.NONE);
     }
 
-    /** Test networks stay free. */
+    /** Test networks have no minimum daemon version. */
     @Test
     void everyMainNetworkNamesItsOldestDaemonAndNoOtherDoes() {
         assertThat(Network.known())

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MerkleTreeTest {
-    /** Witness marker and flag after the version; witness item of 34 bytes before the lock time. */
+    /** The witness marker and flag follow the version; the 34-byte witness precedes the lock time. */
     private static final int MARKER_BYTES = 2;
 
     private static final int WITNESS_BYTES = 34;

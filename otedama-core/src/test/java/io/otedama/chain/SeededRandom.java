@@ -25,7 +25,10 @@ public final class SeededRandom extends Random {
         return seed;
     }
 
-    /** Returns the size of a long random test: {@code few} in every build, {@code all} with the profile {@code long-runs}. */
+    /**
+     * Returns the number of rounds for a long randomised test: {@code few} in a normal build, {@code all} with the
+     * profile {@code long-runs}.
+     */
     public static int rounds(int few, int all) {
         return Boolean.getBoolean("otedama.long-runs") ? all : few;
     }

@@ -59,7 +59,7 @@ class TargetTest {
         for (int round = 0; round < 20_000; round++) {
             byte[] left = random.bytes(40);
             byte[] right = random.bytes(32);
-            int same = random.nextInt(33); // the upper bytes that both have in common
+            int same = random.nextInt(33); // The number of leading bytes that both values share.
             System.arraycopy(right, 32 - same, left, 8 + 32 - same, same);
             BigInteger hash = littleEndian(left, 8);
             Target target = Target.of(littleEndian(right, 0));
@@ -138,7 +138,7 @@ class TargetTest {
         return Hash256.ofDisplay(Target.of(value).toString());
     }
 
-    /** Stratum V2 reference implementation, hash_rate_to_target: comments of its own tests. */
+    /** The vectors come from the comments in the Stratum V2 reference implementation's tests of hash_rate_to_target. */
     @ParameterizedTest
     @CsvSource({
         "60, 04325c53ef368eb04325c53ef368eb04325c53ef368eb04325c53ef368eb0431",

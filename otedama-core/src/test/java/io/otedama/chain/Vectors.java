@@ -34,7 +34,7 @@ public final class Vectors {
         return Hex.decode(text(key));
     }
 
-    /** Comma-separated hashes in internal order. */
+    /** Parses comma-separated hashes in internal byte order. */
     public List<Hash256> hashes(String key) {
         return Arrays.stream(text(key).split(","))
                 .map(hex -> Hash256.ofInternal(Hex.decode(hex)))

@@ -12,7 +12,10 @@ class WorkTest {
     private static final BigInteger TWO_64 = BigInteger.ONE.shiftLeft(64);
     private static final Work MAX = new Work(-1, -1);
 
-    /** The first is chain work of Bitcoin's genesis block as every node shows it, the last that of a regtest block. */
+    /**
+     * The first row is the chainwork of Bitcoin's genesis block as nodes report it; the last is that of a regtest
+     * block.
+     */
     @ParameterizedTest
     @CsvSource({"1d00ffff, 100010001", "1e0ffff0, 100010", "1e0377ae, 49d414", "207fffff, 2"})
     void workOfCompactBits(String bits, String hex) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class BlockFindersTest {
     private static final VirtualClock CLOCK = new VirtualClock(1_700_000_000);
 
-    /** Else the journal would not know whose his next shares are. */
+    /** Otherwise the journal could not attribute the finder's next shares. */
     @Test
     void aFinderThatTheJournalDidNotTakeIsIntroducedAgain() {
         FaultyJournal journal = new FaultyJournal();

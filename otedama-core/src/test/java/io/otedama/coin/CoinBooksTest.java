@@ -63,7 +63,7 @@ class CoinBooksTest {
         ring.close();
     }
 
-    /** A listener that keeps a table of blocks would have no row for the status. */
+    /** Otherwise a listener that keeps a table of blocks would have no row for the status update. */
     @Test
     void thatABlockIsFoundIsToldBeforeWhatTheChainSaysOfIt() {
         ring.start();
@@ -77,7 +77,7 @@ class CoinBooksTest {
         var unused = books.onFound(new TrackedBlock(Hash256.ofDisplay("%064x".formatted(height)), height, 1, 1, 50, 0));
     }
 
-    /** The first block's thread stands still until the chain has been asked about a second one. */
+    /** Blocks the first block's thread until the chain status of a second block has been reported. */
     private void hear(long epochMillis, TrackedBlock block, Status status) {
         if (block.height() == 1 && status == Status.FOUND) {
             find(2);

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A pool without a wallet starts from a backup, and the chain has blocks that the backup lacks. */
+/** A pool without a wallet is restored from a backup, and the chain has blocks that the backup lacks. */
 @Timeout(60)
 class ForgottenCoinbasesTest {
     private static final int POOL = 9;
@@ -285,7 +285,7 @@ class ForgottenCoinbasesTest {
         return LittleEndian.bytes(1_024);
     }
 
-    /** Blocks that hold only a coinbase, whose script is a boot number. */
+    /** A chain whose blocks hold only a coinbase, with a boot number as its script. */
     private static final class FakeChain implements ChainView {
         private static final int OUTPOINT_BYTES = 36;
 

@@ -31,7 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Payments of a wallet that the next start does not have. */
+/** Tests open payments from a wallet that is no longer configured after a restart. */
 class UnfollowedPaymentsTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
 
@@ -41,7 +41,7 @@ class UnfollowedPaymentsTest {
         return ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** One for the pool's own coin, one for the other. */
+    /** Returns a journal with one open payment for the primary coin and one for the merged coin. */
     private FaultyJournal payments() {
         long now = clock.epochMillis();
         Input coin = new Input(Hash256.ZERO, 0);

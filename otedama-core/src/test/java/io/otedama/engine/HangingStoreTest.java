@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A store that hangs, as one does whose database is behind a broken line, keeps nobody from ending. */
+/** A store that hangs, for example because its database is unreachable, must not block shutdown. */
 class HangingStoreTest {
     private final CountDownLatch called = new CountDownLatch(1);
     private final Semaphore line = new Semaphore(0);
@@ -35,13 +35,13 @@ class HangingStoreTest {
         line.release();
     }
 
-    /** Whoever calls it first hangs, and the others wait for him. */
+    /** Returns a proxy in which the first call hangs, and later calls wait for the first. */
     private <T> T hanging(Class<T> type) {
         Object lock = new Object();
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     if (method.getName().equals("belongTo")) {
-                        return null; // asks no database
+                        return null; // This method does not query the database.
                     }
                     synchronized (lock) {
                         called.countDown();
@@ -52,7 +52,7 @@ class HangingStoreTest {
                 }));
     }
 
-    /** A thread that was interrupted does not wait for the time that a store has. */
+    /** Asserts that closing terminates. The thread is interrupted so that it does not wait for the store's timeout. */
     private static void assertEnds(Runnable closing) throws InterruptedException {
         Thread thread = new Thread(closing);
         thread.setDaemon(true);

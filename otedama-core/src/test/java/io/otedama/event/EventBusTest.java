@@ -46,7 +46,7 @@ class EventBusTest {
         }
     }
 
-    /** The listener needs 2.4 seconds in all, and never long for one event. */
+    /** The listener needs 2.4 seconds in total, but never long for a single event. */
     @Test
     void closingWaitsForAListenerThatMakesProgress() {
         List<PoolEvent> heard = new CopyOnWriteArrayList<>();
@@ -78,7 +78,7 @@ class EventBusTest {
         assertThat(reports).singleElement().asString().contains("interrupted", "MinerLoggedIn=2", "StateChanged=1");
     }
 
-    /** Whether the last event gets through in time depends on the host; that each is accounted for does not. */
+    /** Whether the last event is delivered in time depends on the host, but every event must be accounted for. */
     @Test
     void everyEventOfALongQueueIsDeliveredOrCounted() {
         AtomicInteger heard = new AtomicInteger();

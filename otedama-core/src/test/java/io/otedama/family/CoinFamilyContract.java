@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the engine relies on in every {@link CoinFamily}. Extend it and supply one sample of each kind. */
+/** The contract that the engine relies on in every {@link CoinFamily}. Extend it and supply one sample of each kind. */
 public abstract class CoinFamilyContract {
     private static final long EXTRANONCE = 0xfedc_ba98L;
 
@@ -30,7 +30,7 @@ public abstract class CoinFamilyContract {
     /** Returns a template as the family's node publishes it. */
     protected abstract BlockTemplate template();
 
-    /** Returns an honest miner's answer for this work. It need not meet any target. */
+    /** Returns a correctly computed solution for this work. It need not meet any target. */
     protected abstract byte[] answer(Puzzle puzzle, long extranonce);
 
     /** Returns the line with which a miner logs in as this user. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-/** A missing library is explained by its real cause. */
+/** The error for a missing library names the real cause. */
 class LibrariesTest {
     /** A class of a named module that cannot see Netty, like an adapter on the module path. */
     private static final Class<?> ON_MODULE_PATH = java.sql.Date.class;

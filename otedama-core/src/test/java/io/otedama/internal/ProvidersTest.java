@@ -20,12 +20,12 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each mistake names its jar. Any interface serves as a kind of plug-in. */
+/** Each plug-in loading error names its jar. Any interface can serve as the plug-in type. */
 class ProvidersTest {
     @TempDir
     Path directory;
 
-    /** A jar that offers one class. */
+    /** Writes a jar that provides one class. */
     private URL jar(String name, Class<?> offered, UnaryOperator<byte[]> change) throws IOException {
         Path jar = directory.resolve(name);
         String file = offered.getName().replace('.', '/') + ".class";

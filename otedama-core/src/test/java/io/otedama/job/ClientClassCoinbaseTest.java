@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Rule 12: a coinbase never exceeds what the client's firmware takes, and classes share what is the same. */
+/**
+ * Rule 12: a coinbase never exceeds the size that the client's firmware accepts, and classes with identical coinbases
+ * share one variant.
+ */
 class ClientClassCoinbaseTest {
     private static final String POOL = "00146f58bac9506f9bfb821d62e69330410bb56f0085";
     private static final long VALUE = 312_500_000;
@@ -104,7 +107,7 @@ class ClientClassCoinbaseTest {
         for (ClientClass c : ClientClass.all()) {
             assertThat(alike.variant(c)).isSameAs(alike.variants().get(0));
         }
-        Job twelve = job((value, c, budget) -> pay(12, 1_000, "0014")); // 372 bytes
+        Job twelve = job((value, c, budget) -> pay(12, 1_000, "0014")); // These outputs take 372 bytes.
         assertThat(twelve.variants())
                 .extracting(JobVariant::clientClass)
                 .containsExactly(ClientClass.NERDMINER, ClientClass.NICEHASH, ClientClass.ANTMINER);

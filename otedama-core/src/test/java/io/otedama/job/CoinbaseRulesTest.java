@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rules 11 and 28: what is in a coinbase. */
+/** Rules 11 and 28: the contents of a coinbase. */
 @SuppressWarnings("removal")
 class CoinbaseRulesTest {
     private static final String POOL = "00146f58bac9506f9bfb821d62e69330410bb56f0085";
@@ -126,7 +126,7 @@ class CoinbaseRulesTest {
                 .hasMessageContaining("witness commitment");
     }
 
-    /** DigiByte's price of its oracles is one. */
+    /** DigiByte's oracle price is such an output. */
     @Test
     void rule11_whatATemplateRequiresStandsBeforeTheCommitment() {
         CoinbaseText c = coinbase(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the pool asks of work that a miner selected himself. */
+/** Tests the pool's validation of miner-selected work. */
 class CustomJobsTest {
     private static final int BITS = 0x207fffff;
     private static final Hash256 TIP = Hash256.ofInternal(new byte[32]);
@@ -119,7 +119,7 @@ class CustomJobsTest {
                 .isEqualTo(5_000_000_000L);
     }
 
-    /** The pool's own job brings 25 coins and 5 of fees. */
+    /** The pool's own job has a subsidy of 25 coins and 5 coins of fees. */
     @ParameterizedTest
     @CsvSource({
         "30,    0,    true,  all",
@@ -142,7 +142,9 @@ class CustomJobsTest {
         }
     }
 
-    /** The pool's own job brings 25 coins and 5 of fees; the miner's node may have another mempool. */
+    /**
+     * The pool's own job has a subsidy of 25 coins and 5 coins of fees; the miner's node may have a different mempool.
+     */
     @ParameterizedTest
     @CsvSource({"28.49", "25", "37.51", "50"})
     void otherFeesAreStaleAndRefreshTheTemplate(String toPool) {
@@ -154,7 +156,7 @@ class CustomJobsTest {
         assertThat(refreshes).hasValue(1);
     }
 
-    /** Its own job has no transactions yet; the one before had 5 coins of fees. */
+    /** The pool's newest job has no transactions yet; the previous one had 5 coins of fees. */
     @ParameterizedTest
     @CsvSource({
         "30,    0,    true,  fees to the pool",
@@ -251,7 +253,7 @@ class CustomJobsTest {
         assertThatThrownBy(() -> jobs.make(work)).hasMessage(code);
     }
 
-    /** Height, names and the push of the extranonce: 10 bytes at least, where the specification has 8. */
+    /** The height, the names and the extranonce push take at least 10 bytes, although the specification allows 8. */
     @Test
     void theReferenceClientPutsItsNamesIntoThePrefix() throws CustomWorkException {
         Job job = jobs.make(workWithPrefix("5200" + "06" + "5376322f2f2f" + "14"));

@@ -17,7 +17,7 @@ class DeclaredCoinbaseTest {
         return DeclaredCoinbase.read(Hex.decode(prefix), Hex.decode(suffix));
     }
 
-    /** As the reference client writes it: height, names, and a push of the extranonce, 31 bytes here. */
+    /** The reference client writes the height, its names, and a push of the extranonce, which is 31 bytes here. */
     @Test
     void whatTheReferenceClientDeclares() throws CustomWorkException {
         String script = "29" + "5200" + "065376322f2f2f" + "1f";

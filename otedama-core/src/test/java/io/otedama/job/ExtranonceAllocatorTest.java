@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Rule 2: extranonce1 is allocated, unique, and rests until no live job can use it. */
+/** Rule 2: each extranonce1 is unique, and is not reused until no live job can use it. */
 class ExtranonceAllocatorTest {
     private static final ExtranonceLayout TWO_BYTES = new ExtranonceLayout(2, 4, 8, 0xab);
 

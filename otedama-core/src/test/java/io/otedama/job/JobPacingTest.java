@@ -43,7 +43,7 @@ class JobPacingTest {
         assertThat(pacing.refreshDue(Long.MAX_VALUE, 256)).isFalse();
     }
 
-    /** A miner that wants another difficulty all the time must not make the pool fall silent for the others. */
+    /** A miner that constantly needs a new difficulty must not use up the jobs that others need for refreshes. */
     @Test
     void rule05_difficultyChangesWithoutEndLeaveRefreshesForEverybody() {
         long step = TimeUnit.MILLISECONDS.toNanos(200);

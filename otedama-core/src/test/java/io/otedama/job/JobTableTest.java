@@ -10,7 +10,7 @@ import java.lang.ref.WeakReference;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rules 4 and 5: which jobs shares can still mean something for. */
+/** Rules 4 and 5: the jobs for which shares can still be submitted. */
 class JobTableTest {
     private final JobTable table = new JobTable();
     private long next = 1;

@@ -39,7 +39,7 @@ class OwnerVariantsTest {
             .coinbaseValue(VALUE)
             .build();
 
-    /** Takes a fee of 1 %, and leaves the rest to whose work it is. */
+    /** Takes a 1% fee, and leaves the rest to the owner of the work. */
     private record Solo(int feeOutputs) implements CoinbaseSplitSource {
         @Override
         public CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes) {

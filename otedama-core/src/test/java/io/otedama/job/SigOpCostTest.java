@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SigOpCostTest {
     @ParameterizedTest
     @CsvSource({
-        "76a914acacacacacacacacacacacacacacacacacacacac88ac, 4", // P2PKH: only what is not pushed counts
+        "76a914acacacacacacacacacacacacacacacacacacacac88ac, 4", // P2PKH: opcodes inside pushed data do not count.
         "a914acacacacacacacacacacacacacacacacacacacac87, 0", // P2SH
         "0014acacacacacacacacacacacacacacacacacacacac, 0", // P2WPKH
         "5120aeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeaeae, 0", // P2TR
@@ -17,11 +17,11 @@ class SigOpCostTest {
         "ad, 4",
         "ae, 80",
         "af, 80",
-        "51ae, 80", // not accurate: 20 for any multisig
+        "51ae, 80", // Legacy counting: 20 for any multisig.
         "4c02acacac, 4", // PUSHDATA1
         "4d0200acacac, 4", // PUSHDATA2
         "4e02000000acacac, 4", // PUSHDATA4
-        "ac4cffac, 4", // a push over the end hides what follows
+        "ac4cffac, 4", // A push past the end of the script hides what follows.
         "ac4effffffffac, 4",
         "ac4d, 4",
         "4b, 0",

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When there is new work; the test's thread stands for the job thread, in virtual time. */
+/** Tests when new jobs are issued. The test thread acts as the job thread, in virtual time. */
 class TemplateFollowerTest {
     private static final byte[] SCRIPT = Hex.decode("00146f58bac9506f9bfb821d62e69330410bb56f0085");
 
@@ -96,7 +96,7 @@ class TemplateFollowerTest {
     @Test
     void rule05_onlyAnotherPreviousBlockIsClean() {
         push(10, 1, false);
-        push(10, 1, false); // newer template, same block: waits for the refresh
+        push(10, 1, false); // A newer template on the same tip waits for the refresh.
         assertThat(jobs).extracting(Job::purpose).containsExactly(Purpose.NEW_BLOCK);
         tick(Duration.ofSeconds(30));
         assertThat(last().purpose()).isEqualTo(Purpose.REFRESH);
@@ -113,7 +113,7 @@ class TemplateFollowerTest {
         push(10, 1, false);
         TemplateTransaction payment = new TemplateTransaction(new byte[60], Hash256.ZERO, Hash256.ZERO, 1_000, 240);
         push(template(10, 1).transactions(List.of(payment)), false);
-        push(template(10, 1).transactions(List.of(payment, payment)), false); // waits for the refresh
+        push(template(10, 1).transactions(List.of(payment, payment)), false); // This one waits for the refresh.
 
         assertThat(jobs).extracting(Job::purpose).containsExactly(Purpose.NEW_BLOCK, Purpose.NEW_BLOCK);
         assertThat(last().merkleBranch()).hasSize(1);
@@ -133,7 +133,7 @@ class TemplateFollowerTest {
         assertThat(jobs).hasSize(2);
     }
 
-    /** A merged chain has a block a minute, the pool's own may take hours. */
+    /** A merged chain has a block every minute, while the primary chain may take hours. */
     @Test
     void rule05_aVeryLongBlockWithAMergedChainKeepsJobsForRefreshes() {
         push(10, 1, false);
@@ -213,7 +213,7 @@ class TemplateFollowerTest {
         push(10, 1, false);
         push(9, 2, false);
         assertThat(jobs).hasSize(1);
-        push(10, 3, false); // same height, another tip: real
+        push(10, 3, false); // Another tip at the same height is a real change.
         assertThat(jobs).hasSize(2);
         push(9, 2, true);
         assertThat(last().height()).isEqualTo(9);
@@ -263,7 +263,7 @@ class TemplateFollowerTest {
     @Test
     void rule07_theHeaderTimeMovesOnWithTheNodesClock() {
         push(10, 1, false);
-        clock.set(Duration.ofHours(3)); // ours was wrong
+        clock.set(Duration.ofHours(3)); // The local clock was wrong, and is corrected.
         tick(Duration.ofSeconds(30));
         assertThat(last().curTime()).isEqualTo(1_700_000_130);
         assertThat(last().minTime()).isEqualTo(1_700_000_000);

@@ -19,7 +19,7 @@ class BlockBookTest {
         book.apply(record);
     }
 
-    /** The submission remembers 1,024 hashes; an easy chain has more solutions than that on one previous block. */
+    /** Block submission remembers only 1,024 hashes; an easy chain has more solutions than that on one tip. */
     @Test
     void rule22_aBlockThatIsFoundAgainIsStillOneBlockAndAsDeepAsBefore() {
         apply(Status.FOUND);

@@ -48,7 +48,10 @@ class LargestRemainderTest {
         }
     }
 
-    /** Whatever numbers fit: the floor of each exact part, then a unit each to the largest remainders. */
+    /**
+     * The reference implementation for numbers of any size: the floor of each exact part, then one unit each to the
+     * largest remainders.
+     */
     private static long[] plainly(long amount, BigInteger[] weights) {
         BigInteger total = Arrays.stream(weights).reduce(BigInteger.ZERO, BigInteger::add);
         long[] parts = new long[weights.length];

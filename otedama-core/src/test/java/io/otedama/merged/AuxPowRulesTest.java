@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Proofs that daemons have taken or refused, judged here: the verdict is the same, and the reason is theirs. */
+/** Validates proofs that real daemons accepted or rejected. The verdict and the reason must match theirs. */
 class AuxPowRulesTest {
     private static final Target EASY = Target.ofCompact(0x207fffff);
 

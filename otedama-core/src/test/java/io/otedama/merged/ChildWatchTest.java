@@ -41,7 +41,7 @@ class ChildWatchTest {
         }
     }
 
-    /** Else jobs would name the same block for ever. */
+    /** Otherwise jobs would commit to the same block forever. */
     @Test
     void anErrorDoesNotEndIt() {
         AtomicInteger blocks = new AtomicInteger();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a coinbase says of merged chains: the bytes that daemons have taken. */
+/** Tests the coinbase commitment to merged chains against bytes that real daemons accepted. */
 class MergedJobTest {
     private static MergedWork work(int chainId, Hash256 hash, int bits) {
         return new MergedWork(hash, chainId, Hash256.ZERO, 1, bits, 1);

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From a share to the daemons of two merged chains, one of them too hard for any share here. */
+/** Tests the path from a share to the daemons of two merged chains, one of which is too hard for any share here. */
 class MergedMiningTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final ProofOfWork SHA = ProofOfWorks.byName("sha256d");
@@ -70,7 +70,7 @@ class MergedMiningTest {
             1);
     private CompletableFuture<?> books = CompletableFuture.completedFuture(null);
 
-    /** The books' ring is full until this completes. */
+    /** Simulates a full ledger ring buffer until it completes. */
     private CompletableFuture<?> busy = CompletableFuture.completedFuture(null);
 
     private MergedMining mining;
@@ -160,7 +160,7 @@ class MergedMiningTest {
         return factory.make(template, Purpose.NEW_BLOCK, 1_700_000_100);
     }
 
-    /** A share that solves the easy chain's block and nothing else. */
+    /** Submits a share that solves the easy chain's block and nothing else. */
     private void solve(Job job, int extranonce2) {
         ShareCandidate share = new ShareCandidate();
         share.use(job, job.variants().get(0), ShareTarget.of(Difficulty.MIN, 1));
@@ -169,7 +169,7 @@ class MergedMiningTest {
         share.extranonce2 = extranonce2;
         share.ntime = 1_700_000_100;
         share.workerId = 7;
-        share.refusal = ShareVerdict.STALE; // a late share counts here as well
+        share.refusal = ShareVerdict.STALE; // A stale share can solve a merged block too.
         do {
             share.nonce++;
             assertThat(validator.validate(share, 1_700_000_100)).isEqualTo(ShareVerdict.STALE);
@@ -182,7 +182,7 @@ class MergedMiningTest {
         return Objects.requireNonNull(easy.proofs.poll(SOON.toSeconds(), TimeUnit.SECONDS), "no proof came");
     }
 
-    /** A kill right behind it would leave a block in the chain of which the books never hear. */
+    /** Otherwise a crash right after submission would leave a block in the chain that the ledger never learns of. */
     @Test
     void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() throws Exception {
         books = CompletableFuture.failedFuture(new JournalException("the disk is full"));
@@ -257,7 +257,7 @@ class MergedMiningTest {
                 .containsEntry("merged.blocks.refused", 3L);
     }
 
-    /** A parent that has the child's chain id in its version proves nothing there. */
+    /** A parent block whose version has the child's chain ID is not a valid proof on that chain. */
     @Test
     void aProofThatBreaksARuleIsToldAndNotSent() {
         solve(job(98 << 16), 1);
@@ -293,7 +293,10 @@ class MergedMiningTest {
         assertThat(job().easiestTarget()).isEqualTo(Target.ofCompact(FakeNode.EASY_BITS));
     }
 
-    /** What is on disk when the daemon has not answered is sent by the next start, which tells the books: they may have missed it. */
+    /**
+     * A saved proof without a response from the daemon is sent at the next start, and reported to the ledger, which may
+     * have missed it.
+     */
     @Test
     void aProofOutlivesThePool() throws Exception {
         Job job = job();
@@ -312,7 +315,7 @@ class MergedMiningTest {
         assertThat(told).containsExactly("found 1 1 job 1 worker 7", "recovered a.rig 1 1 job 1 worker 7");
     }
 
-    /** The process may die when the daemon has taken the block and the journal has not. */
+    /** The process may die after the daemon has accepted the block but before the journal has it. */
     @Test
     void aProofStaysUntilTheBooksHaveItsBlock() throws Exception {
         books = new CompletableFuture<>();
@@ -388,7 +391,7 @@ class MergedMiningTest {
         await().atMost(SOON).until(() -> told.contains("found 1 1 job 1 worker 7"));
     }
 
-    /** A block that was found in the last moment waits for the books as any other. */
+    /** A block found just before shutdown waits for the ledger like any other. */
     @Test
     void aBlockThatStillWaitsForTheBooksIsHandedOverAtTheEnd() throws Exception {
         books = new CompletableFuture<>();
@@ -406,7 +409,7 @@ class MergedMiningTest {
         assertThat(none).isNull();
     }
 
-    /** Height, commitment and the widest extranonce leave 17 bytes for it; the whole script has 100. */
+    /** The height, the commitment and the widest extranonce leave 17 of the script's 100 bytes for the tag. */
     @Test
     void aLongTagIsCutBesideMergedChains() {
         String suffix = Hex.encode(job().variants().get(0).coinbaseSuffix());

@@ -14,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ExpectedBlocksTest {
-    private static final int MAINNET = 0x1701d936; // difficulty above 10^14
+    private static final int MAINNET = 0x1701d936; // A difficulty above 10^14.
     private static final int EASIER = 0x1702905c;
     private static final long SEED = 5;
 

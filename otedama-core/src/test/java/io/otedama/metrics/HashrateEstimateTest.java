@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Virtual time: shares of 2^40 hashes. */
+/** Uses virtual time and shares of 2^40 hashes. */
 class HashrateEstimateTest {
     private static final long WORK = 1L << 40;
     private static final long START = 1_700_000_000_000L;
@@ -163,7 +163,7 @@ class HashrateEstimateTest {
     void readersNeverSeeAHalfWrittenState() throws InterruptedException {
         AtomicBoolean running = new AtomicBoolean(true);
         AtomicReference<String> wrong = new AtomicReference<>("");
-        // one share a day: between decaying and adding the sum is wrong by a factor of e
+        // With one share a day, a read between the decay and the addition would be wrong by a factor of e.
         long day = 24 * 60;
         feed(100 * day, day * MINUTE);
         long readAt = now;

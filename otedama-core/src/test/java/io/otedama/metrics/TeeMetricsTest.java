@@ -6,7 +6,7 @@ import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSinkContract;
 import org.junit.jupiter.api.AfterEach;
 
-/** Both sinks hear of everything. */
+/** Both sinks receive every measurement. */
 class TeeMetricsTest extends MetricsSinkContract {
     private final InMemoryMetrics own = new InMemoryMetrics();
     private final InMemoryMetrics host = new InMemoryMetrics();

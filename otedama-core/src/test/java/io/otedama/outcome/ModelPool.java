@@ -62,7 +62,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The outcome checks around a real ledger, with random numbers in place of miners, chain, upstream and wallet. It
+ * Runs the outcome checks on a real ledger, with random numbers in place of miners, chain, upstream and wallet. It
  * computes no hashes, so a month takes a second. Miners are paid per share.
  */
 final class ModelPool implements BooksGate, AutoCloseable {
@@ -75,7 +75,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
 
     final List<Miner> miners = new ArrayList<>();
 
-    /** The parts of all shares that are stale through network delay, and that the pool loses. */
+    /** The fractions of all shares that are stale through network delay, and that the pool loses. */
     double staleRate = 0.02;
 
     double lossRate;
@@ -88,7 +88,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
     /** The upstream confirms this many shares at a time. */
     int upstreamBatch = 10;
 
-    /** What further upstreams show. */
+    /** The states of additional, standby upstreams. */
     List<UpstreamState> standby = List.of();
 
     boolean findsBlocks = true;
@@ -121,10 +121,10 @@ final class ModelPool implements BooksGate, AutoCloseable {
         ShareTarget target = targetOf(1);
         boolean isIdle;
 
-        /** It submits only hashes this many times below its target. */
+        /** The miner submits only hashes this many times below its target. */
         double floor = 1;
 
-        /** It keeps the shares that the upstream would take. */
+        /** Whether the miner withholds the shares that meet the upstream's target. */
         boolean withholds;
 
         private Miner(double minutesPerShare) {
@@ -164,7 +164,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
                 Runnable::run);
     }
 
-    /** A share of difficulty 1 here is worth about a tenth of the minimum payout. */
+    /** Returns a share target on a scale where difficulty 1 is worth about a tenth of the minimum payout. */
     static ShareTarget targetOf(double difficulty) {
         return ShareTarget.of(
                 Difficulty.of(BigDecimal.valueOf(difficulty * 0.00002).setScale(12, RoundingMode.UP)), 1);
@@ -174,7 +174,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
         return Sha256d.of(BigInteger.valueOf(height).toByteArray());
     }
 
-    /** From now on, miners earn only what the upstream pays, which is nothing. */
+    /** Makes miners earn only what the upstream pays, which here is nothing. */
     void shareEarnings(String rule) {
         minesUpstream = true;
         sharesEarnings = true;
@@ -193,7 +193,7 @@ final class ModelPool implements BooksGate, AutoCloseable {
         return miner;
     }
 
-    /** Lets blocks, shares and payments happen, evaluates the checks, and returns their health. */
+    /** Simulates blocks, shares and payments, evaluates the checks, and returns their health. */
     ComponentHealth step(int minutes) {
         long slot = clock.epochMillis() / policy.interval().toMillis();
         clock.advance(Duration.ofMinutes(minutes));

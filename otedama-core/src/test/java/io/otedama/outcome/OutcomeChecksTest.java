@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How seldom the checks fail without a fault, and how soon with one. */
+/** Tests the false alarm rate of the checks, and how soon they detect a fault. */
 class OutcomeChecksTest {
     private static final int HOUR = 60;
     private static final int DAY = 24 * HOUR;
@@ -123,7 +123,10 @@ class OutcomeChecksTest {
         pool.miners.forEach(miner -> miner.target = ModelPool.targetOf(8));
     }
 
-    /** Three miners send a share every five minutes each. The median of many runs hardly depends on the seed. */
+    /**
+     * Returns the median time to failure with three miners that each send a share every five minutes. The median of
+     * many runs hardly depends on the seed.
+     */
     private int medianMinutesToFail(int stepMinutes, Consumer<ModelPool> fault) {
         int[] minutes = new int[15];
         for (int run = 0; run < minutes.length; run++) {

@@ -108,7 +108,7 @@ class CancelledPaymentsTest {
         if (afterRestart) {
             rig.reboot();
         }
-        rig.owe(1, 10_000); // or the new transaction would be the first version again
+        rig.owe(1, 10_000); // Otherwise the new transaction would be identical to the first version.
         rig.settle(1);
         assertThat(rebroadcast(0).isSuccess()).isFalse();
         assertThat(rebroadcast(1).isSuccess()).isFalse();

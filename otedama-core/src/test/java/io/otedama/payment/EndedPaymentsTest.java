@@ -32,7 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is over is not over for all times: a part of it was booked, its records are deleted, or the chain takes it back. */
+/**
+ * Tests finished payments that matter again: only part of one was recorded, its records were pruned, or a reorg undid
+ * it.
+ */
 @Timeout(60)
 class EndedPaymentsTest {
     private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -60,7 +63,7 @@ class EndedPaymentsTest {
         return sent;
     }
 
-    /** As a replay shows them over HTTP. */
+    /** Returns the payment rows that a replay serves over HTTP. */
     private List<StoredPayment> rows() {
         try (Accounting books = new Accounting(rig.journal);
                 JournalCursor records = rig.journal.readFrom(1)) {
@@ -77,7 +80,7 @@ class EndedPaymentsTest {
         }
     }
 
-    /** A line of the list is missing, or has too little. */
+    /** The operator's list omits a miner, or understates an amount. */
     @ParameterizedTest
     @ValueSource(longs = {0, 6_000})
     void whatAnOrderLeftOutOfATransactionIsNotPaidAgain(long booked) throws Exception {
@@ -123,7 +126,7 @@ class EndedPaymentsTest {
         rig.beginNewestRules();
         rig.wallet.tellsHeights = true;
         rig.owe(1, 100_000);
-        Hash256 txid = rig.sendElsewhere(1, 50_000); // it waits for a block all the time
+        Hash256 txid = rig.sendElsewhere(1, 50_000); // The transaction stays unconfirmed throughout.
         rig.paidByHand(txid, 1, 50_000);
         rig.deleteRecords();
         assertThatThrownBy(() -> rig.paidByHand(txid, 1, 50_000)).hasMessageContaining("in the journal already");
@@ -179,7 +182,7 @@ class EndedPaymentsTest {
         assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining(rig.wallet.lag);
     }
 
-    /** A later one is in the new branch again. */
+    /** A later payment is confirmed again on the new branch. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aConfirmedPaymentWhoseCoinIsGoneIsHeldAndOwedAgain(boolean afterAStart) throws Exception {
@@ -218,7 +221,7 @@ class EndedPaymentsTest {
         assertThat(rig.<Long>ask(books -> books.payments().confirmed())).isEqualTo(1);
     }
 
-    /** Whoever books it need not know who bore the fee, when the amounts tell. */
+    /** The operator need not know who paid the fee, if the amounts show it. */
     @ParameterizedTest
     @EnumSource
     void theFeeThatMinersHaveBorneIsNotOwedAfterARestore(FeePayer named) throws Exception {

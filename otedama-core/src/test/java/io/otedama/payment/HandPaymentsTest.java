@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Books that had no wallet for a while, and were told what the operator paid. */
+/** Tests a ledger that had no wallet for a while, and in which the operator recorded manual payments. */
 @Timeout(60)
 class HandPaymentsTest {
     private static final String ALICE = FakeAddresses.of(1);
@@ -46,7 +46,7 @@ class HandPaymentsTest {
         return rig.wallet.pay(List.of(new TxOutPoint(Hash256.ZERO, coin)), List.of(new PaymentOutput(script, amount)));
     }
 
-    /** One for Alice, of which only the first record was kept. */
+    /** Simulates an interrupted command: journals only the first record of a manual payment to Alice. */
     private void cutOrder(long amount) throws Exception {
         int account = rig.ask(books -> books.accounts().find(ALICE));
         List<Output> outputs = List.of(new Output(account, amount, amount));
@@ -135,7 +135,7 @@ class HandPaymentsTest {
         assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(60_000);
     }
 
-    /** The operator paid out of the wallet that the pool gets later. */
+    /** The operator paid from the wallet that is later configured for the pool. */
     @Test
     void oneThatWasForgottenHoldsThatWalletAlsoWhenALaterOneWasBooked() throws Exception {
         rig.owe(1, 90_000);
@@ -175,7 +175,7 @@ class HandPaymentsTest {
         assertThat(rig.balance(2, Bucket.PAID)).isEqualTo(60_000);
     }
 
-    /** A restored ledger lacks a payment of the pool, and the wallet has forgotten its payees. */
+    /** A restored ledger lacks one of the pool's payments, and the wallet has forgotten its payees. */
     @Test
     void theHoldNamesTheFeeThatMinersBoreAndBookingItLeavesNothingOwed() throws Exception {
         rig.policy = rig.policy.withFee(rig.policy.feeRate(), FeePayer.OUTPUTS, rig.policy.maxFee());

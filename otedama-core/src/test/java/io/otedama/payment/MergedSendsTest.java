@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the wallet of a coin sent that is mined along since the pool's second month. */
+/** Tests external sends from the wallet of a coin that has been merge-mined since the pool's second month. */
 @Timeout(60)
 class MergedSendsTest {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
@@ -122,7 +122,7 @@ class MergedSendsTest {
         assertThat(gate.ask(PaymentPlanner.Owed::all)).isEmpty();
     }
 
-    /** Also while it has no block yet. */
+    /** This holds even while the coin has no block yet. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void whatItSentBeforeTheCoinCameIsNobodysBusiness(boolean tellsHeights) throws Exception {
@@ -141,7 +141,7 @@ class MergedSendsTest {
                 .encode(bytes(), clock.epochMillis(), status, height, hash, 1, 1, confirmations, 1, 0));
     }
 
-    /** The block is older than the payment, its last record is newer. */
+    /** The block is older than the payment, but its last record is newer. */
     @Test
     void whatItSentBeforeTheJournalBeginsIsOldWhateverMaturesLater() throws Exception {
         wallet.tellsHeights = true;
@@ -165,7 +165,7 @@ class MergedSendsTest {
         assertThat(next.status().reason()).as("what is newer").contains("sent 1 transaction");
     }
 
-    /** A restored copy whose short journal had no block of that coin, and has one by the next start. */
+    /** A restored backup whose pruned journal had no block of that coin, and has one by the next start. */
     @Test
     void whatItSentAfterTheJournalBeginsIsNotOldBecauseOfALaterBlock() throws Exception {
         wallet.tellsHeights = true;
@@ -179,7 +179,7 @@ class MergedSendsTest {
         assertThat(wallet.received(MINER)).isEqualTo(500_000);
     }
 
-    /** So does a restored copy that never paid. */
+    /** The same applies to a restored backup that never paid. */
     @Test
     void whatItSentSinceThenHoldsTheFirstPayment() throws Exception {
         mergeAndOwe();

@@ -47,7 +47,7 @@ class PaymentLimitsTest {
         }
     }
 
-    /** The same payees, the same coin, a higher fee: written down as another version of the payment. */
+    /** Journals a replacement with the same payees and UTXO and a higher fee, as another version of the payment. */
     private static PreparedTransaction replace(PayoutRig rig, Payment payment) throws Exception {
         rig.wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment))));
         PayoutPlan.Payee payee = new PaymentPlanner(PayoutRig.POLICY, Network.BITCOIN_REGTEST)
@@ -82,10 +82,11 @@ class PaymentLimitsTest {
             PreparedTransaction dearer = replace(rig, first);
             assertThat(open(rig).get(0).transactions()).hasSize(2);
 
-            assertThat(rig.round().state()).isEqualTo(State.IDLE); // no node knows either: the newest is sent
+            // No node knows either version, so the newest is sent.
+            assertThat(rig.round().state()).isEqualTo(State.IDLE);
             assertThat(rig.wallet.transactions()).hasSize(1);
             assertThat(rig.wallet.transactions().get(0).txid()).isEqualTo(dearer.txid());
-            assertThat(rig.round().state()).isEqualTo(State.IDLE); // the first one lost to its own replacement
+            assertThat(rig.round().state()).isEqualTo(State.IDLE); // The first version lost to its own replacement.
             rig.wallet.mine(3);
             rig.round();
             rig.assertSettled(1);

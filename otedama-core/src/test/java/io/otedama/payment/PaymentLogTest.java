@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The operator reads in the log what the pool pays. */
+/** Payments are logged for the operator. */
 class PaymentLogTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.otedama.payment");

@@ -102,7 +102,7 @@ class PaymentPlannerTest {
                         new Skipped(foreign, 60_000, Reason.NOT_AN_ADDRESS));
     }
 
-    /** A transaction with such an output is refused whole: {@code pegin-count-mismatch}. */
+    /** A transaction with such an output is rejected entirely, with {@code pegin-count-mismatch}. */
     @Test
     void anMwebPegInStopsNobodyElsesPayment() {
         String pegIn = "rltc1fzyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygsxdhr8t";

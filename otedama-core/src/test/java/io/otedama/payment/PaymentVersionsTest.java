@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One payment, several transactions: raised by the operator or by the pool, paid once. */
+/** A payment whose fee is bumped, by the operator or by the pool, has several transactions but is paid once. */
 @Timeout(60)
 class PaymentVersionsTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -60,7 +60,7 @@ class PaymentVersionsTest {
                 .extracting(t -> t.txid())
                 .hasSize(2)
                 .endsWith(dearer);
-        rig.owe(1, 70_000); // and new ones are made
+        rig.owe(1, 70_000); // New payments are still made.
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         settle(2);
         assertThat(rig.received(1)).isEqualTo(120_000);
@@ -74,8 +74,8 @@ class PaymentVersionsTest {
         rig.round();
         rig.wallet.bumpFee(second, 5_000);
         rig.reboot();
-        rig.wallet.mine(5); // it is deep before anybody looks
-        rig.round(); // recognised
+        rig.wallet.mine(5); // The transaction is deeply confirmed before the pool checks.
+        rig.round(); // This round recognises the replacement.
         assertThat(rig.round().openPayments()).isZero();
         rig.assertSettled(1);
         long pool = rig.ask(books -> books.ledger().balance(AccountTable.POOL, Bucket.PAYABLE));
@@ -91,7 +91,7 @@ class PaymentVersionsTest {
         FakeTransaction first = rig.wallet.transactions().get(0);
         PaymentOutput half = first.outputs().get(0);
         rig.wallet.dropBelow(Long.MAX_VALUE);
-        rig.wallet.pay(first.inputs(), List.of(half)); // one of the two
+        rig.wallet.pay(first.inputs(), List.of(half)); // The rival pays one of the two payees.
         rig.wallet.mine(3);
         PayoutStatus status = rig.round();
         assertThat(status.state()).isEqualTo(State.HELD);
@@ -106,7 +106,7 @@ class PaymentVersionsTest {
         assertThat(rig.run.bookSends(List.of()).get(10, TimeUnit.SECONDS).state())
                 .isEqualTo(State.IDLE);
         rig.run.close();
-        rig.dueRound(); // whom the other one left out
+        rig.dueRound(); // This pays the miner that the rival left out.
         settle(2);
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
@@ -129,13 +129,13 @@ class PaymentVersionsTest {
     void aPaymentThatCannotBeRaisedHoldsNobodyElse() throws Exception {
         rig.owe(1, 50_000);
         rig.dueRound();
-        rig.wallet.dropBelow(2_000_000); // more than its coin
+        rig.wallet.dropBelow(2_000_000); // The minimum fee exceeds the value of the payment's UTXO.
         PayoutStatus status = rig.round();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.reason()).contains("is refused by the node: mempool min fee not met");
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         rig.round();
-        assertThat(rig.errors).hasSizeBetween(1, 2); // told, not repeated
+        assertThat(rig.errors).hasSizeBetween(1, 2); // The error is reported, but not repeated.
 
         rig.wallet.leastFee = 0;
         rig.owe(2, 60_000);
@@ -226,7 +226,7 @@ class PaymentVersionsTest {
         return rig.wallet.spendable();
     }
 
-    /** Between journal and node: the next start sends it. */
+    /** The pool crashes between journaling and broadcasting, so the next start sends the transaction. */
     @Test
     void aDearerVersionThatWasNeverSentIsSentLater() throws Exception {
         rig.owe(1, 50_000);
@@ -234,7 +234,8 @@ class PaymentVersionsTest {
         rig.clock.advance(PaymentVersions.FIRST_RAISE);
         long before = rig.wallet.calls();
         rig.wallet.before = call -> {
-            if (call == before + 6) { // lock, state, what was sent, raise, what was sent; now it is sent
+            // The wallet calls so far are lock, state, list sends, bump and list sends; the next is the broadcast.
+            if (call == before + 6) {
                 throw FakeWallet.unreachable(call);
             }
         };

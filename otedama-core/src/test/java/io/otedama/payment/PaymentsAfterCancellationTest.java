@@ -56,7 +56,7 @@ class PaymentsAfterCancellationTest {
         });
     }
 
-    /** The pool runs twice, with a restart in between, and has to pay each miner in a transaction of its own. */
+    /** Runs payouts twice, with a restart in between, paying each miner in a separate transaction. */
     private void runInSeveralTransactions(Source source) {
         cancel();
         if (source == Source.WALLET) {
@@ -119,7 +119,7 @@ class PaymentsAfterCancellationTest {
         assertThat(List.of(rig.received(1), rig.received(2))).containsOnly(OWED);
     }
 
-    /** From the moment at which the cancellation is durable, no wallet call gets through. */
+    /** Every wallet call fails from the moment the cancellation is durable. */
     @Test
     void aCrashRightAfterTheCancellationLeavesNoInputLocked() {
         rig.wallet.before = call -> {

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Starts that find something undone. */
+/** Tests starts that find unfinished work. */
 class PayoutBeginTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
@@ -37,14 +37,14 @@ class PayoutBeginTest {
         rig.pipeline.publish(terms, null).get();
         rig.owe(1, 50_000);
         rig.reboot();
-        assertThat(rig.round().completedRuns()).isZero(); // still the same hour
+        assertThat(rig.round().completedRuns()).isZero(); // It is still the same hour.
         rig.clock.advance(Duration.ofHours(3));
         rig.reboot();
         assertThat(rig.round().completedRuns()).isEqualTo(1);
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
     }
 
-    /** The answer keeps whoever decided it from sending it. */
+    /** The failed write keeps the payout run from broadcasting the payment. */
     @Test
     void aPaymentThatTheBooksRefuseStopsNeitherThisLifeNorTheNext() throws Exception {
         rig.owe(1, 50_000);

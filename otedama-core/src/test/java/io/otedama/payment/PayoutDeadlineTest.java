@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The payment thread runs its rounds whatever else it is asked to do, and health reports it if it cannot. */
+/** The payment thread runs its rounds however many requests arrive, and health reports it if it cannot. */
 @Timeout(120)
 class PayoutDeadlineTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY.withSchedule(Duration.ZERO, Duration.ofMillis(200)));

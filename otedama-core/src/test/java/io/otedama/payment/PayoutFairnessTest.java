@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No miner waits for ever because of its account number or the size of its balance. The wallet has ten UTXOs of a million. */
+/**
+ * No miner waits forever because of its account ID or the size of its balance. The wallet has ten UTXOs of a million
+ * base units each.
+ */
 @Timeout(120)
 class PayoutFairnessTest {
     private static final long MAX_FEE = 100_000;
@@ -63,7 +66,10 @@ class PayoutFairnessTest {
         }
     }
 
-    /** Under the first accounting rules the ledger remembers no final payment, like one whose memory has overflowed. */
+    /**
+     * Under the first accounting rules the ledger remembers no finished payment, as if its payment history had
+     * overflowed.
+     */
     @Test
     void theOrderOfWaitingOutlastsTheLedgersMemoryOfPayments() throws Exception {
         open(FeePayer.WALLET, 1);

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The n-th call fails, or the process dies there, until no call is left that could: every miner is paid what he is owed, once.
- * Every build takes one n of three, the profile {@code long-runs} takes all.
+ * Makes the n-th call fail, or crashes the process there, for every n: each miner must be paid what is owed, exactly
+ * once. A normal build tries every third n; the profile {@code long-runs} tries all.
  */
 @Timeout(300)
 class PayoutFaultsTest {
@@ -35,7 +35,7 @@ class PayoutFaultsTest {
     private static final int FIRST =
             1 + SeededRandom.forTest(PayoutFaultsTest.class).nextInt(STEP);
 
-    /** Two payees to a transaction: a run makes several. */
+    /** Two payees per transaction, so that a run makes several transactions. */
     private static final PaymentPolicy POLICY = PayoutRig.POLICY.withMaxOutputs(2);
 
     /** What happens at the n-th step. */
@@ -59,7 +59,7 @@ class PayoutFaultsTest {
         }
     }
 
-    /** The process ends here. */
+    /** Simulates the death of the process. */
     private static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -124,12 +124,12 @@ class PayoutFaultsTest {
             }
             rig.wallet.mine(1);
             if (round == 3) {
-                oweEverybody(rig); // some of it while payments are under way
+                oweEverybody(rig); // Some of this is credited while payments are in flight.
             }
         }
     }
 
-    /** Such as a class that cannot be read any more. */
+    /** An example is a class that can no longer be loaded. */
     @Test
     void anErrorIsToldAndTheNextRoundPays() throws Exception {
         try (PayoutRig rig = new PayoutRig(POLICY)) {
@@ -203,7 +203,7 @@ class PayoutFaultsTest {
         }
     }
 
-    /** How the journal refuses. */
+    /** The journal operation that fails. */
     private enum Refusal {
         APPEND,
         FLUSH

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Payments that do not go on say why and what to do, in words that everybody may read. */
+/** Stalled payments report a cause and a remedy, in text that is safe to show publicly. */
 @Timeout(60)
 class PayoutHealthTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -92,7 +92,7 @@ class PayoutHealthTest {
         assertSays("spent elsewhere", "payout cancel");
     }
 
-    /** New ones are made all the same. */
+    /** New payments are still made. */
     @Test
     void aPaymentThatDoesNotGetIntoABlock() {
         rig.dueRound();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What cannot be paid keeps nobody else from his money. */
+/** A balance that cannot be paid does not hold up other payees. */
 @Timeout(120)
 class PayoutPartsTest {
     private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -60,7 +60,7 @@ class PayoutPartsTest {
                 .containsExactly(new PayoutPlan.Skipped(FakeAddresses.of(7), 50_000, Reason.REFUSED_BY_NODE));
 
         rig.wallet.refusedScripts.clear();
-        rig.reboot(); // the journal remembers him
+        rig.reboot(); // The journal remembers the rejected payee.
         rig.round();
         assertDegraded("payout paid");
         rig.wallet.mine(3);
@@ -173,7 +173,7 @@ class PayoutPartsTest {
 
     @Test
     void aWalletThatCoversAPartPaysTheSmallestAmountsFirst() throws Exception {
-        rig.owe(1, 50_000_000); // the wallet has ten million
+        rig.owe(1, 50_000_000); // The wallet has ten million.
         rig.owe(2, 3_000_000);
         rig.owe(3, 1_000_000);
         rig.owe(4, 4_000_000);
@@ -194,7 +194,7 @@ class PayoutPartsTest {
 
     @Test
     void theFeeMayCostTheLastOneHisPlace() throws Exception {
-        owe(11, 1_000_000); // the wallet has ten million and must pay the fee as well
+        owe(11, 1_000_000); // The wallet has ten million, and must pay the fee as well.
         assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
         assertThat(rig.run.lastMade().payees()).isEqualTo(9);
         rig.wallet.fund(3_000_000);
@@ -241,7 +241,7 @@ class PayoutPartsTest {
         assertThat(rig.round().completedRuns()).isEqualTo(1);
         assertThat(rig.received(1)).isEqualTo(50_000_000);
         assertThat(rig.received(3)).isZero();
-        rig.wallet.mine(3); // the change is there again
+        rig.wallet.mine(3); // The change is spendable again.
         rig.dueRound();
         rig.wallet.mine(3);
         rig.round();
@@ -267,7 +267,7 @@ class PayoutPartsTest {
         assertThat(rig.received(1)).isEqualTo(50_000_000);
         assertThat(rig.run.refresh().get(60, TimeUnit.SECONDS).state()).isEqualTo(State.AWAITING_APPROVAL);
         assertThat(rig.received(3)).isZero();
-        rig.wallet.mine(3); // the change is there again
+        rig.wallet.mine(3); // The change is spendable again.
         assertThat(rig.run.approve().get(60, TimeUnit.SECONDS).completedRuns()).isEqualTo(2);
         assertThat(rig.received(3)).isEqualTo(1_000_000);
         rig.run.close();

@@ -47,7 +47,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Books that owe miners, a wallet that pays them, and rounds at the test's pace. Miners are numbers from 1. */
+/**
+ * A ledger with miner balances, a wallet that pays them, and payout rounds driven by the test. Miners are numbered from
+ * 1.
+ */
 final class PayoutRig implements AutoCloseable {
     static final PaymentPolicy POLICY = PaymentPolicy.defaults()
             .withThreshold(10_000)
@@ -120,7 +123,7 @@ final class PayoutRig implements AutoCloseable {
                 (where, error, isFatal) -> errors.add(error));
     }
 
-    /** From now on the run gives its records to this, in place of the pipeline. */
+    /** Makes the payout run send its records to this writer instead of the pipeline. */
     void payThrough(Function<RecordView, CompletableFuture<Long>> writer) {
         BooksGate books = new BooksGate() {
             @Override
@@ -142,13 +145,13 @@ final class PayoutRig implements AutoCloseable {
                 books, wallet, policy, Network.BITCOIN_REGTEST, clock, (where, error, isFatal) -> errors.add(error));
     }
 
-    /** The process dies and comes again: only the journal and the wallet's side remain. */
+    /** Simulates a crash and a restart: only the journal and the wallet's state remain. */
     void reboot() {
         pipeline.close();
         boot();
     }
 
-    /** As {@link #reboot}, a day later: a snapshot has taken the place of all records so far. */
+    /** Like {@link #reboot}, but a day later, and with a snapshot replacing all records so far. */
     void deleteRecords() throws Exception {
         clock.advance(Duration.ofDays(1));
         publish(new CorrectionRecord()
@@ -158,12 +161,12 @@ final class PayoutRig implements AutoCloseable {
         reboot();
     }
 
-    /** The data directory is replaced by a copy that ended with this record; the wallet is what it is. */
+    /** Replaces the data directory with a copy that ends at this record. The wallet is unchanged. */
     void restoreCopy(long lastSequence) {
         pipeline.close();
         FaultyJournal copy = new FaultyJournal();
         long first = journal.first;
-        journal.first = 1; // the copy needs the deleted records to get the same sequence numbers
+        journal.first = 1; // The copy needs the deleted records to get the same sequence numbers.
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next() && cursor.record().sequence() <= lastSequence) {
                 copy.append(cursor.record());
@@ -175,7 +178,7 @@ final class PayoutRig implements AutoCloseable {
         boot();
     }
 
-    /** As {@link #restoreCopy}, and the journal knows that it is a backup. */
+    /** Like {@link #restoreCopy}, but the journal is marked as restored from a backup. */
     void restoreBackup(long lastSequence) {
         restoreCopy(lastSequence);
         journal.restoredSequence = lastSequence;
@@ -210,13 +213,13 @@ final class PayoutRig implements AutoCloseable {
                 Address.parse(FakeAddresses.of(miner), Network.BITCOIN_REGTEST).script(), amount);
     }
 
-    /** Out of the same wallet, and not by this pool. */
+    /** Pays a miner from the same wallet, bypassing the pool. */
     Hash256 sendElsewhere(int miner, long amount) {
         TxOutPoint input = new TxOutPoint(Hash256.ZERO, ++coin);
         return wallet.pay(List.of(input), List.of(output(miner, amount)));
     }
 
-    /** Time passes until the next run is due, then one round. */
+    /** Advances the clock until the next run is due, and then runs one round. */
     PayoutStatus dueRound() {
         clock.advance(Duration.ofHours(1));
         run.round();
@@ -244,13 +247,13 @@ final class PayoutRig implements AutoCloseable {
                 Address.parse(FakeAddresses.of(miner), Network.BITCOIN_REGTEST).script());
     }
 
-    /** The pool starts mining on the block at this height. */
+    /** Journals a job for the block at this height. */
     void job(int height) throws Exception {
         PlainJob job = new PlainJob(height, Sha256d.of(new byte[] {(byte) height}), BITS, height);
         publish(new JobRecord().encode(bytes(), clock.epochMillis(), job, SUBSIDY, SUBSIDY, 0));
     }
 
-    /** A miner connects, which opens its account. Its worker has the same number. */
+    /** Logs a miner in, which opens its account. Its worker ID is the miner's number. */
     void login(int miner) throws Exception {
         String name = FakeAddresses.of(miner);
         publish(new WorkerRecord().encode(bytes(), clock.epochMillis(), miner, name, name));
@@ -262,7 +265,7 @@ final class PayoutRig implements AutoCloseable {
                 .withNewestRules());
     }
 
-    /** As a command does it. */
+    /** Runs an operator command as the CLI does: starts the payout run, applies the command, and restarts. */
     PayoutStatus order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
         run.start();
         try {
@@ -284,7 +287,7 @@ final class PayoutRig implements AutoCloseable {
         assertSettled(miners);
     }
 
-    /** All that was owed was sent, once, and the books say the same as the chain. */
+    /** Asserts that everything owed was sent exactly once, and that the ledger agrees with the chain. */
     void assertSettled(int miners) {
         long paid = 0;
         for (int miner = 1; miner <= miners; miner++) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
 class PayoutRunTest {
-    /** Books that have not answered by then do not answer at all: many times what a busy machine needs. */
+    /** The timeout after which the ledger counts as unresponsive: many times what a busy host needs. */
     private static final long SILENCE_MS = 1_000;
 
     private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -55,7 +55,7 @@ class PayoutRunTest {
     void aPaymentIsFinalWithEnoughConfirmations() throws Exception {
         rig.owe(1, 50_000);
         rig.owe(2, 9_999);
-        assertThat(rig.round().completedRuns()).isZero(); // not due
+        assertThat(rig.round().completedRuns()).isZero(); // The run is not due yet.
         assertThat(rig.dueRound().completedRuns()).isEqualTo(1);
         assertThat(onlyPayment().status()).isEqualTo(Status.BROADCAST);
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
@@ -99,11 +99,11 @@ class PayoutRunTest {
     void aRunThatWasMissedWhileNobodyWasHereIsMadeUpFor() throws Exception {
         rig.owe(1, 50_000);
         rig.reboot();
-        assertThat(rig.round().completedRuns()).isZero(); // never paid before: nothing was missed
+        assertThat(rig.round().completedRuns()).isZero(); // The pool has never paid, so no run was missed.
         rig.dueRound();
         rig.owe(2, 60_000);
         rig.reboot();
-        assertThat(rig.round().completedRuns()).isZero(); // still the same hour
+        assertThat(rig.round().completedRuns()).isZero(); // It is still the same hour.
         rig.clock.advance(Duration.ofHours(3));
         rig.reboot();
         assertThat(rig.round().completedRuns()).isEqualTo(1);
@@ -132,7 +132,8 @@ class PayoutRunTest {
         rig.owe(2, 60_000);
         long before = rig.wallet.calls();
         rig.wallet.before = call -> {
-            if (call == before + 3) { // locked, asked; now it prepares
+            // The wallet has been asked to lock and been queried; the next call prepares the transaction.
+            if (call == before + 3) {
                 rig.wallet.restart();
             }
         };
@@ -151,7 +152,7 @@ class PayoutRunTest {
         rig.wallet.refusal = "min relay fee not met";
         rig.dueRound();
         PayoutStatus refused = rig.round();
-        assertThat(refused.state()).isNotEqualTo(State.HELD); // it keeps nobody else from his money
+        assertThat(refused.state()).isNotEqualTo(State.HELD); // The rejected payment does not hold up other payees.
         assertThat(refused.reason()).contains("min relay fee not met");
 
         Payment payment = onlyPayment();
@@ -232,7 +233,7 @@ class PayoutRunTest {
         PayoutStatus status = rig.dueRound();
         assertThat(status.state()).isEqualTo(State.RETRYING);
         rig.round();
-        assertThat(rig.errors).hasSize(1); // the same trouble is told once
+        assertThat(rig.errors).hasSize(1); // The same error is reported only once.
         rig.wallet.fund(20_000_000);
         assertThat(rig.round().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(20_000_000);
@@ -248,7 +249,7 @@ class PayoutRunTest {
         PayoutStatus status = rig.dueRound();
         assertThat(status.reason()).contains("did not confirm");
         assertThat(rig.wallet.transactions()).isEmpty();
-        assertThat(rig.wallet.spendable()).isEqualTo(9_000_000); // its coin stays locked
+        assertThat(rig.wallet.spendable()).isEqualTo(9_000_000); // The payment's UTXO stays locked.
         assertThat(rig.round().state()).isEqualTo(State.RETRYING);
 
         release.countDown();
@@ -314,7 +315,7 @@ class PayoutRunTest {
         rig.wallet.before = call -> {
             throw FakeWallet.unreachable(call);
         };
-        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE); // nothing is owed: nobody is asked
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE); // Nothing is owed, so the wallet is not called.
         rig.owe(1, 50_000);
         rig.dueRound();
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** After a chain split the wallet may be on another branch than the pool: what it calls confirmed there is not paid. */
+/**
+ * After a chain split the wallet may be on a different branch from the pool. A payment confirmed only there does not
+ * count as paid.
+ */
 @Timeout(300)
 class PayoutSplitTest {
     private static final Hash256 BLOCK = Sha256d.of(new byte[] {1});
@@ -35,7 +38,7 @@ class PayoutSplitTest {
         rig.close();
     }
 
-    /** It is in a block of the wallet's chain that is deep there. */
+    /** Makes a payment that is deeply confirmed in the wallet's chain. */
     private void pay() throws Exception {
         rig.owe(1, 50_000);
         rig.dueRound();
@@ -107,7 +110,7 @@ class PayoutSplitTest {
         rig.assertSettled(1);
     }
 
-    /** The payment may still confirm where the pool mines: to owe its amount again would pay twice. */
+    /** The payment may still confirm on the pool's branch, so owing its amount again would pay twice. */
     @Test
     void whatSpentItsCoinsOnAnotherBranchDoesNotCancelAPayment() throws Exception {
         rig.owe(1, 50_000);

@@ -162,7 +162,7 @@ class RepeatedCreditsTest {
         assertThat(rig.received(1)).as("a new correction").isEqualTo(70_000);
     }
 
-    /** A ledger without miners does not ask the wallet until it has one. */
+    /** A ledger without miners does not query the wallet until it has one. */
     @Test
     void anUnmarkedCopyWithoutMinersHoldsTheRepeatedCorrection() throws Exception {
         backUp();
@@ -324,7 +324,7 @@ class RepeatedCreditsTest {
         Hash256 withdrawal = rig.sendElsewhere(9, 7_000);
         restore(true);
         rig.publish(PaymentNoteRecord.restored(now()));
-        rig.journal.restoredSequence = 0; // another cluster node has taken over
+        rig.journal.restoredSequence = 0; // Another cluster node has taken over.
         rig.reboot();
 
         assertThat(rig.dueRound().reason()).contains("restored", withdrawal.toString(), "payout ignore");
@@ -377,7 +377,7 @@ class RepeatedCreditsTest {
         }
     }
 
-    /** As an orphan that has returned, or a block that is recovered from its file. */
+    /** This happens when an orphan is reconnected, or a block is recovered from its file. */
     @Test
     void anOldBlockThatIsCreditedAfterTheBookingIsPaidOnce() throws Exception {
         rig.login(1);
@@ -437,7 +437,7 @@ class RepeatedCreditsTest {
         }
     }
 
-    /** The upstream pays on the next day, and the payment becomes final. */
+    /** Receives the upstream's payment on the next day, and confirms it. */
     private Hash256 receive(long amount, boolean isCoinbase) {
         rig.clock.advance(Duration.ofDays(1));
         Hash256 txid = newHash();
@@ -556,7 +556,7 @@ class RepeatedCreditsTest {
         rig.clock.advance(Duration.ofDays(1));
         upstreamJob();
         backUp();
-        rig.owe(3, 2 * SHARE); // an excess that has nothing to do with the receipt
+        rig.owe(3, 2 * SHARE); // This overpayment is unrelated to the receipt.
         receive(5 * SHARE, false);
         pay();
         restore(true);

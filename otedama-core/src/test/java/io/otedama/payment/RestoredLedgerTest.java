@@ -25,10 +25,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Booking a forgotten payment takes what the backup owed, and nothing that was earned after the restore. */
+/**
+ * Recording a payment that the backup lacks deducts what the backup owed, and nothing that was earned after the
+ * restore.
+ */
 @Timeout(60)
 class RestoredLedgerTest {
-    /** What a share earns: each has the network's difficulty. */
+    /** The earnings of one share; each share has the network's difficulty. */
     private static final long SHARE = PayoutRig.SUBSIDY;
 
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -58,7 +61,7 @@ class RestoredLedgerTest {
                 .encode(PayoutRig.bytes(), rig.clock.epochMillis(), height, 1, 0, hash, target, PayoutRig.BITS));
     }
 
-    /** A new tip, at which the scheme credits the shares so far. */
+    /** Moves to a new tip, at which the scheme credits the shares so far. */
     private void nextBlock() throws Exception {
         rig.clock.advance(Duration.ofMinutes(10));
         rig.wallet.mine(1);
@@ -67,7 +70,7 @@ class RestoredLedgerTest {
 
     /** Backs up, pays two shares of which the backup has one, and restores. */
     private void forgetAPayment(boolean isConfirmed) throws Exception {
-        share(); // not credited yet in the backup
+        share(); // This share is not yet credited in the backup.
         long backup = rig.journal.durableSequence();
         share();
         nextBlock();
@@ -95,7 +98,7 @@ class RestoredLedgerTest {
         if (isConfirmed) {
             nextBlock();
         } else {
-            rig.job(++height); // a block without the payment
+            rig.job(++height); // The new block does not contain the payment.
         }
         bookAfterRestart();
         rig.dueRound();
@@ -162,7 +165,7 @@ class RestoredLedgerTest {
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
     }
 
-    /** The wallet's clock says that the payment is older than everything in the journal. */
+    /** By the wallet's clock, the payment is older than everything in the journal. */
     @Test
     void aWalletClockThatIsBehindDoesNotMakeOldDebtsNew() throws Exception {
         rig.wallet.now = () -> 1_000;

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A data directory that was restored or copied does not pay again what its journal has forgotten. */
+/** A data directory that was restored or copied does not repeat payments that its journal lacks. */
 @Timeout(60)
 class UnbookedTransactionsTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -109,7 +109,7 @@ class UnbookedTransactionsTest {
                 .contains("payout book")
                 .contains("payout ignore");
         assertThat(rig.run.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
-        rig.reboot(); // and again, until somebody has decided
+        rig.reboot(); // The hold repeats until the operator decides.
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.received(1)).isEqualTo(50_000);
 
@@ -144,12 +144,13 @@ class UnbookedTransactionsTest {
         assertThat(book().state()).isEqualTo(State.IDLE);
         rig.run.close();
         rig.round();
-        assertThat(rig.received(1)).isEqualTo(received); // owed 10,000 at the copy, and paid more than that since
+        // The copy owed 10,000, and more than that has been paid since.
+        assertThat(rig.received(1)).isEqualTo(received);
         assertThat(rig.balance(1, Bucket.PAID)).isEqualTo(received);
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
     }
 
-    /** The copy owes nothing yet for what was paid since. */
+    /** The copy does not yet owe what has been paid since. */
     @Test
     void whatWasImmatureInACopyIsNotPaidAgainWhenItIsMature() throws Exception {
         mineAlone();
@@ -193,7 +194,7 @@ class UnbookedTransactionsTest {
         mineAlone();
         publishBlock(Status.MATURE);
         long copy = rig.journal.durableSequence();
-        publishBlock(Status.MATURE, 8, Hash256.ofDisplay("08".repeat(32))); // which the copy never hears of
+        publishBlock(Status.MATURE, 8, Hash256.ofDisplay("08".repeat(32))); // The copy never learns of this block.
         rig.dueRound();
         rig.wallet.mine(3);
         rig.restoreCopy(copy);
@@ -206,7 +207,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(150_000);
     }
 
-    /** Nobody is paid until it is booked, and a pool with luck always has a young block. */
+    /** Nobody is paid until the payment is recorded, and a lucky pool always has an immature block. */
     @ParameterizedTest
     @EnumSource(names = "ORPHANED", mode = EnumSource.Mode.EXCLUDE)
     void aForgottenPaymentThatWaitsForABlockIsBookedWhateverThePoolFindsMeanwhile(Status found) throws Exception {
@@ -274,12 +275,12 @@ class UnbookedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
-    /** An unsent payment is guarded as a new one. */
+    /** An unsent payment gets the same checks as a new one. */
     @Test
     void whatSomebodyElseHasPaidMeanwhileIsNotSentAgain() throws Exception {
         rig.owe(1, 50_000);
         rig.dueRound();
-        rig.wallet.restart(); // nobody has it any more
+        rig.wallet.restart(); // No node has the transaction any more.
         Hash256 byHand = rig.sendElsewhere(1, 50_000);
         PayoutStatus held = rig.round();
         assertThat(held.state()).isEqualTo(State.HELD);
@@ -293,7 +294,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
-    /** Some node far away still had it. */
+    /** Some remote node still had the transaction. */
     @Test
     void aCancelledPaymentThatIsMinedAllTheSameIsNotMadeAgain() throws Exception {
         rig.owe(1, 50_000);
@@ -310,7 +311,8 @@ class UnbookedTransactionsTest {
         rig.wallet.mine(3);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
         assertThat(rig.received(1)).isEqualTo(50_000);
-        rig.journal.first = rig.journal.durableSequence() - 1; // between the payment and what became of it
+        // The journal now starts between the payment's intent and its status record.
+        rig.journal.first = rig.journal.durableSequence() - 1;
         assertThat(new PaymentJournal(rig.journal).transactionsSince(0, rig.journal.durableSequence()))
                 .isEqualTo(new KnownTransactions());
     }
@@ -344,7 +346,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
     }
 
-    /** What it sent before a transaction that the journal knows is not looked at again. */
+    /** The wallet's sends from before a transaction that the journal knows are not checked again. */
     @Test
     void aForgottenPaymentBeforeAnIgnoredOneIsNotForgottenAgain() throws Exception {
         rig.owe(1, 20_000);
@@ -370,7 +372,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(77_000);
     }
 
-    /** Its first terms that keep unpaid work are written long after the payments that the copy has forgotten. */
+    /** The first terms that keep unpaid work are journaled long after the payments that the copy lacks. */
     @Test
     void aCopyThatNeverPaidIsComparedFromItsBeginAlsoAfterNewTerms() throws Exception {
         rig.owe(1, 50_000);
@@ -384,7 +386,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
     }
 
-    /** They are one from the first start with payouts on, and two before. */
+    /** Two spellings of an address are one account from the first start with payouts, and two accounts before that. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void whatIsBookedIsTakenFromWhateverSpellingIsOwedIt(boolean joined) throws Exception {
@@ -410,7 +412,7 @@ class UnbookedTransactionsTest {
         assertThat(rig.wallet.received(script)).isEqualTo(80_000);
     }
 
-    /** Its dearer version would pay the miner alone. */
+    /** A fee bump by the pool would pay only the miner. */
     @Test
     void theFeeOfATransactionThatPaysOthersTooIsLeftToItsMaker() throws Exception {
         rig.owe(1, 50_000);

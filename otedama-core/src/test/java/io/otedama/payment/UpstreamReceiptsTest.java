@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a payment from an upstream pool is booked, and what happens when it leaves the chain. */
+/** Tests when a payment from an upstream pool is recorded, and what happens when it leaves the chain. */
 class UpstreamReceiptsTest {
     private static final String ADDRESS = "paysTo";
     private static final int MATURITY = 10;
@@ -68,7 +68,7 @@ class UpstreamReceiptsTest {
         rig.reboot();
         assertThat(bookedAfterRound()).isEqualTo(700);
         assertThat(rig.journal.durableSequence()).isEqualTo(beforeReceipt + 1);
-        rig.restoreCopy(beforeReceipt); // also a new leader that the record never reached
+        rig.restoreCopy(beforeReceipt); // This also covers a new leader that never received the record.
         assertThat(bookedAfterRound()).isEqualTo(700);
     }
 

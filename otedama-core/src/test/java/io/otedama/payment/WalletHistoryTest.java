@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a wallet has sent in its life and the pool need not ask about holds no payment. */
+/** Past wallet transactions that do not concern the pool do not hold payouts. */
 @Timeout(60)
 class WalletHistoryTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
@@ -28,7 +28,7 @@ class WalletHistoryTest {
         rig.close();
     }
 
-    /** A wallet that another pool paid out of for years. */
+    /** Another pool has paid from this wallet for years. */
     @Test
     void aHistoryThatTakesLongToReadHoldsNoPaymentForEver() throws Exception {
         for (int i = 0; i < 20; i++) {
@@ -54,7 +54,7 @@ class WalletHistoryTest {
         assertThat(rig.received(1)).isEqualTo(1_050_000);
     }
 
-    /** The pool let the same miners in, kept every block, and its operator sent them something now and then. */
+    /** The pool had the same miners and kept every reward, and its operator occasionally paid them manually. */
     @Test
     void whatWasSentBeforeThereWerePayoutsIsNobodysBusinessEither() throws Exception {
         String miner = FakeAddresses.of(1);
@@ -90,14 +90,14 @@ class WalletHistoryTest {
         rig.round();
         rig.clock.advance(Duration.ofDays(100));
         rig.owe(2, 60_000);
-        rig.journal.first = rig.journal.durableSequence(); // the payment is older than the journal
+        rig.journal.first = rig.journal.durableSequence(); // The payment is now older than the journal.
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         rig.sendElsewhere(2, 1_000);
         rig.owe(2, 60_000);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
     }
 
-    /** Such a wallet does not know when it sent something, only when that was mined. */
+    /** A rescanned wallet does not know when it sent a transaction, only when it was mined. */
     @Test
     void aWalletThatWasReadInAnewIsUnderstood() throws Exception {
         rig.owe(1, 50_000);
@@ -144,7 +144,7 @@ class WalletHistoryTest {
         rig.owe(1, 50_000);
         rig.job(1);
         rig.sendElsewhere(9, 7_000);
-        rig.login(9); // as soon as the withdrawal is public
+        rig.login(9); // The miner logs in as soon as the withdrawal is public.
         rig.wallet.mine(1);
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
 

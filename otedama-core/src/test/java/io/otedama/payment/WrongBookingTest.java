@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The books were told of a payment by hand, and the wallet knows better. */
+/** Tests manual payments whose record in the ledger disagrees with the wallet. */
 @Timeout(60)
 class WrongBookingTest {
     private static final List<TxOutPoint> COIN = List.of(new TxOutPoint(Hash256.ZERO, 1));
@@ -47,7 +47,7 @@ class WrongBookingTest {
         assertThat(status.reason()).contains(parts);
     }
 
-    /** Too much for one miner, or a miner that it does not pay. */
+    /** The record overstates a miner's amount, or names a miner that the transaction does not pay. */
     @ParameterizedTest
     @ValueSource(longs = {6_000, 0})
     void whatWasBookedAndNotPaidIsOwedAgain(long paid) throws Exception {
@@ -112,7 +112,7 @@ class WrongBookingTest {
         rig.settle(2);
     }
 
-    /** Its fee was raised after it was booked. */
+    /** The transaction's fee was bumped after it was recorded. */
     @ParameterizedTest
     @ValueSource(longs = {0, 70_000})
     void oneThatWasReplacedCountsOnce(long earnedSince) throws Exception {
@@ -142,7 +142,7 @@ class WrongBookingTest {
         rig.settle(2);
     }
 
-    /** The operator replaced a payment of the pool, and told the books with payout paid. */
+    /** The operator replaced one of the pool's payments, and recorded that with {@code payout paid}. */
     @ParameterizedTest
     @ValueSource(longs = {0, 5_000})
     void aReplacementThatWasBookedByHandCountsOnce(long more) throws Exception {

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Against a plain map. */
+/** Compares {@link BlockWeights} with a plain map. */
 class BlockWeightsTest {
     private static final long SEED = 20261221;
 

@@ -9,9 +9,9 @@ public final class NetworkBits {
     private NetworkBits() {}
 
     /**
-     * The target whose work is exactly this.
+     * Returns the compact target whose work is exactly this.
      *
-     * @param work expected hashes, 2 to 32,000: compact targets have 15 bits of precision at least
+     * @param work expected hashes, 2 to 32,000, because compact targets have at least 15 bits of precision
      */
     public static int ofWork(long work) {
         BigInteger target =
@@ -23,7 +23,7 @@ public final class NetworkBits {
         return bits;
     }
 
-    /** Expected hashes of a block. */
+    /** Returns the expected hashes per block. */
     public static BigInteger workOf(int bits) {
         return Work.of(Target.ofCompact(bits)).toBigInteger();
     }

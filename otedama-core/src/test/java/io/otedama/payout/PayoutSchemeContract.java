@@ -21,7 +21,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link PayoutScheme} promises. Extend it to prove your own. */
+/** The contract of every {@link PayoutScheme}. Extend it to test your own scheme. */
 public abstract class PayoutSchemeContract {
     private static final int STEPS = 3_000;
     private static final int ALLOCATION_ROUNDS = 10;
@@ -34,10 +34,10 @@ public abstract class PayoutSchemeContract {
 
     private static final long[] AMOUNTS = {1, 7, 1000, 312_500_000, 1_000_000_000_000L};
 
-    /** 84 years, after which weekdays and leap years repeat: from before today to behind it. */
+    /** 84 years, after which weekdays and leap years repeat; long enough to move from before today to after it. */
     private static final Duration ACROSS_TODAY = Duration.ofDays(30_681);
 
-    /** As {@code javap} names them. */
+    /** Matches clock calls as {@code javap} prints them. */
     private static final Pattern CLOCKS = Pattern.compile(
             "System\\.(currentTimeMillis|nanoTime)|java/time/\\w+\\.(now|system\\w*)|PoolClock\\.system");
 
@@ -45,12 +45,12 @@ public abstract class PayoutSchemeContract {
 
     protected abstract PayoutScheme scheme();
 
-    /** Parameters to prove it with. */
+    /** Returns the parameters to test the scheme with. */
     protected Map<String, String> parameters() {
         return Map.of();
     }
 
-    /** A bench with a new book of the scheme. */
+    /** Returns a bench with a new payout book of the scheme. */
     protected final SchemeBench bench() {
         return bench(0);
     }
@@ -174,7 +174,7 @@ public abstract class PayoutSchemeContract {
         playWithRestarts(SchemeHistory.random(random, STEPS), 0, bench(100), bench(100));
     }
 
-    /** Plays the rest of a history on two equal benches, one of which is written and read again and again. */
+    /** Plays the rest of a history on two equal benches, one of which is repeatedly saved and restored. */
     private List<BlockWeights> playWithRestarts(
             SchemeHistory history, int from, SchemeBench whole, SchemeBench restarted) {
         List<BlockWeights> expected = history.play(whole, from, history.length(), 1);
@@ -189,7 +189,7 @@ public abstract class PayoutSchemeContract {
             SchemeBench before = part;
             part = before.continued();
             assertThat(part.state()).isEqualTo(state);
-            // a stale block has no share of its own that would tell the new book the time again
+            // A stale block has no share of its own that would give the restored book the current time.
             assertSameBlocks(List.of(part.continued().block(5)), List.of(before.block(5)));
             assertThat(part.book().isReserveSpent())
                     .isEqualTo(part.continued().book().isReserveSpent());
@@ -210,7 +210,9 @@ public abstract class PayoutSchemeContract {
         assertBears(SchemeHistory::withJumpOfAYear);
     }
 
-    /** A scheme must not stand still, waiting for a time that it has seen before. */
+    /**
+     * Asserts that the scheme tolerates a wrong clock: it must not stall waiting for a time that it has seen before.
+     */
     private void assertBears(UnaryOperator<SchemeHistory> wrongClock) {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         List<BlockWeights> blocks = playWithRestarts(wrongClock.apply(history), 0, bench(), bench());
@@ -240,7 +242,7 @@ public abstract class PayoutSchemeContract {
                 .count();
     }
 
-    /** For a scheme with a fixed date in it, which must answer differently before and after, return false. */
+    /** Return false for a scheme that contains a fixed date, and so must behave differently before and after it. */
     protected boolean isTheSameInEveryYear() {
         return true;
     }
@@ -265,7 +267,7 @@ public abstract class PayoutSchemeContract {
         }
     }
 
-    /** It sees neither account nor worker of later shares, at its head or at its tail. */
+    /** A replaced scheme sees neither the account nor the worker of later shares, at its head or at its tail. */
     @Test
     void aBookGoesOnBesideTheSchemeThatReplacesIt() {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
@@ -334,7 +336,10 @@ public abstract class PayoutSchemeContract {
         return bench.credited().values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** The reserve covers the shares, and the book has seen both a new tip and a new difficulty since. */
+    /**
+     * Returns a bench whose reserve covers its shares, and whose book has since seen both a new tip and a new
+     * difficulty.
+     */
     private SchemeBench withSettledShares(int feeBasisPoints) {
         SchemeBench bench = bench(feeBasisPoints);
         bench.earn(1000 * SUBSIDY);

@@ -15,9 +15,11 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What an author would notice too late, when journals depend on it. */
+/**
+ * Tests that the contract catches mistakes that an author would otherwise notice only after journals depend on them.
+ */
 class PayoutSchemeContractTest {
-    /** Counts blocks, as for a bonus that each tenth one has. */
+    /** A payout book that counts blocks, as it would for a bonus on every tenth block. */
     private static final class Counting implements PayoutBook {
         private long blocks;
 
@@ -176,7 +178,7 @@ class PayoutSchemeContractTest {
                 .isEmpty();
     }
 
-    /** Runs the checks of what a book credits from the reserve. */
+    /** Runs the checks on credits from the reserve, and returns their failure messages. */
     private static List<String> failures(PayoutSchemeContract contract) {
         return Stream.<ThrowingCallable>of(
                         contract::aShareIsCreditedFromTheReserveOnlyOnce, contract::theFeeIsWithheldFromCredits)

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PayoutSchemesTest {
-    /** Else the order of the jars would say who gets the money. */
+    /** Otherwise the order of the jars would decide who is paid. */
     @Test
     void ofTwoSchemesWithOneNameNoneIsTaken() {
         List<PayoutScheme> schemes = List.of(new SoloScheme(), new Other(), new PropScheme());

@@ -25,8 +25,8 @@ class PayoutTermsTest {
         assertThat(keys("tides:window=2,direct=maybe,donation=-1,foo,window=0"))
                 .containsExactlyInAnyOrder(
                         "payout.tides",
-                        "payout.tides.window", // given twice
-                        "payout.tides.window", // and 0
+                        "payout.tides.window", // The window is given twice.
+                        "payout.tides.window", // The second window is 0.
                         "payout.tides.direct",
                         "payout.tides.donation");
         assertThat(keys("pps:reserve=1.5")).containsExactly("payout.pps.reserve");

@@ -17,7 +17,7 @@ class PplnsSchemeTest extends PayoutSchemeContract {
         return new PplnsScheme();
     }
 
-    /** With the under-full window shared among those who are there. */
+    /** Runs the contract with an underfull window scaled to the miners in it. */
     @Nested
     class Scaling extends PayoutSchemeContract {
         @Override

@@ -25,7 +25,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
         bench.terms(NetworkBits.ofWork(10_000), subsidy);
     }
 
-    /** 3.0625 base units each: a floor at every share would lose 2 %. */
+    /** Each share is worth 3.0625 base units, so rounding down per share would lose 2%. */
     @Test
     void aMillionSharesAreCreditedWithoutLosingTheirFractions() {
         SchemeBench bench = bench(TWO_PERCENT);
@@ -38,7 +38,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
         assertThat(bench.balance()).isEqualTo(RICH - 3_062_500);
     }
 
-    /** 0.200704 base units each. */
+    /** Each share is worth 0.200704 base units. */
     @Test
     void sharesOfLessThanABaseUnitAddUp() {
         SchemeBench bench = bench(TWO_PERCENT);
@@ -57,10 +57,10 @@ class PpsSchemeTest extends PayoutSchemeContract {
     void aFractionSurvivesAChangeOfDifficulty() {
         SchemeBench bench = bench();
         bench.terms(NetworkBits.ofWork(1000), 500);
-        bench.share(A, 1); // 1/2
+        bench.share(A, 1); // Worth half a base unit.
         bench.terms(NetworkBits.ofWork(2000), 500);
         assertThat(bench.credited()).isEmpty();
-        bench.share(A, 2); // 1/2
+        bench.share(A, 2); // Worth half a base unit.
         bench.terms(NetworkBits.ofWork(2000), 500);
         assertThat(bench.credited()).isEqualTo(Map.of(A, 1L));
     }
@@ -91,7 +91,7 @@ class PpsSchemeTest extends PayoutSchemeContract {
     @Test
     void sharesAreRefusedWhenTheReserveIsSpentUntilItIsFilledAgain() {
         SchemeBench bench = new SchemeBench(scheme(), Map.of("reserve", "10"), 0);
-        settle(bench, 10_000); // one base unit for each hash
+        settle(bench, 10_000); // Each hash is worth one base unit.
         for (int i = 0; i < 10; i++) {
             assertThat(bench.book().isReserveSpent()).as("after %d shares", i).isFalse();
             bench.share(A, 1);
@@ -122,17 +122,20 @@ class PpsSchemeTest extends PayoutSchemeContract {
         bench.terms(bits, 200_000);
         bench.share(A, 5); // 980
         bench.terms(bits, 100_000);
-        bench.book().onShare(new CreditedShare().set(2, A, 0, 3, bits, 200_000)); // 588, though it came late
+        bench.book().onShare(new CreditedShare().set(2, A, 0, 3, bits, 200_000)); // 588, although it arrived late.
         bench.share(A, 2); // 196
         bench = bench.continued();
-        bench.terms(bits, 200_000); // a reorganisation takes the halving back
+        bench.terms(bits, 200_000); // A reorg undoes the halving.
         bench.book().onShare(new CreditedShare().set(4, A, 0, 1, bits, 100_000)); // 98
         bench.share(A, 1); // 196
         bench.terms(bits, 200_000);
         assertThat(bench.credited()).isEqualTo(Map.of(A, 980L + 588 + 196 + 98 + 196));
     }
 
-    /** Ruin {@code exp(-2fR/B)}, so that a ruin of δ takes {@code R = B·ln(1/δ)/(2f)} (Rosenfeld). */
+    /**
+     * The probability of ruin is {@code exp(-2fR/B)}, so a probability of δ needs a reserve of {@code R =
+     * B·ln(1/δ)/(2f)} (Rosenfeld).
+     */
     @Test
     void theStatedRuinProbabilityIsRosenfelds() {
         assertThat(Math.log(1000) / (2 * 0.01)).isEqualTo(345.4, within(0.05));

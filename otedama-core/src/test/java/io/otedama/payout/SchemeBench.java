@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An engine in miniature around one book: hands it shares, terms and blocks, lets it read shares again through the engine's own tail,
- * as far back as it said it would, and holds its reserve. One thread.
+ * A miniature engine around one payout book. It passes shares, terms and blocks to the book, lets it reread shares
+ * through the engine's own tail as far back as it asked to retain them, and holds its reserve. Not thread-safe.
  */
 public final class SchemeBench implements ReserveAccount {
-    /** What the clock shows at first: the begin of 2004. */
+    /** The initial time: the start of 2004. */
     public static final long BEGIN_MILLIS = 1_072_915_200_000L;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -56,7 +56,7 @@ public final class SchemeBench implements ReserveAccount {
         return book;
     }
 
-    /** A new previous block. */
+    /** Moves to a new tip with this network target and subsidy. */
     public void terms(int networkBits, long subsidyUnits) {
         bits = networkBits;
         subsidy = subsidyUnits;
@@ -64,27 +64,27 @@ public final class SchemeBench implements ReserveAccount {
         readableFrom = book.retainFrom();
     }
 
-    /** The clock moves on, or back by a negative time. Without this call it stands still. */
+    /** Advances the clock, or sets it back if the duration is negative. The clock moves only through this method. */
     public void pass(Duration time) {
         millis += time.toMillis();
     }
 
-    /** A worker that the pool had forgotten logs in again: the journal gives it a new id, in a record that is no share. */
+    /** Logs in a worker that the pool had evicted. The journal gives it a new ID in a worker record. */
     public void returns(int account, String worker) {
         journal.introduce(new Worker(account, worker), millis);
     }
 
-    /** Another scheme follows: this one sees neither account nor worker of later shares. */
+    /** Replaces the scheme, so that it sees neither account nor worker of later shares. */
     public void replaceScheme() {
         journal.replaceScheme();
     }
 
-    /** A share of the account's worker {@code rig}. */
+    /** Submits a share from the account's worker {@code rig}. */
     public void share(int account, BigInteger work) {
         share(account, "rig", work);
     }
 
-    /** A share on a job of the last terms. */
+    /** Submits a share on a job with the latest terms. */
     public void share(int account, String worker, BigInteger work) {
         CreditedShare share = journal.share(new Worker(account, worker), Work.of(work), bits, subsidy, millis);
         readableFrom = Math.min(readableFrom, share.sequence());
@@ -109,7 +109,7 @@ public final class SchemeBench implements ReserveAccount {
         return weights;
     }
 
-    /** What an amount comes to for each account of a block; the reserve's part is under -1, if there is one. */
+    /** Divides an amount among the accounts of a block. The reserve's part, if any, has the key -1. */
     public static Map<Integer, Long> divide(long amount, BlockWeights weights) {
         TreeMap<Integer, BigInteger> all = new TreeMap<>(weights.byAccount());
         if (weights.retained().signum() > 0) {
@@ -131,7 +131,7 @@ public final class SchemeBench implements ReserveAccount {
         return out.toBytes();
     }
 
-    /** The same with a new book that has read the state of this one. */
+    /** Returns a copy of this bench with a new book restored from this book's state. */
     public SchemeBench continued() {
         SchemeBench next = new SchemeBench(scheme, parameters, feeBasisPoints, journal.copy());
         StateReader in = new StateReader(state());
@@ -146,12 +146,12 @@ public final class SchemeBench implements ReserveAccount {
         return next;
     }
 
-    /** What the book has credited from the reserve, base units by account. */
+    /** Returns the base units that the book has credited from the reserve, by account. */
     public Map<Integer, Long> credited() {
         return credited;
     }
 
-    /** The pool earns something. */
+    /** Adds an amount to the reserve. */
     public void earn(long amount) {
         balance = Math.addExact(balance, amount);
     }

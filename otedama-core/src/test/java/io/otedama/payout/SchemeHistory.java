@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 
-/** A random course of things that can be had again, also at another scale of all work, or by a clock that goes wrong. */
+/** A random history that can be replayed, also with all work scaled or with a faulty clock. */
 final class SchemeHistory {
     private static final int MINERS = 12;
     private static final int[] NETWORK_WORK = {700, 900, 1000, 1300, 1900};
     private static final Duration YEAR = Duration.ofDays(365);
 
-    /** Of the steps back: a correction, another leader, a wrong time zone, a dead battery. */
+    /** The sizes of backward clock steps: a correction, a new leader, a wrong time zone, a dead battery. */
     private static final List<Duration> BACK =
             List.of(Duration.ofMillis(1), Duration.ofSeconds(40), Duration.ofHours(2), YEAR);
 
@@ -23,7 +23,10 @@ final class SchemeHistory {
         this.steps = steps;
     }
 
-    /** Begins with the terms of a first job; a block comes right after its share. Some days pass, mostly in seconds. */
+    /**
+     * Generates a history that begins with the terms of a first job; each block directly follows its share. It spans a
+     * few days, mostly in steps of seconds.
+     */
     static SchemeHistory random(Random random, int length) {
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(Kind.TERMS, 0, "", 1000, Duration.ZERO));
@@ -50,7 +53,7 @@ final class SchemeHistory {
         return withError(i -> i % 101 == 100 ? BACK.get(i / 101 % BACK.size()).negated() : Duration.ZERO);
     }
 
-    /** The clock is a year ahead during the second third. */
+    /** Returns this history with the clock a year ahead during its second third. */
     SchemeHistory withJumpOfAYear() {
         int third = length() / 3;
         return withError(i -> i == third ? YEAR : i == 2 * third ? YEAR.negated() : Duration.ZERO);
@@ -69,7 +72,7 @@ final class SchemeHistory {
         return steps.size();
     }
 
-    /** Of all blocks, in their order. */
+    /** Returns the finders of all blocks, in order. */
     List<Integer> finders() {
         return steps.stream()
                 .filter(step -> step.kind == Kind.BLOCK)
@@ -77,7 +80,7 @@ final class SchemeHistory {
                 .toList();
     }
 
-    /** Plays the steps of a range and returns what its blocks weigh. */
+    /** Plays a range of steps, and returns the weights of its blocks. */
     List<BlockWeights> play(SchemeBench bench, int from, int to, int scale) {
         List<BlockWeights> blocks = new ArrayList<>();
         for (Step step : steps.subList(from, to)) {

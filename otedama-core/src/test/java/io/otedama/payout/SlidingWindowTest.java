@@ -62,7 +62,7 @@ class SlidingWindowTest {
         share(HOUR.minusMillis(1), B);
         assertInside(1, 1);
         bench.pass(YEAR);
-        assertInside(1, 1); // now is the time of the last share
+        assertInside(1, 1); // The window's current time is that of the last share.
         share(YEAR.negated().plusMillis(1), B);
         assertInside(0, 2);
         assertThat(window().firstShare()).isEqualTo(2);

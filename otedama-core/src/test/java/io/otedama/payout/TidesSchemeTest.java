@@ -68,7 +68,7 @@ class TidesSchemeTest extends PayoutSchemeContract {
         assertThat(changing.block(1).byAccount()).isEqualTo(constant.block(1).byAccount());
     }
 
-    /** A small pool: few shares come between two retargets. */
+    /** Models a small pool, with few shares between two retargets. */
     @Test
     void twoRetargetsDownByFourAndTwoUpAgainGiveTheWindowThatWasThereBefore() {
         SchemeBench bench = bench();

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Windows with sums and cursors weigh as a walk backwards over a list of all shares does. */
+/** Windows built on sums and cursors give the same weights as a backward scan of a list of all shares. */
 class WindowAgainstPlainListTest {
     private static final int STEPS = 30_000;
 
     private static final int[] NETWORK_WORK = {500, 700, 1000, 1300, 1900};
 
-    /** Each step is the greatest that a retarget makes. */
+    /** Each step is the largest that a retarget can make. */
     private static final int[] STEEP_WORK = {40, 160, 640, 2560};
 
-    /** The greatest difficulty comes again before it leaves the history. */
+    /** The highest difficulty recurs before it leaves the history. */
     private static final int MAX_RETARGETS_BELOW = WindowHistory.LIMITS - STEEP_WORK.length;
 
     private static final int SCORE_BITS = 96;

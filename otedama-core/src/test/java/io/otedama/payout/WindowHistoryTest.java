@@ -8,7 +8,7 @@ import io.otedama.ledger.StateWriter;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
-/** Every share has a work of one: sequence and work are the same but for one. */
+/** Every share has a work of one, so a share's sequence and the work before it differ by one. */
 class WindowHistoryTest {
     private final WindowHistory history = new WindowHistory();
     private long shares;

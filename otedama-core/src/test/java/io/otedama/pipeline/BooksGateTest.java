@@ -17,14 +17,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What somebody hears who asks the books and waits. */
+/** Tests the results and errors of blocking calls to the ledger. */
 class BooksGateTest {
     private static final RecordView RECORD =
             new ConfigRecord().encode(ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN), 1, "solo", "", 0, 0, "");
 
     private final CompletableFuture<Object> answer = new CompletableFuture<>();
 
-    /** Its answer is what a test makes of it. */
+    /** A gate whose response the test completes. */
     private final BooksGate gate = new BooksGate() {
         @Override
         public CompletableFuture<Long> publish(RecordView record) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** A stage that throws stops the pipeline; nothing behind it is credited or answered. */
+/** A stage that throws stops the pipeline; nothing after the failure is credited or acknowledged. */
 class FailStopTest {
     private static PipelineRig rig(FaultyJournal journal, int threads) {
         return new PipelineRig(PipelineRig.config().withStageThreads(threads), PipelineRig.SHA256D, journal).started();
@@ -43,7 +43,7 @@ class FailStopTest {
             rig.pipeline.close();
             loop.drainNow();
             assertThat(rig.fatal).hasSize(1);
-            long shares = journal.durableSequence() - 2; // the job and the introduction
+            long shares = journal.durableSequence() - 2; // The other two records are the job and the worker.
             assertThat((long) miner.count(ShareVerdict.ACCEPTED)).isLessThanOrEqualTo(shares);
             assertThat(rig.accounting.credits().totalShares()).isLessThanOrEqualTo(shares);
             assertThat(rig.accounting.lastSequence()).isLessThanOrEqualTo(journal.durableSequence());

@@ -25,8 +25,8 @@ class HashTrialIT {
     }
 
     /**
-     * In a process of its own, which has what the manifest of the runnable pool asks for, and the second compiler, without which vectors
-     * are slow.
+     * Runs in a separate process with the options from the runnable pool's manifest and with the C2 compiler, without
+     * which vectors are slow.
      */
     @Test
     void severalHeadersAtOnceHaveTheHashesOfEach() throws Exception {
@@ -49,9 +49,9 @@ class HashTrialIT {
         assertThat(process.exitValue()).isZero();
     }
 
-    /** The other process. */
+    /** The main class of the child process. */
     static final class Hashes {
-        private static final int HEADERS = 37; // of any number of lanes some are left over
+        private static final int HEADERS = 37; // A prime, so that some headers are left over for any number of lanes.
 
         private Hashes() {}
 

@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Shares may wait for the end of an event loop's turn; what others put into the ring may not. */
+/**
+ * Waking a stage for shares may be deferred to the end of an event loop iteration; waking it for other ring buffer
+ * entries may not.
+ */
 class HeldWakeUpTest {
     @Test
     void whatIsNoShareIsWorkedOnWhileALoopHoldsItsOwn() throws Exception {
@@ -16,7 +19,7 @@ class HeldWakeUpTest {
         try (PipelineRig rig = new PipelineRig(config, PipelineRig.SHA256D, new InMemoryJournal()).started()) {
             PatientWaitStrategy strategy = Objects.requireNonNull(rig.pipeline.patient);
             strategy.hold();
-            for (int i = 0; i < 200; i++) { // the stage has gone to sleep before most of them
+            for (int i = 0; i < 200; i++) { // The stage is asleep before most of these queries.
                 assertThat(rig.pipeline.query(books -> true).get(60, TimeUnit.SECONDS))
                         .isTrue();
             }

@@ -61,7 +61,7 @@ class JournalFaultTest {
         run(journal, threads, "long");
     }
 
-    /** Mines over two blocks, sends again what was refused, and compares what is left with a replay. */
+    /** Mines on two tips, resubmits rejected shares, and compares the result with a replay. */
     private static void run(FaultyJournal journal, int threads, String name) {
         try (PipelineRig rig = new PipelineRig(
                         PipelineRig.config().withStageThreads(threads), PipelineRig.SHA256D, journal)
@@ -122,7 +122,10 @@ class JournalFaultTest {
         checkShares(journal, filter, name);
     }
 
-    /** No hash twice, every share behind its job and its worker, every one known to the rebuilt filter. */
+    /**
+     * Asserts that no hash occurs twice, that every share follows its job and its worker, and that the rebuilt filter
+     * knows every share.
+     */
     private static void checkShares(FaultyJournal journal, DuplicateFilter filter, String name) {
         Map<Long, JobRecord> jobs = new HashMap<>();
         Set<String> hashes = new HashSet<>();

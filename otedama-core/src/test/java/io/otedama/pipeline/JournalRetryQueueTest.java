@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rule 31: records that the journal refused come in their old order, as soon as it takes some again. */
+/** Rule 31: records that the journal rejected are appended in their original order as soon as it recovers. */
 class JournalRetryQueueTest {
     private final List<Throwable> errors = new ArrayList<>();
     private final JournalRetryQueue late = new JournalRetryQueue((where, error, fatal) -> errors.add(error));
@@ -126,7 +126,7 @@ class JournalRetryQueueTest {
         }
         late.add(block(7));
         late.add(job(JournalRetryQueue.MAX_WAITING + 1));
-        late.addFirst(job(0)); // taken back, it is the oldest itself
+        late.addFirst(job(0)); // A rolled-back job is the oldest, so it is the one dropped.
         late.appendTo(journal, new ShareEvent());
         assertThat(times())
                 .hasSize(JournalRetryQueue.MAX_WAITING)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shares do not wait for slow work on a large ledger, and the ledger is still what a replay of the journal gives. */
+/** Shares do not wait for slow work on a large ledger, and the ledger still equals a replay of the journal. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LargeLedgerTest {
     private static final int FIRST_IDLE_WORKER = 1_000_000;
@@ -157,7 +157,7 @@ class LargeLedgerTest {
         assertThat(credited(rig.accounting)).isZero();
     }
 
-    /** Returns a query that ends with {@link #slowWork}, and then reports the credited shares. */
+    /** Returns a query that blocks until {@link #slowWork} completes, and then reports the credited shares. */
     private CompletableFuture<Long> occupyLedger() {
         return rig.pipeline.query(ledger -> {
             slowWork.join();

@@ -86,7 +86,7 @@ class OverloadTest {
         assertThat(submitted).isGreaterThan(32);
         for (int i = 1; i < appended.size(); i++) {
             assertThat(appended.get(i) - appended.get(i - 1))
-                    .isLessThanOrEqualTo(4 + 1); // the first one introduces the worker
+                    .isLessThanOrEqualTo(4 + 1); // The first batch also has the worker record.
         }
     }
 
@@ -166,7 +166,7 @@ class OverloadTest {
 
         CompletableFuture<Job> newest = CompletableFuture.supplyAsync(() -> {
             while (!rig.pipeline.query(books -> 1).isCompletedExceptionally()) {
-                Thread.onSpinWait(); // as a page that is asked again and again
+                Thread.onSpinWait(); // Simulates a page that is requested repeatedly.
             }
             return IntStream.rangeClosed(2, 4).mapToObj(rig::issue).toList().get(2);
         });
@@ -192,7 +192,7 @@ class OverloadTest {
         PipelineRig.Miner filler = loop.miner("filler");
         filler.session.assign(hard);
         fill(filler, hard);
-        rig.bits = 0x2100ffff; // nearly every hash is a block
+        rig.bits = 0x2100ffff; // Nearly every hash is a block.
         Job easy = CompletableFuture.supplyAsync(() -> rig.issue(2))
                 .orTimeout(60, TimeUnit.SECONDS)
                 .join();
@@ -216,7 +216,7 @@ class OverloadTest {
         int before = solved.size();
         assertThat(before).isPositive();
         for (int i = 0; i < 64; i++) {
-            miner.submit(job, sent + i); // half of them are blocks; none finds room in the ring
+            miner.submit(job, sent + i); // Half of these are blocks; none finds room in the ring buffer.
         }
         assertThat(solved.size()).isGreaterThan(before + 10);
         assertThat(miner.count(ShareVerdict.OVERLOADED)).isEqualTo(64);

@@ -31,7 +31,7 @@ class PatientWaitStrategyTest {
         assertThat(stage.isAlive()).isFalse();
     }
 
-    /** A thread that waits for everything up to that slot, one after the other. */
+    /** Starts a thread that waits for each slot in turn, up to the given one. */
     private void startStage(long last) {
         stage = new Thread(() -> {
             try {
@@ -122,7 +122,8 @@ class PatientWaitStrategyTest {
                                 strategy.release();
                             }
                             while (available < slot - 512) {
-                                Thread.onSpinWait(); // nobody gates the ring here
+                                // The ring buffer has no gating sequence here, so the publisher throttles itself.
+                                Thread.onSpinWait();
                             }
                         }
                         done.countDown();

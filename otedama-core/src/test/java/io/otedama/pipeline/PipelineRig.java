@@ -55,10 +55,10 @@ final class PipelineRig implements AutoCloseable {
     final PipelineIngress ingress;
     private final JobFactory factory;
 
-    /** Blocks are as hard as at difficulty 1, unless the test says otherwise. */
+    /** The network target: difficulty 1, unless the test changes it. */
     int bits = 0x1d00ffff;
 
-    /** Makes the jobs those of a coin family. */
+    /** If set, the jobs are those of a coin family. */
     Puzzle puzzle;
 
     volatile SolutionSink solutions = s -> {};
@@ -125,7 +125,10 @@ final class PipelineRig implements AutoCloseable {
         return this;
     }
 
-    /** A job on the previous block named by {@code salt}, through the ring, the table and the front ends. */
+    /**
+     * Issues a job on the previous block derived from {@code salt}: publishes it to the ring buffer, the job table and
+     * the front ends.
+     */
     Job issue(int salt) {
         byte[] previous = new byte[32];
         previous[0] = (byte) salt;
@@ -160,13 +163,13 @@ final class PipelineRig implements AutoCloseable {
         pipeline.close();
     }
 
-    /** An event loop with its lane; belongs to the thread that uses it. */
+    /** An event loop with its lane; confined to the thread that uses it. */
     final class Loop {
         private final Semaphore wakeUps = new Semaphore(0);
         final ReplyQueue replies = new ReplyQueue(pipeline.ringSize(), wakeUps::release);
         final IngressLane lane = ingress.openLane(replies);
 
-        /** Delivers verdicts; waits for the first a while. */
+        /** Delivers verdicts, waiting up to a minute for the first. */
         void await() {
             try {
                 if (!wakeUps.tryAcquire(60, TimeUnit.SECONDS)) {
@@ -197,7 +200,7 @@ final class PipelineRig implements AutoCloseable {
         }
     }
 
-    /** A miner that counts what it is told. */
+    /** A miner that counts its verdicts. */
     static final class Miner implements MinerConnection {
         private static final int MAX_TOKENS = 1 << 21;
 
@@ -216,7 +219,7 @@ final class PipelineRig implements AutoCloseable {
             next.extranonce2Size = 8;
         }
 
-        /** Submits; a verdict that is final at once is counted as well. Returns what the lane said. */
+        /** Submits a share and returns the lane's verdict. An immediately final verdict is counted as well. */
         ShareVerdict submit(Job job, long extranonce2) {
             next.jobNumber = job.number();
             next.extranonce2 = extranonce2;
@@ -229,7 +232,7 @@ final class PipelineRig implements AutoCloseable {
             return verdict;
         }
 
-        /** Submits as a front end would: not before the parked share is in the ring. */
+        /** Submits a share as a front end would: returns only once a parked share has entered the ring buffer. */
         ShareVerdict submitPatiently(Job job, long extranonce2) {
             ShareVerdict verdict = submit(job, extranonce2);
             while (!loop.lane.retryParked(session)) {
@@ -266,7 +269,7 @@ final class PipelineRig implements AutoCloseable {
 
         @Override
         public void onVerdictsDelivered() {
-            // nothing to flush
+            // There is nothing to flush.
         }
     }
 }

@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rule 16 in every shape of the pipeline: each submission gets exactly one verdict, and the books agree with them. */
+/**
+ * Rule 16 for every pipeline topology: each submission gets exactly one verdict, and the ledger agrees with the
+ * verdicts.
+ */
 class PipelineTopologyTest {
     @ParameterizedTest
     @CsvSource({

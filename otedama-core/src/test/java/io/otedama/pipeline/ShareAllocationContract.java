@@ -19,35 +19,38 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * From decoded share to drained verdict nothing is allocated, all threads of the pipeline and of the journal included, whatever
- * payout scheme is in force. Windows are full, so that with every share the oldest one is read again and leaves. A subclass says
- * by {@code static Stream<Arguments> cases()} which: number of stage threads, and terms.
+ * Nothing is allocated from decoded share to drained verdict, on any thread of the pipeline or the journal, under any
+ * payout scheme. Windows are full, so every share makes the oldest one be reread and evicted. A subclass supplies the
+ * cases (number of stage threads, and terms) with {@code static Stream<Arguments> cases()}.
  */
 public abstract class ShareAllocationContract {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int WARM_UP = 75_000;
     private static final int SHARES = 50_000;
 
-    /** The first block ever loads classes; it may come by chance, but hardly in each round. */
+    /** The first block found loads classes. That may happen by chance in one round, but hardly in all of them. */
     private static final int MAX_ROUNDS = 5;
 
-    /** Until the longest window is full. */
+    /** Enough rounds to fill the longest window. */
     private static final int MIN_ROUNDS = 2;
 
-    /** Work 2^21. Every hash is a share and counts 1: hardly ever is one a block, and a window of a hundredth is full soon. */
+    /** Work 2^21. Every hash is a share with a work of 1, so blocks are rare and a window of 0.01 fills quickly. */
     private static final int NETWORK_BITS = 0x1e080000;
 
     private static final int WINDOW = (1 << 21) / 100;
 
     private static final int SHARES_PER_RETENTION = 5_000;
 
-    /** A new journal, opened on the calling thread. It holds 120,000 shares at least, which is more than any scheme asks for. */
+    /**
+     * Opens a new journal on the calling thread. It must hold at least 120,000 shares, which is more than any scheme
+     * retains.
+     */
     protected abstract ShareJournal open();
 
     @ParameterizedTest
     @MethodSource("cases")
     void anAcceptedShareAllocatesLessThanOneByte(int stageThreads, String terms) throws Exception {
-        // threads inherit the group of the one that starts them: so all of this pipeline are found, and no others
+        // Threads inherit the group of their creator, so the group holds exactly this pipeline's threads.
         ThreadGroup group = new ThreadGroup("allocation-" + stageThreads);
         CompletableFuture<Double> measured = new CompletableFuture<>();
         new Thread(group, () -> complete(measured, group, stageThreads, terms)).start();
@@ -109,7 +112,7 @@ public abstract class ShareAllocationContract {
             PipelineRig rig, ShareJournal journal, PipelineRig.Miner miner, Job job, int from, int count) {
         for (int i = 0; i < count; i += SHARES_PER_RETENTION) {
             mine(miner, job, from + i, SHARES_PER_RETENTION);
-            // as every new job does
+            // Updates the journal's retention, as every new job does.
             rig.pipeline
                     .query(Accounting::retainFrom)
                     .thenAccept(journal::retain)
@@ -119,7 +122,8 @@ public abstract class ShareAllocationContract {
 
     private static void mine(PipelineRig.Miner miner, Job job, int from, int count) {
         for (int i = 0; i < count; i++) {
-            while (miner.tokens - miner.answered >= 512) { // hardly ever parks: that path may allocate
+            // This keeps shares from being parked, because that path may allocate.
+            while (miner.tokens - miner.answered >= 512) {
                 miner.loop.drainNow();
             }
             miner.submitPatiently(job, from + i);

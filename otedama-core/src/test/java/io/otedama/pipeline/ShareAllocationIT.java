@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.Arguments;
 
 /** Allocation per share with the journal in memory. */
 class ShareAllocationIT extends ShareAllocationContract {
-    private static final int CHUNKS = 13; // of about 10,000 shares
+    private static final int CHUNKS = 13; // Each chunk holds about 10,000 shares.
 
     static Stream<Arguments> cases() {
         Stream<Arguments> all = Stream.of(

@@ -12,11 +12,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An expensive algorithm, and a coin family's puzzle, whose hashes finish only when the test says so. The nonce
+ * An expensive algorithm, and a coin family's puzzle, whose hashes finish only when the test releases them. The nonce
  * determines the hash, so a miner can produce shares of any difficulty without hashing.
  */
 final class SteppedVerifier implements ProofOfWork, Puzzle {
-    /** No share of this class solves such a block. */
+    /** A network target that no share of this class meets. */
     static final int NETWORK_BITS = 0x1800ffff;
 
     private static final int NONCE_SHIFT = 24;
@@ -92,7 +92,7 @@ final class SteppedVerifier implements ProofOfWork, Puzzle {
         return this;
     }
 
-    /** The answer is the attempt's id, which starts with the nonce. */
+    /** The submitted solution is the attempt's ID, which starts with the nonce. */
     @Override
     public Attempt attempt(long extranonce, byte[] answer) {
         byte[] proof = new byte[Hash256.BYTES];

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TailThreadTest {
     private static final int SHARES = 20_000;
 
-    /** Work 2^18: every hash is a share and counts 1, so that a hundredth of it is a window of 2,621 shares. */
+    /** Work 2^18. Every hash is a share with a work of 1, so a window of 0.01 holds 2,621 shares. */
     private static final int NETWORK_BITS = 0x1e400000;
 
     private final OwnThreads threads = new OwnThreads();

@@ -24,7 +24,7 @@ class ValidateStageTest {
             while (algorithm.together() == 0) {
                 for (int i = 0; i < AT_A_TIME; i++) {
                     miner.next.hasVersionBits = isBad(miner.tokens);
-                    miner.next.versionBits = 1; // which this miner may not choose
+                    miner.next.versionBits = 1; // This miner may not roll these version bits.
                     miner.submitPatiently(job, miner.tokens);
                 }
                 miner.awaitAll();

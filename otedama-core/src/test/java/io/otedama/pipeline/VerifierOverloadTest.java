@@ -42,10 +42,10 @@ class VerifierOverloadTest {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final int STEPS_PER_INTERVAL = (int) INTERVAL.dividedBy(HASH);
 
-    /** So many miners at the target share rate keep the verifier busy. */
+    /** This many miners at the target share rate keep the verifier busy. */
     private static final int CAPACITY = STEPS_PER_INTERVAL;
 
-    /** Suits every miner's hashrate. */
+    /** The starting difficulty, which suits every miner's hashrate. */
     private static final Difficulty START = Difficulty.of("0.0000152587890625");
 
     private final Random random = new Random(SEED);

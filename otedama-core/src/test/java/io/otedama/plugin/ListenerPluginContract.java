@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
-/** What the pool relies on in a {@link ListenerPlugin}, and in the listener that it opens. */
+/** Contract tests for a {@link ListenerPlugin} and the listener that it opens. */
 public abstract class ListenerPluginContract extends PluginContract<Callable<PoolListener>, PoolListener> {
     protected ListenerPluginContract() {
         super(ListenerPlugin.class);
     }
 
-    /** Whether your system knows of this block, asked after the listener was closed. */
+    /** Returns whether your system has received this block. Called after the listener was closed. */
     protected abstract boolean hasArrived(PoolEvent.BlockFound block) throws Exception;
 
     @Override
@@ -26,7 +26,7 @@ public abstract class ListenerPluginContract extends PluginContract<Callable<Poo
         return opener.call();
     }
 
-    /** Miners choose the names of their workers. */
+    /** Events can contain any text, because miners choose their worker names. */
     @Test
     void itTakesEveryKindOfEventWithAnyText() throws ReflectiveOperationException {
         for (String text :

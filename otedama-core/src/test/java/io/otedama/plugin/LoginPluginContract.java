@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the pool relies on in a {@link LoginPlugin}, and in the login that it opens. */
+/** Contract tests for a {@link LoginPlugin} and the authenticator that it opens. */
 public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Opener, MinerAuthenticator> {
-    /** How the flight recorder calls the ways to wait. */
+    /** The Flight Recorder event types that indicate blocking. */
     private static final List<String> WAITS = List.of(
             "jdk.SocketRead",
             "jdk.SocketWrite",
@@ -32,16 +32,16 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
         super(LoginPlugin.class);
     }
 
-    /** Spellings of one account, each admitted; with and without a worker's name. */
+    /** Returns different spellings of one account, with and without a worker name. Each must be admitted. */
     protected abstract List<String> spellingsOfOneAccount();
 
-    /** A user name that is admitted for another account. */
+    /** Returns a user name that is admitted for another account. */
     protected abstract String anotherAccount();
 
-    /** With which this user is admitted; {@code x} where passwords do not count. */
+    /** Returns the password that admits this user, or {@code x} if passwords are ignored. */
     protected abstract String password(String user);
 
-    /** That is mined. */
+    /** Returns the chain that is mined. */
     protected Network chain() {
         return Network.BITCOIN_REGTEST;
     }
@@ -51,7 +51,10 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
         return opener.open(chain());
     }
 
-    /** Else two spellings of one address are two accounts, or a coinbase pays somebody else than the books say. */
+    /**
+     * Otherwise two spellings of one address would be two accounts, or a coinbase would pay someone other than the
+     * account in the ledger.
+     */
     @Test
     void anAccountThatIsAnAddressHasItsOneSpellingAndItsScript() {
         for (String user : List.of(spellingsOfOneAccount().get(0), anotherAccount())) {
@@ -67,13 +70,16 @@ public abstract class LoginPluginContract extends PluginContract<LoginPlugin.Ope
         }
     }
 
-    /** Thousands of miners share the thread that asks. Sees sockets, files and waiting threads, but not what native code does. */
+    /**
+     * Thousands of miners share the calling thread. This test detects socket I/O, file I/O and waiting threads, but not
+     * blocking in native code.
+     */
     @Test
     void aLoginWaitsForNothing(@TempDir Path directory) throws Exception {
         MinerAuthenticator login = part();
         String known = anotherAccount();
         String password = password(known);
-        askInEveryWay(login, known, password, "first"); // loads its classes, which reads files
+        askInEveryWay(login, known, password, "first"); // Warm up first, because class loading reads files.
         Path file = directory.resolve("waits.jfr");
         try (Recording recording = new Recording()) {
             WAITS.forEach(kind -> recording.enable(kind).withoutThreshold().withoutStackTrace());

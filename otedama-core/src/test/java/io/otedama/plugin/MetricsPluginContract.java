@@ -5,22 +5,25 @@ import io.otedama.spi.MetricsSinkContract;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Nested;
 
-/** What the pool relies on in a {@link MetricsPlugin}, and in the sink that it opens. Say how to read back what {@link #part} was told. */
+/**
+ * Contract tests for a {@link MetricsPlugin} and the sink that it opens. Subclasses implement the methods that read
+ * back what was reported to {@link #part}.
+ */
 public abstract class MetricsPluginContract extends PluginContract<Callable<MetricsSink>, MetricsSink> {
     protected MetricsPluginContract() {
         super(MetricsPlugin.class);
     }
 
-    /** What the counter of this name stands at. */
+    /** Returns the current value of the named counter. */
     protected abstract long countOf(String name);
 
-    /** How many durations the recorder of this name was given. */
+    /** Returns the number of durations recorded by the named recorder. */
     protected abstract long recordsOf(String name);
 
-    /** The longest duration that the recorder of this name was given, in nanoseconds. */
+    /** Returns the longest duration recorded by the named recorder, in nanoseconds. */
     protected abstract long maxNsOf(String name);
 
-    /** What the gauge of this name shows, NaN when there is none. */
+    /** Returns the value of the named gauge, or NaN if there is none. */
     protected abstract double valueOf(String name);
 
     @Override

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the pool relies on in every {@link Plugin}. Extend the contract of your kind.
+ * Contract tests for every {@link Plugin}. Extend the subclass for your kind of plug-in.
  *
- * @param <O> what opens the part
- * @param <T> the part
+ * @param <O> the factory that opens the component
+ * @param <T> the component that the plug-in provides
  */
 public abstract class PluginContract<O, T> {
     private static final long THREAD_END_MS = 5_000;
@@ -29,15 +29,15 @@ public abstract class PluginContract<O, T> {
         this.kind = kind;
     }
 
-    /** The plug-in under test. */
+    /** Returns the plug-in under test. */
     protected abstract Plugin<O> plugin();
 
-    /** With which it can be opened in this test. */
+    /** Returns parameters with which the plug-in can be opened in this test. */
     protected abstract Map<String, String> parameters();
 
     abstract T open(O opener) throws Exception;
 
-    /** The part of this test, opened as a pool does it; closed afterwards. */
+    /** Returns the component under test, opened the way a pool opens it. It is closed after the test. */
     protected final T part() {
         return opened.isEmpty() ? open() : opened.get(0);
     }
@@ -78,7 +78,7 @@ public abstract class PluginContract<O, T> {
                 .containsOnlyOnce(name);
     }
 
-    /** What it throws hides the other mistakes of the operator. */
+    /** An exception would hide the operator's other configuration errors. */
     @Test
     void parametersThatAreMissingOrWrongAreNotedAndNotThrown() {
         Map<String, String> wrong = new HashMap<>(parameters());
@@ -90,11 +90,11 @@ public abstract class PluginContract<O, T> {
         }
     }
 
-    /** A machine of a group opens and closes it again and again. */
+    /** A cluster node opens and closes the component repeatedly. */
     @Test
     void itCanBeOpenedAgainAndLeavesNoThread() throws Exception {
         part();
-        closeParts(); // libraries begin threads of their own once
+        closeParts(); // Take the baseline after a first run, because libraries start their own threads on first use.
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         part();
         closeParts();

@@ -9,7 +9,10 @@ final class Allocation {
 
     private Allocation() {}
 
-    /** Bytes per call of {@code action}, over {@code count} calls after {@code warmUp} others. */
+    /**
+     * Returns the bytes allocated per call of {@code action}, averaged over {@code count} calls after {@code warmUp}
+     * warm-up calls.
+     */
     static double bytesPerCall(int warmUp, int count, Runnable action) {
         for (int i = 0; i < warmUp; i++) {
             action.run();

@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** X11 and its hash functions. */
 class ChainedProofOfWorkTest {
-    /** Each function of the result before it, beginning with 32 bytes 0x80: coinfoundry/miningcore has the last one in its HashingTests. */
+    /**
+     * The output of each function applied to the previous output, starting with 32 bytes of 0x80. The last value is
+     * from HashingTests of coinfoundry/miningcore.
+     */
     private static final String[] STAGES = {
         "f6f0232bd0d1da7863099bb8805112ffc65d84b52325eb6528924b0b736edfce09a17f331d21792d7dbf0ce81d111e35e9be670bdc17c60e07ed5dafd0846278",
         "0f71c1c0d5cfe0f8c8b0a60db5c3dd9ac2c0babaaf5dcda450519cece4dc15d9446d800eae1cea362e6a91b61dd42bb74daabf6be87944e6bc724cf62e71af9c",
@@ -59,7 +62,10 @@ class ChainedProofOfWorkTest {
         }
     }
 
-    /** Two of NIST's short messages; their hashes begin so in the submissions, says sphlib (src/c/test_luffa.c and the like). */
+    /**
+     * Two of NIST's short messages. The hash prefixes are those of the SHA-3 submissions, according to sphlib
+     * (src/c/test_luffa.c and similar files).
+     */
     @ParameterizedTest
     @CsvSource({
         "0, 4aa70e2e777ba0879c79e7c2cd1492d9, 708dbd20edbd4cb8d1127e8ed75d8b89",

@@ -43,7 +43,10 @@ class DigiByteProofOfWorkTest {
         assertThat(Hex.encode(bytes.array())).isEqualTo(cipher);
     }
 
-    /** Real headers, of other algorithms and chains too; their hashes are those that HashOdo of DigiByte Core gives. */
+    /**
+     * Real headers, including some from other algorithms and chains. The expected hashes come from HashOdo in DigiByte
+     * Core.
+     */
     @ParameterizedTest
     @CsvSource({
         "0100000000000000000000000000000000000000000000000000000000000000000000003ba3edfd"

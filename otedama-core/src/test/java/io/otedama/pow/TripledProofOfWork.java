@@ -1,6 +1,6 @@
 package io.otedama.pow;
 
-/** What a third party might offer through {@link java.util.ServiceLoader}; for tests. */
+/** A fake third-party algorithm that tests register through {@link java.util.ServiceLoader}. */
 public final class TripledProofOfWork implements ProofOfWork {
     private final String name;
 

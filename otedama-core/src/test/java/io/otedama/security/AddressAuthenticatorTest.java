@@ -26,7 +26,8 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
 
     @Override
     protected List<String> spellingsOfOneAccount() {
-        String legacy = "36j4NfKv6Akva9amjWrLG6MuSQym1GuEmm"; // version byte 05, since 2017 written with 32
+        // Version byte 0x05; since 2017 the same address is written with 0x32.
+        String legacy = "36j4NfKv6Akva9amjWrLG6MuSQym1GuEmm";
         String modern =
                 ((Admission.Admitted) authenticator().admit(legacy, "")).owner().account();
         return List.of(legacy, modern, legacy + ".rig", modern + ".rig");
@@ -100,7 +101,7 @@ class AddressAuthenticatorTest extends MinerAuthenticatorContract {
                                 + " user name must be ADDRESS or ADDRESS.WORKER");
     }
 
-    /** The address itself is good, so nothing is said against it. */
+    /** The address itself is valid, so the message blames only the suffix. */
     @ParameterizedTest
     @ValueSource(strings = {",D7xyz.rig", "+4096", "/4096", " rig", "-rig", "=1"})
     void whatComesBehindTheAddressIsNamed(String behind) {

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** RULE 21, the other side: many addresses cost no more memory than is allowed, and do not wash away who did harm. */
+/**
+ * RULE 21, memory bounds: a flood of addresses stays within the configured table sizes and does not evict known
+ * offenders.
+ */
 class BoundedTableIT {
     private record Weighed(int key, long weight) implements BoundedTable.Ranked {
         @Override

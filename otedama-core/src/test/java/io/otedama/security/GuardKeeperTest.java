@@ -277,7 +277,7 @@ class GuardKeeperTest {
                 .containsExactly("198.51.100.1", "192.0.2.5", "192.0.2.4");
     }
 
-    /** Counts, and fails on demand. */
+    /** A store that counts writes and fails on demand. */
     private static final class CountingStore implements GuardStore {
         int replaced;
         boolean broken;
@@ -308,7 +308,7 @@ class GuardKeeperTest {
 
         @Override
         public void close() {
-            // nothing to let go of
+            // Nothing to release.
         }
     }
 }

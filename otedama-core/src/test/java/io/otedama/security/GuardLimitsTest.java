@@ -73,7 +73,7 @@ class GuardLimitsTest {
         assertThat(abandoned(net)).isEqualTo(10);
     }
 
-    /** How many are worked on. */
+    /** Abandons handshakes until the guard rejects one, and returns how many were admitted. */
     private static int abandoned(GuardedNetwork net) {
         int count = 0;
         while (net.guard.admitHandshake(HERE)) {

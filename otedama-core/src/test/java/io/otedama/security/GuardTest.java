@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an operator sees and does. */
+/** The guard's operator functions: banning, unbanning and inspecting. */
 class GuardTest {
     private static final InetAddress HERE = ip("203.0.113.7");
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** A guard with no exempt networks, its time, and what it said. */
+/** Test fixture: a guard with no exempt networks, its virtual clock, and the metrics and events that it published. */
 final class GuardedNetwork {
     final VirtualClock clock = new VirtualClock(1_700_000_000);
     final InMemoryMetrics metrics = new InMemoryMetrics();
@@ -35,7 +35,7 @@ final class GuardedNetwork {
         }
     }
 
-    /** 10.x.y.z by number. */
+    /** Returns the address 10.x.y.z whose last three bytes are this number. */
     static InetAddress numbered(int number) {
         try {
             byte[] bytes = {10, (byte) (number >> 16), (byte) (number >> 8), (byte) number};
@@ -53,7 +53,7 @@ final class GuardedNetwork {
         return metrics.snapshot().counters().getOrDefault(counter, 0L);
     }
 
-    /** Misbehaves as a stranger until that step was asked for. */
+    /** Misbehaves without a worker login until the guard returns the given step. */
     int strangerUntil(GuardStep wanted, InetAddress from, Misbehaviour kind) {
         for (int times = 1; times <= 10_000; times++) {
             if (guard.onMisbehaviour(from, null, kind) == wanted) {
@@ -63,7 +63,7 @@ final class GuardedNetwork {
         throw new AssertionError(wanted + " never came");
     }
 
-    /** Misbehaves as a worker until that step was asked for. */
+    /** Misbehaves as a worker until the guard returns the given step. */
     int workerUntil(GuardStep wanted, GuardedWorker worker, Misbehaviour kind) {
         for (int times = 1; times <= 10_000; times++) {
             if (worker.onMisbehaviour(kind) == wanted) {

@@ -79,7 +79,7 @@ class MergedAuthenticatorTest {
         assertThat(MergedName.account(rig, "PEP")).isEmpty();
     }
 
-    /** Over Stratum V2 all stand in the user name, which has 255 characters. */
+    /** In Stratum V2 all addresses go into the user name, which is limited to 255 characters. */
     @Test
     void addressesOnFourChainsHaveRoom() {
         Map<String, Network> four = chains();
@@ -104,7 +104,7 @@ class MergedAuthenticatorTest {
                 .contains("more than 255 characters: use a shorter worker name");
     }
 
-    /** As miners write it for other pools. */
+    /** These are the formats that miners use with other pools. */
     @Test
     void anAddressAloneIsTakenForItsChain() {
         String rig = OWN + ".rig.DOGE=" + DOGE;
@@ -140,7 +140,7 @@ class MergedAuthenticatorTest {
         return new MergedAuthenticator(new AddressAuthenticator(Network.LITECOIN), chains(), true);
     }
 
-    /** But for what is said of the coins without an address. */
+    /** Returns the login remark without the part about coins that have no address. */
     private static String remark(String user, String password) {
         String remark = ((Admitted) withoutSecrets().admit(user, password)).remark();
         assertThat(remark).contains("you have no address for ");
@@ -183,7 +183,7 @@ class MergedAuthenticatorTest {
         }
     }
 
-    /** A host that has its own logins may have secrets in passwords. */
+    /** An application with its own logins may have secrets in its passwords. */
     @Test
     void aSecretIsNeitherGuessedAtNorShown() {
         String secret = DOGE.replace("party", "porty");
@@ -208,7 +208,7 @@ class MergedAuthenticatorTest {
         assertThat(pool.admit("nobody", "DOGE=" + DOGE)).isInstanceOf(Refused.class);
     }
 
-    /** What is left when an address is taken out would be read as one. */
+    /** The text that remains after removing an address would be parsed as another address. */
     @ParameterizedTest
     @ValueSource(strings = {".DOGE.DOGE=%s=chain", ".DOGE.DOGE=%s=other", ".DOGE.DOGE=%s="})
     void aNameThatHidesAnAccountIsRefused(String behind) {

@@ -34,7 +34,7 @@ class MinerPasswordTest {
                 "bob.rig.Password=c0rrect.horse|c0rrect.horse",
                 "bob.rig,password=c0rrect.horse|''",
                 "bob.rig_password=c0rrect.horse|''",
-                "bob.password=c0rrect.horse.rig|''", // a translator proxy appends the miner's name
+                "bob.password=c0rrect.horse.rig|''", // A translator proxy appends the miner's name.
                 "bob.rig|password=c0rrect.horse",
                 "bob.rig|c0rrect.horse,c0rrect.horse"
             })
@@ -58,7 +58,8 @@ class MinerPasswordTest {
                 "bob|c0rrect.horse2",
                 "bob.password=|x",
                 "bob.password=c0rrect.horse2|x",
-                "bob|a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,c0rrect.horse", // one login must not test a whole word list
+                "bob|a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,c0rrect.horse", // One login must not be able to test a whole word
+                                                                     // list.
                 "c0rrect.horse|x",
                 ".password=c0rrect.horse|x"
             })

@@ -58,7 +58,7 @@ class RepeatLogTest {
         assertThat(told()).containsExactly("disk full again");
     }
 
-    /** A minute later another test runs, which may want no error in its log. */
+    /** A summary logged a minute later would land in another test, which may assert that no error was logged. */
     @Test
     void theLogOfTheTestsHasTheFirstLineAlone() {
         Logger shared = (Logger) LoggerFactory.getLogger(RepeatLogTest.class);

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** RULE 21: bans by behaviour of a connection and worker, never by a shared address, never by a name others can use. */
+/**
+ * RULE 21: the guard bans by the behaviour of a connection and worker, never by a shared address or by a name that
+ * others can use.
+ */
 class Rule21BansTest {
     private static final InetAddress FARM = ip("203.0.113.7");
     private static final InetAddress ELSEWHERE = ip("198.51.100.9");
@@ -147,7 +150,7 @@ class Rule21BansTest {
         assertThat(net.count("guard.refused.banned")).isEqualTo(1);
     }
 
-    /** cgminer logs in anew every five seconds. */
+    /** cgminer retries its login every five seconds. */
     @Test
     void rule21AMistypedNameBansNobody() {
         for (int i = 0; i < 720; i++) {
@@ -175,7 +178,7 @@ class Rule21BansTest {
                 .isZero();
     }
 
-    /** A Bitaxe with the pool's former key tries three times in half a minute. */
+    /** A Bitaxe configured with the pool's previous key tries three times in 30 seconds. */
     @Test
     void rule21WhoDoesNotTrustThePoolIsLetInOnceItDoes() {
         for (int i = 0; i < 360; i++) {
@@ -356,7 +359,8 @@ class Rule21BansTest {
     void rule21HonestMinersAreNeverTouched() {
         GuardedConnection connection = guard.open(FARM);
         GuardedWorker worker = connection.worker("honest");
-        // five percent stale, three duplicates after a reconnect, ten low shares after each change of difficulty
+        // Five percent stale shares, three duplicates after a reconnect, and ten low-difficulty shares after each
+        // difficulty change.
         for (int share = 0; share < 20_000; share++) {
             net.pass(Duration.ofMillis(200));
             worker.onShare(net.clock.nanoTime());

@@ -66,7 +66,7 @@ class SecretFileTest {
         assertThat(read.get(1, TimeUnit.MINUTES)).isEqualTo(secret(3_000));
     }
 
-    /** As on Windows. */
+    /** A zip file system has no POSIX permissions, like Windows. */
     @Test
     void aSecretIsReadWhereFilesHaveNoPosixPermissions(@TempDir Path beside) throws IOException {
         try (FileSystem zip = FileSystems.newFileSystem(beside.resolve("other.zip"), Map.of("create", "true"))) {

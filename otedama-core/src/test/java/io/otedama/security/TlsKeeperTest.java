@@ -35,14 +35,14 @@ class TlsKeeperTest {
         return TlsKeeper.open(certificate.write(directory), clock, "tls");
     }
 
-    /** Made once: most of the time goes there. */
+    /** Generated once, because RSA key generation takes most of the test time. */
     private static final TestCertificate RSA = TestCertificate.of("RSA", "rsa", YEAR);
 
     private static TestCertificate ec(String name) {
         return TestCertificate.of("EC", name, YEAR);
     }
 
-    /** What has changed is believed when it stands still for a look. */
+    /** Polls twice, because changed files are loaded only after they have stayed unchanged for one more poll. */
     private static void lookTwice(TlsKeeper keeper) {
         keeper.look();
         keeper.look();
@@ -181,7 +181,7 @@ class TlsKeeperTest {
         keeper.close();
     }
 
-    // ---- files that cannot be used
+    // ---- unusable files
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----"})
@@ -238,7 +238,7 @@ class TlsKeeperTest {
         assertThat(material.toString()).contains("CN=a").doesNotContain(secret.substring(0, 8));
     }
 
-    /** As openssl wrote it before version 3. */
+    /** The format that OpenSSL wrote before version 3. */
     @Test
     void anEncryptedKeyOfTheOlderFormGetsTheCommandThatOpensIt() throws IOException {
         TlsFiles files = RSA.write(directory);
@@ -249,7 +249,7 @@ class TlsKeeperTest {
         assertThatThrownBy(() -> TlsMaterial.read(files)).hasMessageContaining("run: openssl pkcs8 -topk8 -nocrypt");
     }
 
-    /** A test that root runs can read everything. */
+    /** Calls the error mapping directly, because a test that runs as root can read every file. */
     @Test
     void aFileThatOnlyRootReadsIsNotCalledMissingOrBroken() {
         assertThat(TlsMaterial.unreadable("TLS key file", Path.of("a.pem"), new AccessDeniedException("a.pem")))

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the pool chooses is a power of two, rounded down; what somebody asked for stays. */
+/**
+ * A difficulty that the pool chooses is rounded down to a power of two; an explicitly requested difficulty is kept as
+ * is.
+ */
 class ChosenDifficultyTest {
     private static final int NETWORK_OF_3495 = 0x1b12c000;
     private static final int HARD_NETWORK = 0x18013ce9;
@@ -117,7 +120,7 @@ class ChosenDifficultyTest {
         }
     }
 
-    /** Speeds all over one doubling: also those that lie at the edge between two powers. */
+    /** The hashrates span one doubling, including those on the boundary between two powers of two. */
     @ParameterizedTest
     @ValueSource(doubles = {0.98, 1, 1.02, 1.2, 1.33, 1.41, 1.5, 1.7, 1.9})
     void vardiffSettlesOnAPowerOfTwoAndDoesNotSwing(double timesAPower) {

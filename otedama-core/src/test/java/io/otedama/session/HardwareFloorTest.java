@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Miners that ignore low difficulties keep their credit under vardiff, and the others are left alone. */
+/** Under vardiff, miners that ignore low difficulties keep their full credit, and other miners are unaffected. */
 class HardwareFloorTest {
     private static final long SEED = Long.getLong("otedama.seed", 20_260_101);
     private static final int RUNS = Integer.getInteger("otedama.runs", 4);
@@ -69,7 +69,7 @@ class HardwareFloorTest {
 
     @ParameterizedTest
     @CsvSource({
-        // speed, floor, rounding, delay, pause in minutes, password
+        // Columns: hashrate, floor, rounding, delay, pause in minutes, password.
         "66.6,  256,    none, 0,  0,  x",
         "66.6,  256,    none, 0,  2,  x",
         "66.6,  256,    down, 30, 2,  sd=1000",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rules 1, 4, 6 and 18 as one session keeps them, in virtual time. */
+/** Tests rules 1, 4, 6 and 18 on a single session, in virtual time. */
 class MinerSessionTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final WorkerTable workers = new WorkerTable(3);
@@ -129,7 +129,7 @@ class MinerSessionTest {
         assertThat(inForce(s)).isEqualTo(Difficulty.of(64));
     }
 
-    /** Else a pool that cannot write or pay would be flooded by its own miners. */
+    /** Otherwise a pool that cannot write or pay would lower the difficulty and be flooded by its own miners. */
     @ParameterizedTest
     @EnumSource(names = {"JOURNAL_UNAVAILABLE", "RESERVE_SPENT", "DUPLICATE_FILTER_FULL"})
     void rule18_aMinerWhoseGoodSharesThePoolRefusesKeepsItsDifficulty(ShareVerdict refusal) {
@@ -194,7 +194,7 @@ class MinerSessionTest {
         assertThat(s.assign(job())).isFalse();
     }
 
-    /** Small miners say the same every 30 seconds, to show that they live. */
+    /** Small miners repeat their suggestion every 30 seconds as a keep-alive. */
     @Test
     void aSuggestionThatIsRepeatedChangesNothing() {
         MinerSession s = session();
@@ -317,7 +317,7 @@ class MinerSessionTest {
         s.authorize("b", "x");
         s.authorize("c", "x");
         assertThat(s.authorize("d", "x")).as("the table is full").isNull();
-        longest.retain(); // a share is on its way
+        longest.retain(); // A share is in flight.
         s.close();
         s.close();
         assertThat(workers.size()).isEqualTo(1);

@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a miner says of its speed, its easiest target and its versions, as Stratum V2 lets it. */
+/** Tests the nominal hashrate, easiest target and version rolling that a Stratum V2 miner can declare. */
 class NominalHashrateTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private int versionMask = SessionTerms.BIP320_MASK;
@@ -73,7 +73,8 @@ class NominalHashrateTest {
     @Test
     void theStartFitsTheSpeed() {
         MinerSession s = session(everyMinute());
-        s.nominalHashrate(BigInteger.valueOf(100_000_000_000_000L)); // 6e15 hashes a minute, 2^32 each for difficulty 1
+        // 6e15 hashes per minute, at 2^32 hashes per difficulty-1 share.
+        s.nominalHashrate(BigInteger.valueOf(100_000_000_000_000L));
         assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of(1_048_576));
     }
 

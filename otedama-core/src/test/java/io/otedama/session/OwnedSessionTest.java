@@ -13,7 +13,7 @@ import io.otedama.spi.Owner;
 import io.otedama.testkit.VirtualClock;
 import org.junit.jupiter.api.Test;
 
-/** Which client a session serves, and for whom. */
+/** Tests how a session determines its client class and its owner. */
 class OwnedSessionTest {
     private static final MinerConnection CONNECTION = new MinerConnection() {
         @Override

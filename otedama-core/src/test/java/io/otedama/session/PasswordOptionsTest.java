@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule 18: what miners write into the password. */
+/** Rule 18: the difficulty options that miners put in the password. */
 @SuppressWarnings("removal")
 class PasswordOptionsTest {
     @Test

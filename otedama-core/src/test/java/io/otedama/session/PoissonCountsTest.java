@@ -10,7 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The rule at its limits and one past them; interval 5 seconds. */
+/** Tests the Poisson vardiff rule at its thresholds and just past them, with a share interval of 5 seconds. */
 class PoissonCountsTest {
     private static final Difficulty CURRENT = Difficulty.of(1024);
 
@@ -162,7 +162,7 @@ class PoissonCountsTest {
         }
     }
 
-    /** What is proposed when so many shares came over so many intervals, evenly. */
+    /** Returns the proposal after the given number of shares, spread evenly over the given number of intervals. */
     private static Difficulty proposedAfter(int shares, int intervals) {
         Vardiff vardiff = new PoissonVardiff(VardiffConfig.defaults()).open(0);
         long end = intervals * (5 * SECOND);

@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The Poisson rule against simulated miners: 1 MH/s to 1 EH/s, 2 to 20 seconds. A rule about chance can be asserted only
- * for most seeds; which share of them is said at each test. A failure names the seeds.
+ * Tests Poisson vardiff against simulated miners from 1 MH/s to 1 EH/s, with intervals of 2 to 20 seconds. A
+ * probabilistic property holds only for most seeds, so each test states the required fraction. A failure lists the
+ * failing seeds.
  */
 class PoissonVardiffTest {
     private static final int SEEDS = SeededRandom.rounds(100, 300);
@@ -51,7 +52,7 @@ class PoissonVardiffTest {
                         .runUntilConverged(ideal, 60 * (seconds * SECOND)));
     }
 
-    /** A CPU miner on a port for large farms: nothing is known but silence. */
+    /** Models a CPU miner on a port for large farms, where the only signal is the absence of shares. */
     @Test
     void fallsFromMillionfoldWithinTwoHundredIntervals() {
         Difficulty ideal = VardiffSimulation.ideal(1e6, 5 * SECOND);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Rule 18, the part of the port: whose word counts for the difficulty, voice by voice. */
+/** Rule 18 for ports: the precedence of pool, port, miner and operator difficulty settings. */
 class PortDifficultyTest {
     private static final int EASY_NETWORK = 0x1d00ffff; // difficulty 1
     private static final int HARD_NETWORK = 0x18013ce9; // difficulty 8.88e11

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which minimum difficulties the pool passes on to its upstreams. */
+/** Tests which minimum difficulties the pool forwards to its upstreams. */
 class ProvenMinimumTest implements MinerConnection {
     private static final Difficulty HIGH = Difficulty.of(524_288);
 

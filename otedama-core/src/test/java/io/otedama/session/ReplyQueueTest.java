@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule 16 on the way back: verdicts in order, each once, one flush a batch. */
+/** Rule 16 for responses: verdicts are delivered in order, exactly once, with one flush per batch. */
 class ReplyQueueTest {
     private static final SessionTerms TERMS = new SessionTerms(
             new StaticVardiff(Difficulty.ONE),

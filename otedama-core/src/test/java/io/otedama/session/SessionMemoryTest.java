@@ -8,7 +8,7 @@ import io.otedama.job.JobTable;
 import io.otedama.session.SessionDifficulty.TargetHistory;
 import org.junit.jupiter.api.Test;
 
-/** What a session is made to remember or to compute has a bound. */
+/** A miner can make a session store or compute only a bounded amount. */
 @SuppressWarnings("removal")
 class SessionMemoryTest {
     @Test

@@ -111,7 +111,7 @@ final class SimulatedAsic implements MinerConnection {
         }
     }
 
-    /** Starts the measurement anew. */
+    /** Resets the measured work, credit and share count. */
     void resetCounts() {
         work = 0;
         credit = 0;

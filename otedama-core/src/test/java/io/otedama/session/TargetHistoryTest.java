@@ -9,7 +9,7 @@ import io.otedama.session.SessionDifficulty.TargetHistory;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Rule 6: the target belongs to the job as it was sent. */
+/** Rule 6: a job keeps the target with which it was sent. */
 class TargetHistoryTest {
     private static ShareTarget target(int difficulty) {
         return ShareTarget.of(Difficulty.of(difficulty), 1);

@@ -8,7 +8,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One miner and one session on a virtual clock. Hashes are not simulated but shares: at hashrate H a job of difficulty d
+ * One miner and one session on a virtual clock. It simulates shares rather than hashes: at hashrate H a job of
+ * difficulty d
  * gives shares at intervals exponentially distributed with mean d * 2^32 / H seconds.
  *
  * <pre>
@@ -27,7 +28,7 @@ final class VardiffSimulation {
     private static final long TIMER = 5 * SECOND;
     private static final double HASHES_PER_DIFFICULTY = 0x1p48 / 0xffff;
 
-    /** A difficulty that the miner was sent. */
+    /** A difficulty update sent to the miner. */
     record Message(long atNs, Difficulty difficulty) {}
 
     private final Vardiff vardiff;
@@ -81,7 +82,7 @@ final class VardiffSimulation {
         hashrate = newHashrate;
     }
 
-    /** The session's clock steps; the miner does not notice. */
+    /** Steps the session's clock without affecting the miner. */
     void stepClock(long byNs) {
         clockErrorNs += byNs;
     }
@@ -93,7 +94,10 @@ final class VardiffSimulation {
         }
     }
 
-    /** Runs until the difficulty in force is within a factor of two of the ideal one; false when that takes too long. */
+    /**
+     * Runs until the current difficulty is within a factor of two of the ideal one. Returns false if that takes longer
+     * than the limit.
+     */
     boolean runUntilConverged(Difficulty ideal, long limitNs) {
         long endNs = nowNs + limitNs;
         while (!isWithinTwo(ideal)) {
@@ -105,14 +109,20 @@ final class VardiffSimulation {
         return true;
     }
 
-    /** From half of the ideal one, rounded down as everything that vardiff chooses, to twice the ideal one. */
+    /**
+     * Returns whether the current difficulty lies between half the ideal one (rounded down to a power of two, as
+     * vardiff does) and twice the ideal one.
+     */
     boolean isWithinTwo(Difficulty ideal) {
         double now = inForce.toBigDecimal().doubleValue();
         return now >= ideal.toPowerOfTwo().toBigDecimal().doubleValue() / 2
                 && now <= ideal.toBigDecimal().doubleValue() * 2;
     }
 
-    /** To the next thing that happens, at most to {@code endNs}: exponential times have no memory, so cutting is exact. */
+    /**
+     * Advances to the next event, but not past {@code endNs}. Exponential waiting times are memoryless, so cutting one
+     * short is exact.
+     */
     private void step(long endNs) {
         long switchNs = mined.equals(inForce) ? Long.MAX_VALUE : minedFromNs;
         long eventNs = Math.min(Math.min(endNs, switchNs), Math.min(nextJobNs, nextTimerNs));
@@ -178,7 +188,7 @@ final class VardiffSimulation {
         }
     }
 
-    /** The difficulty at which a hashrate gives one share per interval. */
+    /** Returns the difficulty at which a hashrate yields one share per interval. */
     static Difficulty ideal(double hashrate, long intervalNs) {
         double difficulty = hashrate * intervalNs / SECOND / HASHES_PER_DIFFICULTY;
         return Difficulty.of(BigDecimal.valueOf(difficulty));
@@ -209,7 +219,7 @@ final class VardiffSimulation {
         return creditedVariance;
     }
 
-    /** Hashrate times time / hashes per difficulty. */
+    /** Returns hashrate times elapsed time, divided by the hashes per difficulty-1 share. */
     double expectedCredit() {
         return expectedCredit;
     }

@@ -2,11 +2,11 @@ package io.otedama.session;
 
 import io.otedama.spi.WorkerState;
 
-/** What a worker remembers over a restart, for tests elsewhere. */
+/** Gives tests in other packages access to the worker state that survives a restart. */
 public final class WorkerMemory {
     private WorkerMemory() {}
 
-    /** Null when it never had a share credited. */
+    /** Returns the worker's state, or null if it never had a share credited. */
     public static WorkerState of(Worker worker) {
         return worker.state();
     }

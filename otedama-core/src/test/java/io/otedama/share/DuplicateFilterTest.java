@@ -43,8 +43,8 @@ class DuplicateFilterTest {
             filter.onPreviousBlock(block(b));
             filter.add(block(b), hash(7));
         }
-        filter.onPreviousBlock(block(1)); // the oldest is current again
-        filter.onPreviousBlock(block(5)); // now 2 goes, not 1
+        filter.onPreviousBlock(block(1)); // The oldest block becomes the tip again.
+        filter.onPreviousBlock(block(5)); // Now block 2 is evicted, not block 1.
         filter.onPreviousBlock(block(1));
         assertThat(filter.add(block(1), hash(7))).isEqualTo(Result.DUPLICATE);
         assertThat(filter.add(block(3), hash(7))).isEqualTo(Result.DUPLICATE);
@@ -100,7 +100,7 @@ class DuplicateFilterTest {
         }
     }
 
-    /** Odd rounds: the two words of a hash cancel out, so that nearly all keys fall into the same few segments. */
+    /** In odd rounds the two words of a hash cancel out, so nearly all keys fall into the same few segments. */
     private static byte[] colliding(int key, int round) {
         byte[] bytes = hash(key);
         if (round % 2 == 1) {
@@ -145,7 +145,8 @@ class DuplicateFilterTest {
         DuplicateFilter filter = new DuplicateFilter(2_000, 4_000);
         for (int b = 1; b <= 40; b++) {
             filter.onPreviousBlock(block(b));
-            int shares = random.nextInt(b % 3 == 0 ? 4_000 : 3); // some blocks clear next to nothing
+            // Some blocks have almost no shares, so little of the next set is cleared in advance.
+            int shares = random.nextInt(b % 3 == 0 ? 4_000 : 3);
             for (int i = 0; i < shares; i++) {
                 assertThat(filter.add(block(b), hash(i))).isEqualTo(Result.NEW);
             }

@@ -12,7 +12,7 @@ import io.otedama.spi.JobVariant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A share is hashed to the same whether its merkle root was kept or not. */
+/** A share hashes to the same value whether or not its merkle root is cached. */
 class FixedRootTest {
     private static final long TIME = 1_700_000_000;
 

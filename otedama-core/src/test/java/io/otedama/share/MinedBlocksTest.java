@@ -21,9 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Blocks that were really mined, as shares: job without a template, coinbase cut around an extranonce, known hash. */
+/**
+ * Replays real mined blocks as shares: a job without a template, the coinbase split around an extranonce, and a known
+ * hash.
+ */
 class MinedBlocksTest {
-    /** Mined header and coinbase (without witness) as a job and the share that solved it. */
+    /** Builds a job and its solving share from a mined header and coinbase (without witness). */
     static ShareCandidate candidate(
             byte[] rawHeader, byte[] coinbase, int cut, int size1, int size2, List<Hash256> branch) {
         BlockHeader header = BlockHeader.parse(rawHeader, 0);
@@ -62,7 +65,7 @@ class MinedBlocksTest {
         return value;
     }
 
-    /** The form that is hashed: marker, flag and the witness item of 34 bytes cut out. */
+    /** Returns the coinbase as it is hashed: without the marker, the flag and the 34-byte witness item. */
     static byte[] stripped(byte[] coinbase) {
         if (coinbase[4] != 0) {
             return coinbase;
@@ -132,7 +135,7 @@ class MinedBlocksTest {
         }
         byte[] header = Arrays.copyOfRange(aux, aux.length - 80, aux.length);
         ProofOfWork scrypt = ProofOfWorks.byName("scrypt");
-        // the eight bytes behind the merged-mining blob
+        // The eight bytes after the merged-mining blob.
         ShareCandidate c = candidate(header, coinbase, 42 + 56 - 8, 4, 4, List.of(branch));
         c.target = ShareTarget.of(Difficulty.of(1), scrypt.shareMultiplier());
         ShareVerdict verdict = new ShareValidator(scrypt).validate(c, Integer.toUnsignedLong(c.ntime));

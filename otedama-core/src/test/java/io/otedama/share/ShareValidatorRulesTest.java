@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rules 1, 7 and 9 and the order of reasons, where a share is judged. */
+/** Tests rules 1, 7 and 9 in share validation, and the order of rejection reasons. */
 class ShareValidatorRulesTest {
     private static final long MIN_TIME = 1_700_000_000;
     private static final long JOB_TIME = 1_700_000_100;
@@ -85,10 +85,10 @@ class ShareValidatorRulesTest {
     void rule07_ntimeFromTheMinimumTimeToTwoHoursAheadOfJobAndClock() {
         assertThat(at(MIN_TIME - 1, JOB_TIME)).isEqualTo(ShareVerdict.TIME_TOO_OLD);
         assertThat(at(MIN_TIME, JOB_TIME)).isEqualTo(ShareVerdict.ACCEPTED);
-        // a clock ahead: the job's time bounds
+        // If the clock is ahead, the job's time sets the limit.
         assertThat(at(JOB_TIME + 7200, JOB_TIME + 100)).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(at(JOB_TIME + 7201, JOB_TIME + 100)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
-        // a clock behind: the clock bounds
+        // If the clock is behind, the clock sets the limit.
         assertThat(at(JOB_TIME - 50 + 7200, JOB_TIME - 50)).isEqualTo(ShareVerdict.ACCEPTED);
         assertThat(at(JOB_TIME - 50 + 7201, JOB_TIME - 50)).isEqualTo(ShareVerdict.TIME_TOO_NEW);
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a refusal says about the miner: statistics, alarms and the guard go by it. */
+/** Tests the rejection reason of each verdict, on which statistics, alarms and the guard rely. */
 class ShareVerdictTest {
     @Test
     void aJobThatThePoolHasForgottenIsAsStaleAsOneThatIsOver() {

@@ -27,8 +27,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * What a pool writes into its journal, in random order: tips that come and go and come back, several jobs on each, restarts in
- * between, shares with hashes of their own on jobs that still count, blocks that mature or die. For one thread.
+ * Generates the records that a pool writes to its journal, in random order: tips that change and return, several jobs
+ * per tip, restarts, shares with unique hashes on jobs that are still valid, and blocks that mature or are orphaned.
+ * Not thread-safe.
  */
 final class RandomCourse {
     static final String POOL = "random";
@@ -48,9 +49,7 @@ final class RandomCourse {
     private long generation;
     private long millis = 1_700_000_000_000L;
 
-    /**
-     * @param sink takes each record; the bytes are its own
-     */
+    /** @param sink receives each record and owns its bytes */
     RandomCourse(Random random, Hash256 genesis, Consumer<RecordView> sink) {
         this.random = random;
         this.genesis = genesis;
@@ -70,7 +69,7 @@ final class RandomCourse {
         return ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The first records of a journal. */
+    /** Writes the first records of a journal. */
     void begin(String terms) {
         boot();
         PayoutTerms parsed = PayoutTerms.parse(terms);
@@ -125,7 +124,10 @@ final class RandomCourse {
         sink.accept(new BootRecord().encode(bytes(), millis, boots, genesis, POOL));
     }
 
-    /** Jobs count for three more changes of the tip, as in the pool's table, and for credit when theirs is back. */
+    /**
+     * As in the pool's job table, a job stays valid for three more tip changes and earns credit again when its tip
+     * returns.
+     */
     private void job(Hash256 previous) {
         if (alive.isEmpty() || !alive.getLast().job.previousBlock().equals(previous)) {
             generation++;

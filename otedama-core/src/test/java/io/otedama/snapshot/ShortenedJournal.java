@@ -5,18 +5,18 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 
-/** A journal whose beginning was deleted; notes what it was told to retain. Any thread. */
+/** A journal whose oldest records were deleted. It records the retention that was requested. Thread-safe. */
 final class ShortenedJournal implements ShareJournal {
     private final ShareJournal whole;
     private volatile long first;
 
-    /** What was asked for last, 0 before. */
+    /** The sequence last passed to {@code retain}, or 0 before the first call. */
     volatile long retained;
 
-    /** The last record that a power loss leaves, for who forces at times only. */
+    /** The last record that would survive a power loss if only {@code force} synced to disk. */
     volatile long forced;
 
-    /** Where any cursor began. */
+    /** The lowest sequence at which any cursor started. */
     volatile long lowestRead = Long.MAX_VALUE;
 
     ShortenedJournal(ShareJournal whole, long first) {

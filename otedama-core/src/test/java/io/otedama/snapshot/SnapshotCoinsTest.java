@@ -44,7 +44,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Books of coins that are mined along, over starts from snapshots and a journal that loses its beginning. Every life ends by a kill. */
+/**
+ * Tests the ledgers of merge-mined coins across restarts from snapshots, with a journal whose oldest records are
+ * deleted. Every run ends as if the process were killed.
+ */
 @SuppressWarnings("removal")
 class SnapshotCoinsTest {
     private static final int RECORDS = 1_000;
@@ -63,7 +66,7 @@ class SnapshotCoinsTest {
     private Life life;
     private CompletableFuture<Long> last;
 
-    /** One start of a pool, as far as its books go. */
+    /** One run of a pool, reduced to its ledgers. */
     private final class Life {
         final Accounting own = new Accounting(journal);
         final SharePipeline ring = new SharePipeline(
@@ -107,7 +110,7 @@ class SnapshotCoinsTest {
         whole.retain(1);
         life = new Life(false);
         course.begin("pplns:window=400,fee=100");
-        last.join(); // a start that comes at once finds the pool's name in the journal
+        last.join(); // Wait, so that an immediate restart finds the pool's name in the journal.
     }
 
     @AfterEach
@@ -121,7 +124,7 @@ class SnapshotCoinsTest {
         life = new Life(withCoin);
     }
 
-    /** Two of three workers have an address there. */
+    /** Publishes the record, giving two of every three workers an address on the merge-mined chain. */
     private void publish(RecordView record) {
         RecordView sent = record;
         if (record.type() == RecordType.WORKER) {
@@ -144,7 +147,10 @@ class SnapshotCoinsTest {
         last = life.ring.publish(MergedRecord.of(chain, config));
     }
 
-    /** Rounds of shares, blocks of the coin among them, each with its snapshot; the journal loses what it may. */
+    /**
+     * Runs rounds of shares, optionally with blocks of the merge-mined coin. Each round takes a snapshot and then
+     * deletes the journal records that are no longer retained.
+     */
     private void mine(int rounds, boolean blocks) {
         for (int round = 0; round < rounds; round++) {
             for (int part = 0; part < 5; part++) {
@@ -235,7 +241,7 @@ class SnapshotCoinsTest {
                 .doesNotContainValue(0L);
     }
 
-    /** As versions left it that had no coins in their snapshots. */
+    /** Simulates snapshots from versions that did not include merge-mined coins. */
     @Test
     void aSnapshotWithoutThemIsNoReasonToForgetThem() {
         restart(true);

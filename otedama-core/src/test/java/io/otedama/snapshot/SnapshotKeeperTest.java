@@ -44,7 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When snapshots are taken, what makes them good, and what the journal may drop then. */
+/** Tests when snapshots are taken, how they are verified, and which journal records may be deleted afterwards. */
 @SuppressWarnings("removal")
 class SnapshotKeeperTest {
     private static final int RECORDS = 1_500;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots that a start must not begin with. */
+/** Tests the snapshots that must be rejected at startup. */
 class SnapshotRefusalTest {
     private static final Network CHAIN = Network.BITCOIN_REGTEST;
 

@@ -26,7 +26,10 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How long the ring waits for a snapshot of 100,000 miners. Not part of the build: {@code -Prestart-test}. */
+/**
+ * Measures how long the ring buffer stalls for a snapshot of 100,000 miners. Not part of the default build; run it with
+ * {@code -Prestart-test}.
+ */
 class SnapshotStallMeasurement {
     private static final int MINERS = 100_000;
     private static final int ROUNDS = 20;

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A start from any snapshot is a start from the first record. */
+/** Starting from any snapshot yields the same state as replaying the whole journal. */
 class SnapshotStartIT {
     private static final int STEPS = 6_000;
     private static final int SHARES_ON_LAST_TIP = 20;
@@ -66,11 +66,11 @@ class SnapshotStartIT {
                 snapshots.add(proof.prove(Claim.of(live), base));
             }
         }
-        // The random course may end just after a change of tip, with hardly a share left to be a duplicate.
+        // The random sequence may end just after a tip change, leaving too few shares to resubmit as duplicates.
         course.shares(SHARES_ON_LAST_TIP);
     }
 
-    /** Everything that a start rebuilds. */
+    /** The state that is rebuilt at startup. */
     private final class Started {
         final Accounting books = new Accounting(journal);
         final DuplicateFilter filter = new DuplicateFilter(0, 1 << 20);
@@ -96,7 +96,7 @@ class SnapshotStartIT {
             return counts;
         }
 
-        /** Of workers with a share so young that it matters. */
+        /** Returns the state of the workers whose last share is recent enough for their difficulty to be remembered. */
         Map<String, WorkerState> remembered() {
             Map<String, WorkerState> states = new TreeMap<>();
             for (Worker worker : workers.list()) {
@@ -108,7 +108,7 @@ class SnapshotStartIT {
             return states;
         }
 
-        /** What the filter says to every share of the journal that is sent once more. */
+        /** Resubmits every share in the journal and returns the duplicate filter's results. */
         List<Result> everyShareAgain() {
             List<Result> results = new ArrayList<>();
             Map<Long, Hash256> blocks = new HashMap<>();
@@ -153,7 +153,7 @@ class SnapshotStartIT {
         List<Result> expected = whole.everyShareAgain();
         Map<Result, Integer> counts = new EnumMap<>(Result.class);
         expected.forEach(result -> counts.merge(result, 1, Integer::sum));
-        // hashes of forgotten blocks that came back are new; what still counts is refused
+        // Hashes on evicted tips that returned count as new; shares that are still valid are rejected as duplicates.
         assertThat(counts.get(Result.DUPLICATE)).isGreaterThanOrEqualTo(SHARES_ON_LAST_TIP);
         assertThat(counts.get(Result.BLOCK_FORGOTTEN)).isGreaterThan(10);
         for (LedgerSnapshot snapshot : snapshots) {

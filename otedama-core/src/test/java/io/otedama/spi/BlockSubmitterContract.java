@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link BlockSubmitter} promises. */
+/** Contract tests for every {@link BlockSubmitter}. */
 public abstract class BlockSubmitterContract {
     private Fixture fixture;
 
@@ -21,13 +21,13 @@ public abstract class BlockSubmitterContract {
     public interface Fixture extends AutoCloseable {
         BlockSubmitter submitter();
 
-        /** A block that the node takes as its new tip. */
+        /** Returns a block that the node accepts as its new tip. */
         byte[] goodBlock();
 
-        /** A well-formed block whose parent the node does not know. */
+        /** Returns a well-formed block whose parent the node does not know. */
         byte[] orphanBlock();
 
-        /** The node goes away. */
+        /** Stops the node. */
         void stopNode();
 
         @Override
@@ -76,7 +76,10 @@ public abstract class BlockSubmitterContract {
         assertThat(again.isSuccess()).isTrue();
     }
 
-    /** The node may be behind for a moment only, and the node that gave the work may be gone: the caller must ask again. */
+    /**
+     * The node may be only briefly behind, and the node that supplied the template may be down, so the caller must
+     * retry.
+     */
     @Test
     void anUnknownParentIsNoVerdict() {
         assertThatThrownBy(() -> submit(fixture.orphanBlock())).isInstanceOf(NodeException.class);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ChainView} promises. */
+/** Contract tests for every {@link ChainView}. */
 public abstract class ChainViewContract {
     private Fixture fixture;
 
@@ -26,10 +26,10 @@ public abstract class ChainViewContract {
         /** Adds one block to the best chain. */
         void newTip();
 
-        /** Another, longer branch replaces the present tip. */
+        /** Replaces the current tip with a longer branch. */
         void replaceTip();
 
-        /** Every node goes away. */
+        /** Stops all nodes. */
         void stopNodes();
 
         @Override

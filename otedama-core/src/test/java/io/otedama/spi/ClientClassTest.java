@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rule 12: sizes and user agents are a table. */
+/** Rule 12: coinbase size limits and user agents come from a table. */
 class ClientClassTest {
     @ParameterizedTest
     @CsvSource({

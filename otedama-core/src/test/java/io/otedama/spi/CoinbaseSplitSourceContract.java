@@ -6,12 +6,12 @@ import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import org.junit.jupiter.api.Test;
 
-/** What the engine relies on in every {@link CoinbaseSplitSource}, for any value and any size class. */
+/** Contract tests for every {@link CoinbaseSplitSource}, for any coinbase value and any size class. */
 public abstract class CoinbaseSplitSourceContract {
     private static final long[] VALUES = {1, 2, 99, 100, 546, 312_500_000, 5_000_000_000L, 10_000_00000000L};
     private static final int[] BUDGETS = {0, 30, 31, 43, 300, 2_000, 16_000};
 
-    /** A source as it is in the middle of its work: one that has somebody to pay, if it ever has. */
+    /** Returns a source in its normal working state, with someone to pay if it ever pays anyone. */
     protected abstract CoinbaseSplitSource source();
 
     @Test

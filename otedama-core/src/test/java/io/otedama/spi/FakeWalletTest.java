@@ -7,7 +7,7 @@ import io.otedama.testkit.FakeAddresses;
 import io.otedama.testkit.FakeWallet;
 import java.util.List;
 
-/** The fake that other tests rely on keeps the promises of the port. */
+/** Checks that the fake used by other tests fulfils the wallet contract. */
 class FakeWalletTest extends WalletContract {
     @Override
     protected Fixture open() {
@@ -57,7 +57,7 @@ class FakeWalletTest extends WalletContract {
 
         @Override
         public void close() {
-            // nothing is held
+            // Nothing to release.
         }
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is known of firmware, and how an operator adds to it. */
+/** Tests the built-in firmware table and the rows that an operator adds to it. */
 class FirmwareTableTest {
     private static final String ROW = "acme/ | 3000 | sha256d:64,scrypt:8 | - | unasked | 6 | ended | measured";
 
@@ -78,7 +78,7 @@ class FirmwareTableTest {
         assertThat(table.of("beta/1").extranonce2Bytes(8)).isEqualTo(8);
     }
 
-    /** A mark at the beginning, lines that end as on Windows, capitals, and the tabs of a spreadsheet. */
+    /** Covers a byte order mark, CRLF line endings, upper case, and tabs from a spreadsheet. */
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void aFileAsWindowsSavesIt(String charset) throws IOException {

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every {@link GuardStore} promises. */
+/** Contract tests for every {@link GuardStore}. */
 public abstract class GuardStoreContract {
     @TempDir
     protected Path directory;
 
     protected GuardStore store;
 
-    /** The store in that directory, new or as it was left. */
+    /** Opens the store in this directory, creating it if necessary. */
     protected abstract GuardStore open(Path directory) throws Exception;
 
     @BeforeEach
@@ -40,7 +40,7 @@ public abstract class GuardStoreContract {
         store = open(directory);
     }
 
-    /** Recognisable in every field. */
+    /** Returns a record whose every field is derived from the number. */
     public static GuardRecord sample(int number) {
         List<StandingEvent> events = IntStream.range(0, number % 4)
                 .mapToObj(i -> new StandingEvent(1_700_000_000_000L + i, "KIND_" + i, number + i, -7L * number - i))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every {@link LedgerStore} promises. */
+/** Contract tests for every {@link LedgerStore}. */
 public abstract class LedgerStoreContract {
     private static final int LARGE_BYTES = 5_000_000;
 
@@ -23,7 +23,7 @@ public abstract class LedgerStoreContract {
 
     protected LedgerStore store;
 
-    /** The store in that directory, new or as it was left. */
+    /** Opens the store in this directory, creating it if necessary. */
     protected abstract LedgerStore open(Path directory);
 
     @BeforeEach
@@ -41,7 +41,7 @@ public abstract class LedgerStoreContract {
         store = open(directory);
     }
 
-    /** A snapshot whose whole content follows from its sequence. */
+    /** Returns a snapshot whose content is derived from its sequence. */
     public static LedgerSnapshot snapshot(long sequence, int stateBytes) {
         byte[] state = new byte[stateBytes];
         new Random(sequence).nextBytes(state);
@@ -59,7 +59,7 @@ public abstract class LedgerStoreContract {
                 state);
     }
 
-    /** All of it is what {@link #snapshot} made. */
+    /** Asserts that the snapshot equals the one that {@link #snapshot} creates for these arguments. */
     public static void check(LedgerSnapshot found, long sequence, int stateBytes) {
         LedgerSnapshot expected = snapshot(sequence, stateBytes);
         assertThat(found.state()).isEqualTo(expected.state());

@@ -9,26 +9,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link MetricsSink} keeps. An adapter extends this and says how to read back what was recorded. */
+/**
+ * Contract tests for every {@link MetricsSink}. An adapter's test extends this class and implements the methods that
+ * read back what was recorded.
+ */
 public abstract class MetricsSinkContract {
     private static final int THREADS = 4;
     private static final int UPDATES = 20_000;
 
     public MetricsSinkContract() {}
 
-    /** The sink under test; the same one during a test. */
+    /** Returns the sink under test, the same instance throughout a test. */
     protected abstract MetricsSink sink();
 
-    /** What the counter of this name stands at. */
+    /** Returns the current value of the named counter. */
     protected abstract long countOf(String name);
 
-    /** How many durations the recorder of this name was given. */
+    /** Returns the number of durations recorded by the named recorder. */
     protected abstract long recordsOf(String name);
 
-    /** The longest duration that the recorder of this name was given, in nanoseconds. */
+    /** Returns the longest duration recorded by the named recorder, in nanoseconds. */
     protected abstract long maxNsOf(String name);
 
-    /** What the gauge of this name shows, NaN when there is none. */
+    /** Returns the value of the named gauge, or NaN if there is none. */
     protected abstract double valueOf(String name);
 
     @Test
@@ -112,7 +115,7 @@ public abstract class MetricsSinkContract {
         assertThat(maxNsOf("share.reply")).isZero();
     }
 
-    /** Of a disk that hung. */
+    /** A hung disk can cause such a duration. */
     @Test
     void aDurationOfADayIsTaken() {
         sink().latency("share.reply", "Reply").record(TimeUnit.DAYS.toNanos(1));

@@ -8,20 +8,20 @@ import io.otedama.spi.Admission.Refused;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the engine relies on in every {@link MinerAuthenticator}. */
+/** Contract tests for every {@link MinerAuthenticator}. */
 public abstract class MinerAuthenticatorContract {
     private static final int NAMES = 2_000;
     private static final String ANY_PASSWORD = "x";
 
     protected abstract MinerAuthenticator authenticator();
 
-    /** Spellings of one account, each admitted; with and without a worker's name. */
+    /** Returns different spellings of one account, with and without a worker name. Each must be admitted. */
     protected abstract List<String> spellingsOfOneAccount();
 
-    /** A user name that is admitted for another account. */
+    /** Returns a user name that is admitted for another account. */
     protected abstract String anotherAccount();
 
-    /** With which this user is admitted. */
+    /** Returns the password that admits this user. */
     protected String password(String user) {
         return ANY_PASSWORD;
     }
@@ -35,7 +35,7 @@ public abstract class MinerAuthenticatorContract {
         return ((Admitted) answer).owner();
     }
 
-    /** Whoever overrides {@link #password} says that passwords count. */
+    /** Overriding {@link #password} declares that the authenticator checks passwords. */
     @Test
     void aPasswordThatCountsIsTheOnlyOne() {
         String user = spellingsOfOneAccount().get(0);

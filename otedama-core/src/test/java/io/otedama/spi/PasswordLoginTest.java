@@ -3,7 +3,7 @@ package io.otedama.spi;
 import java.util.List;
 import java.util.Map;
 
-/** A login with passwords, as the manual shows it. */
+/** Tests the password authenticator that the manual shows. */
 class PasswordLoginTest extends MinerAuthenticatorContract {
     private final Map<String, String> customers = Map.of("alice", "secret", "bob", "another");
 

@@ -2,7 +2,7 @@ package io.otedama.spi;
 
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 
-/** The source that a pool has unless told otherwise. */
+/** Tests the default split source, which pays only the pool. */
 class PoolOnlySplitTest extends CoinbaseSplitSourceContract {
     @Override
     protected CoinbaseSplitSource source() {

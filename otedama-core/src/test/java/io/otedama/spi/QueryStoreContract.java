@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link QueryStore} promises, and the {@link PoolQuery} that reads it. */
+/** Contract tests for every {@link QueryStore} and the {@link PoolQuery} that reads it. */
 public abstract class QueryStoreContract {
     private static final StoredAccount ALICE = new StoredAccount("alice", true, 1, 2, 3, 4);
     private static final StoredAccount FEE = new StoredAccount("pool:fee", false, -1, -2, -3, -4);
@@ -31,13 +31,13 @@ public abstract class QueryStoreContract {
 
     protected QueryStore store;
 
-    /** A new, empty store. */
+    /** Opens a new, empty store. */
     protected abstract QueryStore open() throws Exception;
 
-    /** The same store, closed and opened again. */
+    /** Closes the store and opens it again. */
     protected abstract QueryStore reopen() throws Exception;
 
-    /** Reads what {@link #store} has at this moment. */
+    /** Returns a query over the current contents of {@link #store}. */
     protected abstract PoolQuery query();
 
     @BeforeEach
@@ -219,7 +219,7 @@ public abstract class QueryStoreContract {
                 .containsExactly(600_000L, 900_000L, 1_200_000L, 1_500_000L);
     }
 
-    /** A share of one hash in each bucket. */
+    /** Returns a batch with one share of one hash in each bucket. */
     private static StoreBatch work(long after, long position, long... buckets) {
         List<StoredWork> rows = LongStream.of(buckets)
                 .mapToObj(bucket -> new StoredWork("alice", bucket, new Work(0, 1), 1))
@@ -295,7 +295,7 @@ public abstract class QueryStoreContract {
                 List.of());
     }
 
-    /** @param seed of its block; 0: it goes on */
+    /** @param seed the seed of the round's block hash, or 0 for a round that is still open */
     private static StoredRound round(long first, long last, int seed) {
         Hash256 block = seed == 0 ? null : hash(seed);
         return new StoredRound(block, first, last, first * 10, last * 10, 4, new Work(0, 7), new Work(0, 5));

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every {@link SessionStore} promises. Subclasses have a constructor without parameters: the kill test makes one in a
- * process of its own.
+ * Contract tests for every {@link SessionStore}. Subclasses need a no-argument constructor, because the kill test
+ * instantiates them in a separate process.
  */
 public abstract class SessionStoreContract {
     private static final int LIMIT = 100;
@@ -28,15 +28,17 @@ public abstract class SessionStoreContract {
 
     protected SessionStore store;
 
-    /** The store in that directory, new or as it was left. */
+    /** Opens the store in this directory, creating it if necessary. */
     protected abstract SessionStore open(Path directory, int maxWorkers) throws Exception;
 
-    /** What the virtual machine of the kill test needs beside the class path. */
+    /** Returns the JVM arguments that the kill test's process needs besides the class path. */
     protected List<String> jvmArguments() {
         return List.of();
     }
 
-    /** Whether a second process must be refused; false for a store that pools may share, such as a database. */
+    /**
+     * Returns whether a second process must be rejected; false for a store that pools may share, such as a database.
+     */
     protected boolean isExclusive() {
         return true;
     }
@@ -56,7 +58,7 @@ public abstract class SessionStoreContract {
         store = open(directory, LIMIT);
     }
 
-    /** Recognisable in every field. */
+    /** Returns a state whose every field is derived from the number. */
     static WorkerState state(long number) {
         Difficulty difficulty = Difficulty.of(BigDecimal.valueOf(number + 1, (int) (number % 20) - 10));
         return new WorkerState(difficulty, 1_700_000_000_000L + number, 3 * number, 7 * number);

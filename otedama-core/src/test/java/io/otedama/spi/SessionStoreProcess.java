@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A pool's keeper as a process of its own that is killed. It saves all workers round by round without a pause and prints
- * {@code =} after each sync; the round number is how many of them came.
+ * A separate process that writes to a session store until it is killed. It saves all workers in continuous rounds and
+ * prints {@code =} after each sync, so the number of these characters is the round number.
  */
 final class SessionStoreProcess {
     static final int WORKERS = 500;
@@ -23,7 +23,7 @@ final class SessionStoreProcess {
 
     public static void main(String[] arguments) throws Exception {
         Constructor<?> constructor = Class.forName(arguments[0]).getDeclaredConstructor();
-        constructor.setAccessible(true); // tests are not public
+        constructor.setAccessible(true); // Test classes are not public.
         SessionStoreContract contract = (SessionStoreContract) constructor.newInstance();
         SessionStore store = contract.open(Path.of(arguments[1]), WORKERS);
         for (long round = 1; ; round++) {
@@ -37,14 +37,14 @@ final class SessionStoreProcess {
     }
 
     /**
-     * @param whileItLives called once while the process writes
-     * @return the last round that the process said was synced
+     * @param whileItLives called once while the process is writing
+     * @return the last round that the process reported as synced
      */
     static long writeAndKill(Class<?> contract, Path directory, List<String> jvmArguments, Runnable whileItLives)
             throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // starts sooner
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")); // These options speed up JVM startup.
         command.addAll(jvmArguments);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), SessionStoreProcess.class.getName()));
         command.addAll(List.of(contract.getName(), directory.toString()));
@@ -68,7 +68,10 @@ final class SessionStoreProcess {
         }
     }
 
-    /** Log lines may come between, but none has this sign. */
+    /**
+     * Reads one byte and returns 1 if it is {@code =}, otherwise 0. Log lines may be interleaved, but none contains
+     * that character.
+     */
     private static int acknowledgement(InputStream output) throws IOException {
         int read = output.read();
         assertThat(read).as("the process ended by itself").isGreaterThanOrEqualTo(0);

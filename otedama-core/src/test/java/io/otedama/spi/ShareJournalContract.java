@@ -17,14 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link ShareJournal} promises. */
+/** Contract tests for every {@link ShareJournal}. */
 public abstract class ShareJournalContract {
     protected ShareJournal journal;
 
-    /** A new, empty journal. */
+    /** Opens a new, empty journal. */
     protected abstract ShareJournal open() throws Exception;
 
-    /** Opens the journal again that was closed just now, as a restart does; null when it lives no longer than its object. */
+    /** Reopens the journal that was just closed, as a restart does. Returns null if the journal is not persistent. */
     protected @Nullable ShareJournal reopen() throws Exception {
         return null;
     }
@@ -39,7 +39,7 @@ public abstract class ShareJournalContract {
         journal.close();
     }
 
-    /** A record of any length with recognisable content; its type is that of a job. */
+    /** Returns a job-typed record of the given length, whose content is derived from the seed. */
     protected static RecordView record(int lengthBytes, int seed) {
         return new AnyRecord().encode(lengthBytes, seed);
     }
@@ -240,7 +240,7 @@ public abstract class ShareJournalContract {
         }
         assertThat(journal.firstSequence()).isEqualTo(1);
         assertHolds(1, count);
-        journal.retain(count + 1L); // now it may drop them, and need not
+        journal.retain(count + 1L); // The journal may now drop the records, but does not have to.
         assertHolds(journal.firstSequence(), count);
     }
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link TemplateSource} promises. */
+/** Contract tests for every {@link TemplateSource}. */
 public abstract class TemplateSourceContract {
-    /** Longest wait for something that should happen. */
+    /** The timeout for an expected event. */
     protected static final Duration SOON = Duration.ofMinutes(5);
 
     private final List<TemplateUpdate> updates = new CopyOnWriteArrayList<>();
@@ -25,17 +25,17 @@ public abstract class TemplateSourceContract {
 
     protected TemplateSourceContract() {}
 
-    /** A source that is not started, over a chain that the test can move. */
+    /** A source that is not yet started, on a chain that the test can advance. */
     public interface Fixture extends AutoCloseable {
         TemplateSource source();
 
         /** Starts whatever drives the source. */
         void start();
 
-        /** Hash of the best block now. */
+        /** Returns the hash of the current best block. */
         Hash256 tip();
 
-        /** A block is added to the chain by somebody else. */
+        /** Adds a block to the chain, as if another miner had found it. */
         void newTip();
 
         @Override

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link Wallet} promises. The fixture begins with at least three coins of ten million units or more, times
- * {@link Fixture#scale}.
+ * Contract tests for every {@link Wallet}. The fixture starts with at least three UTXOs, each of at least ten million
+ * base units times {@link Fixture#scale}.
  */
 public abstract class WalletContract {
     private static final long RATE = 2_000;
@@ -31,27 +31,29 @@ public abstract class WalletContract {
 
     /** A wallet and the chain behind it. */
     public interface Fixture extends AutoCloseable {
-        /** The wallet; after {@link #restart} perhaps another object. */
+        /** Returns the wallet, which may be a different object after {@link #restart}. */
         Wallet wallet();
 
-        /** How much greater amounts and fees must be than Bitcoin's to be passed on. */
+        /** Returns the factor by which amounts and fees must exceed Bitcoin's in order to be relayed. */
         default long scale() {
             return 1;
         }
 
-        /** An output script of somebody else, which no other output has. */
+        /** Returns a fresh output script that does not belong to the wallet. */
         byte[] stranger() throws Exception;
 
-        /** Blocks with everything that waits. */
+        /** Mines blocks that include all pending transactions. */
         void mine(int blocks) throws Exception;
 
-        /** Somebody with the same keys spends these coins; the transaction waits. Returns its id. */
+        /**
+         * Spends these UTXOs from another wallet with the same keys, and returns the id of the unconfirmed transaction.
+         */
         Hash256 spendElsewhere(List<TxOutPoint> inputs) throws Exception;
 
-        /** What is behind the wallet goes and comes again. */
+        /** Restarts the wallet's backend. */
         void restart() throws Exception;
 
-        /** Sum of what the outputs to a script get, waiting ones included. */
+        /** Returns the total paid to a script, including unconfirmed outputs. */
         long received(byte[] script) throws Exception;
 
         @Override
@@ -183,7 +185,7 @@ public abstract class WalletContract {
         assertThat(send(prepared).outcome()).isEqualTo(Outcome.CONFLICT);
         assertThat(state(prepared)).isEqualTo(TransactionState.conflicted(rival));
         assertThat(fixture.received(prepared.outputs().get(0).script())).isZero();
-        wallet().lock(prepared.inputs()); // spent coins are passed over
+        wallet().lock(prepared.inputs()); // Spent UTXOs are ignored.
         wallet().unlock(prepared.inputs());
     }
 
@@ -238,7 +240,7 @@ public abstract class WalletContract {
         assertThatThrownBy(() -> wallet().prepare(dear))
                 .isInstanceOf(WalletException.class)
                 .hasMessageContaining("more than the 1000 allowed");
-        assertFails(Reason.REFUSED, () -> prepare(1)); // dust
+        assertFails(Reason.REFUSED, () -> prepare(1)); // A dust output.
         assertFails(Reason.REFUSED, () -> wallet().prepare(plan(FeePayer.OUTPUTS, 5, 100_000)));
         assertThat(wallet().spendable()).isEqualTo(before);
     }

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A coinbase without witness, read by a parser of its own. */
+/** A coinbase transaction without witness, parsed independently of the production code. */
 public final class CoinbaseText {
     public final int version;
     public final byte[] script;
@@ -17,7 +17,7 @@ public final class CoinbaseText {
     public final int lockTime;
     public final int sizeBytes;
 
-    /** The variant's coinbase with that extranonce. */
+    /** Returns the variant's coinbase with the given extranonce. */
     public static byte[] bytes(JobVariant variant, byte[] extranonce) {
         byte[] prefix = variant.coinbasePrefix();
         byte[] suffix = variant.coinbaseSuffix();

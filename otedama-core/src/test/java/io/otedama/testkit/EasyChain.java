@@ -20,8 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A daemon whose chain grows by what the pool finds. It does one thing at a time, as a real one does under its lock: while it looks
- * at a block, who asks for a template waits.
+ * A fake node whose chain grows with the blocks that the pool finds. Like a real node under its main lock, it does one
+ * thing at a time: template requests wait while it validates a block.
  */
 public final class EasyChain implements CoinNode, TemplateSource, BlockSubmitter, ChainView {
     private final long nanosPerBlock;
@@ -38,12 +38,12 @@ public final class EasyChain implements CoinNode, TemplateSource, BlockSubmitter
         return chain.size() - 1;
     }
 
-    /** Blocks that the pool has sent, siblings too. */
+    /** Returns the number of blocks that the pool has submitted, including siblings. */
     public synchronized int submissions() {
         return submissions;
     }
 
-    /** As an operator does with {@code invalidateblock}: the newest block is gone, and work on the one before it comes again. */
+    /** Removes the newest block, like {@code invalidateblock}, and pushes a template on its parent. */
     public void invalidateTip() {
         synchronized (this) {
             chain.remove(chain.size() - 1);

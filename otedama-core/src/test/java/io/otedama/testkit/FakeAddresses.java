@@ -5,7 +5,7 @@ import io.otedama.chain.Sha256d;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
-/** Valid addresses of nobody: pay-to-public-key-hash, of every test network of the Bitcoin family. */
+/** Generates valid P2PKH addresses that nobody owns, for every test network of the Bitcoin family. */
 public final class FakeAddresses {
     private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final int VERSION = 0x6f;
@@ -13,7 +13,7 @@ public final class FakeAddresses {
 
     private FakeAddresses() {}
 
-    /** The same number, the same address. */
+    /** Returns the address for this number; the same number always yields the same address. */
     public static String of(int number) {
         ByteBuffer payload = ByteBuffer.allocate(1 + HASH_BYTES + Integer.BYTES);
         payload.put((byte) VERSION).putInt(number);

@@ -7,7 +7,7 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.List;
 
-/** What transactions of a {@link FakeWallet} weigh and cost. */
+/** Computes the weight and fee of {@link FakeWallet} transactions. */
 final class FakeFees {
     private FakeFees() {}
 

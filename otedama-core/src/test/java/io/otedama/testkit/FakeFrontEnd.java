@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** A front end whose event loop is the test's thread: it waits for the wake-up, then drains. */
+/** A front end whose event loop is the test thread: it waits for a wake-up and then drains the reply queue. */
 public final class FakeFrontEnd implements FrontEnd {
     public final List<MiningJob> jobs = new CopyOnWriteArrayList<>();
     private final Semaphore wakeUps = new Semaphore(0);
@@ -22,7 +22,7 @@ public final class FakeFrontEnd implements FrontEnd {
     private IngressLane lane;
     public volatile boolean closed;
     public volatile boolean accepting = true;
-    /** What miners still do while this front end is being closed. */
+    /** Runs at the start of {@code close}, to simulate miner activity during shutdown. */
     public volatile Runnable beforeClose = () -> {};
 
     public FakeFrontEnd() {}
@@ -43,19 +43,19 @@ public final class FakeFrontEnd implements FrontEnd {
         return ingress;
     }
 
-    /** What the pool's gauges of firmware show. */
+    /** Returns the census behind the pool's firmware gauges. */
     public ClientCensus clients() {
         return ((PipelineIngress) ingress).clients();
     }
 
-    /** Delivers verdicts when the pipeline has some; false when none came in time. */
+    /** Waits for verdicts from the pipeline and delivers them. Returns false on timeout. */
     public boolean awaitReplies() throws InterruptedException {
         boolean woken = wakeUps.tryAcquire(60, TimeUnit.SECONDS);
         replies.drain();
         return woken;
     }
 
-    /** Delivers what there is without waiting. */
+    /** Delivers pending verdicts without waiting. */
     public void drainNow() {
         replies.drain();
     }

@@ -15,22 +15,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A daemon of a merged chain in memory: blocks as told, every proof is kept. */
+/** An in-memory node of a merge-mined chain. The test controls its blocks, and it records every submitted proof. */
 public final class FakeMergedNode implements MergedNode {
-    /** A proof that came in. */
+    /** A submitted proof. */
     public record Proof(Hash256 block, byte[] bytes) {}
 
     public final BlockingQueue<Proof> proofs = new LinkedBlockingQueue<>(100);
     public final List<String> addresses = new CopyOnWriteArrayList<>();
     public volatile SubmitResult answer = SubmitResult.ACCEPTED;
 
-    /** Where blocks are. */
+    /** Reports the positions of blocks. */
     public volatile ChainView chain = block -> BlockPosition.UNKNOWN;
 
-    /** Of a block, base units. */
+    /** The block reward, in base units. */
     public volatile long value = 1_000;
 
-    /** Told of each block in the moment in which it comes. */
+    /** Called for each block as it is submitted. */
     public volatile Consumer<Hash256> onSubmit = block -> {};
 
     public volatile boolean closed;
@@ -52,7 +52,7 @@ public final class FakeMergedNode implements MergedNode {
         return Hash256.ofInternal(bytes);
     }
 
-    /** Another block is the tip. */
+    /** Advances the tip by one block. */
     public synchronized void grow() {
         height++;
         notifyAll();

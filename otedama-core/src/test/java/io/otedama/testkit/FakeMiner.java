@@ -19,7 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A miner on the front end's thread. Builds headers on its own (not with the validator), so that a mistake there shows.
+ * A miner that runs on the front end's thread. It builds headers independently of the validator, so that validator bugs
+ * are detected.
  */
 public final class FakeMiner implements MinerConnection {
     public final Map<Long, ShareVerdict> verdicts = new LinkedHashMap<>();
@@ -55,7 +56,9 @@ public final class FakeMiner implements MinerConnection {
         deliveries++;
     }
 
-    /** A submission whose hash meets {@code target} and not {@code harder} (null: no upper end). */
+    /**
+     * Returns a submission whose hash meets {@code target} but not {@code harder}, which is null for no upper limit.
+     */
     public ShareSubmission solve(MiningJob job, long extranonce2, Target target, Target harder) {
         return solve(job, extranonce2, (int) job.curTime(), 0, false, target, harder);
     }

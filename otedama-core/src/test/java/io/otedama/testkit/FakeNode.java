@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node of one chain in memory: templates on demand, every block is taken, positions as told. */
+/**
+ * An in-memory node of one chain. It pushes templates on demand, accepts every block by default, and reports the block
+ * positions that the test sets.
+ */
 public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter, ChainView {
     /** Every second hash is a block. */
     public static final int EASY_BITS = 0x207fffff;
@@ -40,7 +43,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
             .with("workHeight", 1)
             .with(ComponentHealth.up("fake daemon", "its only part"));
 
-    /** Starts, but has no template. */
+    /** If true, the node starts without pushing a template. */
     public volatile boolean silent;
 
     private volatile BlockTemplate first;
@@ -66,7 +69,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
         listeners.forEach(l -> l.onTemplate(new TemplateUpdate(template, reorg, "fake")));
     }
 
-    /** Another previous block at that height, distinguished by {@code salt}. */
+    /** Pushes a template at this height on a previous block that is distinguished by {@code salt}. */
     public BlockTemplate pushBlock(int height, int salt) {
         byte[] hash = new byte[32];
         hash[0] = (byte) salt;
@@ -136,7 +139,7 @@ public final class FakeNode implements CoinNode, TemplateSource, BlockSubmitter,
 
     @Override
     public void refresh() {
-        // templates come when the test pushes them
+        // Templates arrive only when the test pushes them.
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** An expensive algorithm for tests: slow, slow for single headers, or one that finds a block with every hash. */
+/** A fake expensive algorithm: always slow, slow only for single headers, or one whose every hash is a block. */
 public final class FakeProofOfWork implements ProofOfWork {
     private final int rounds;
     private final int lanes;
@@ -21,22 +21,22 @@ public final class FakeProofOfWork implements ProofOfWork {
         this.wide = wide;
     }
 
-    /** Double SHA-256, computed that many times. */
+    /** Returns an algorithm that computes double SHA-256 the given number of times. */
     public static FakeProofOfWork slow(int rounds) {
         return new FakeProofOfWork(rounds, 1, null);
     }
 
-    /** Every hash is zero, and so meets every target. */
+    /** Returns an algorithm whose every hash is zero and so meets every target. */
     public static FakeProofOfWork alwaysBlock() {
         return new FakeProofOfWork(0, 1, null);
     }
 
-    /** Slow for one header, and quick for several at once. */
+    /** Returns an algorithm that is slow for a single header and fast for a batch. */
     public static FakeProofOfWork quickerTogether() {
         return new FakeProofOfWork(50, 1, new FakeProofOfWork(1, 8, null));
     }
 
-    /** Headers of shares that were hashed with others. */
+    /** Returns the number of share headers that were hashed in batches. */
     public long together() {
         return wide == null ? together.sum() : wide.together();
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
-/** Remembers in memory, also after it was closed; fails on demand. */
+/** An in-memory session store that keeps its data after being closed and fails on demand. */
 public final class FakeSessionStore implements SessionStore {
     public final Map<String, WorkerState> kept = new ConcurrentHashMap<>();
     public volatile boolean failing;

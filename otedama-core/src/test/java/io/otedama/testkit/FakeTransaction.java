@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A transaction of a {@link FakeWallet}, in an encoding of its own.
+ * A transaction of a {@link FakeWallet}, in a test-only encoding.
  *
  * <pre>
  *   inputs 4 | each: txid 32, index 4 | outputs 4 | each: amount 8, script length 2, script
  * </pre>
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by txid
+@SuppressWarnings("ArrayRecordComponent") // Instances are compared by txid.
 public record FakeTransaction(Hash256 txid, byte[] raw, List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
     static FakeTransaction of(List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
         int scripts = outputs.stream().mapToInt(o -> 10 + o.script().length).sum();
@@ -33,9 +33,7 @@ public record FakeTransaction(Hash256 txid, byte[] raw, List<TxOutPoint> inputs,
         return new FakeTransaction(Sha256d.of(raw.array()), raw.array(), List.copyOf(inputs), List.copyOf(outputs));
     }
 
-    /**
-     * @throws IllegalArgumentException when these are no such bytes
-     */
+    /** @throws IllegalArgumentException if the bytes are not a valid encoding */
     static FakeTransaction parse(byte[] bytes) {
         try {
             ByteBuffer raw = ByteBuffer.wrap(bytes);
@@ -58,7 +56,7 @@ public record FakeTransaction(Hash256 txid, byte[] raw, List<TxOutPoint> inputs,
         }
     }
 
-    /** The outputs that pay this script. */
+    /** Returns the outputs that pay this script. */
     Map<TxOutPoint, Long> change(byte[] script) {
         Map<TxOutPoint, Long> change = new HashMap<>();
         for (int i = 0; i < outputs.size(); i++) {
@@ -69,12 +67,12 @@ public record FakeTransaction(Hash256 txid, byte[] raw, List<TxOutPoint> inputs,
         return change;
     }
 
-    /** The outputs that pay other scripts. */
+    /** Returns the outputs that pay other scripts. */
     List<PaymentOutput> others(byte[] script) {
         return outputs.stream().filter(o -> !Arrays.equals(o.script(), script)).toList();
     }
 
-    /** The same with so much less change. */
+    /** Returns a copy with a higher fee, taken from the change output. */
     FakeTransaction dearer(byte[] script, long more) {
         List<PaymentOutput> all = new ArrayList<>(outputs);
         PaymentOutput change = all.stream()
@@ -82,7 +80,7 @@ public record FakeTransaction(Hash256 txid, byte[] raw, List<TxOutPoint> inputs,
                 .findFirst()
                 .orElseThrow(() -> new PaymentRefusedException("the change does not suffice"));
         all.remove(change);
-        all.add(0, new PaymentOutput(script, change.amount() - more)); // its place may change
+        all.add(0, new PaymentOutput(script, change.amount() - more)); // A fee bump may move the change output.
         return of(inputs, all);
     }
 }

@@ -36,14 +36,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wallet with a chain of its own in memory. Calls of the port are counted from 1 over its life; what the two hooks throw
- * happens before a call has an effect, or after it instead of the answer.
+ * An in-memory wallet with its own chain. Calls to the wallet interface are numbered from 1 over its lifetime. An
+ * exception from the {@code before} hook fails a call before it takes effect; one from the {@code after} hook fails it
+ * afterwards, as if the response were lost.
  */
 public final class FakeWallet implements Wallet {
-    /** Smaller outputs are refused. */
+    /** Smaller outputs are rejected. */
     public static final long DUST = 546;
 
-    /** Confirmations from which on it believes that a transaction stays. */
+    /** The number of confirmations after which a transaction is considered final. */
     private static final int DEEP = 3;
 
     private static final byte[] CHANGE = {0x51};
@@ -58,41 +59,41 @@ public final class FakeWallet implements Wallet {
     private final Set<TxOutPoint> locked = new HashSet<>();
     private final Map<Hash256, Integer> lostAt = new HashMap<>();
 
-    /** What others have paid into the wallet, by txid. */
+    /** Incoming payments, by txid. */
     public final Map<Hash256, WalletReceipt> incoming = new LinkedHashMap<>();
 
     private int height;
     private long calls;
     private int salt;
 
-    /** Told the number of each call before it has an effect. */
+    /** Called with the number of each call before it takes effect. */
     public LongConsumer before = n -> {};
 
-    /** Told the number of each call after it had its effect. */
+    /** Called with the number of each call after it has taken effect. */
     public LongConsumer after = n -> {};
 
-    /** What the node says to new transactions instead of taking them; null: it takes them. */
+    /** The reason with which the node rejects new transactions, or null to accept them. */
     public @Nullable String refusal;
 
-    /** What time the wallet thinks it is, milliseconds since 1970. */
+    /** The wallet's clock, in epoch milliseconds. */
     public LongSupplier now = () -> 0;
 
-    /** Whether the node takes a dearer transaction in place of one that waits. */
+    /** Whether the node accepts a higher-fee replacement for a mempool transaction (RBF). */
     public boolean replaces = true;
 
-    /** Whether a dearer version spends one more coin. */
+    /** Whether a fee bump adds another input. */
     public boolean raisesWithCoin;
 
-    /** Whether it selects its newest coins first, instead of its oldest. */
+    /** Whether it selects its newest UTXOs first, instead of its oldest. */
     public boolean prefersNewCoins;
 
-    /** The node's memory pool takes nothing that pays less, base units. */
+    /** The minimum fee that the node's mempool accepts, in base units. */
     public long leastFee;
 
-    /** Scripts that the node refuses to pay, as hexadecimal text. */
+    /** Scripts that the node rejects as outputs, in hexadecimal. */
     public final Set<String> refusedScripts = new HashSet<>();
 
-    /** What pays more outputs, the node refuses as too large. */
+    /** The node rejects a transaction with more outputs as too large. */
     public int maxOutputs = Integer.MAX_VALUE;
 
     /** A payment that needs more inputs is too large. */
@@ -104,22 +105,22 @@ public final class FakeWallet implements Wallet {
     /** Whether it rebroadcasts its transactions until they are abandoned. */
     public boolean rebroadcasts = true;
 
-    /** The block that has everything that was mined; zero: the wallet does not tell. */
+    /** The block hash reported for every confirmed transaction; zero if the wallet does not report one. */
     public Hash256 block = Hash256.ZERO;
 
-    /** Whether it tells who built a transaction. */
+    /** Whether it reports who built a transaction. */
     public boolean tellsOrigins = true;
 
-    /** Whether it tells in which block its transactions are. */
+    /** Whether it reports the block heights of its transactions. */
     public boolean tellsHeights;
 
-    /** Runs for each transaction that is looked at when all are wanted back to a known one: a long history takes its time. */
+    /** Runs for each transaction that is read while scanning back to a known one, to simulate a long history. */
     public Runnable onRead = () -> {};
 
-    /** What it calls given up by its owner. */
+    /** The transactions that it reports as abandoned by its owner. */
     public final Set<Hash256> abandoned = new HashSet<>();
 
-    /** Whether it can list them. */
+    /** Whether it can list abandoned transactions. */
     public boolean listsAbandoned = true;
 
     /** Its own transactions that it has no record of, as after restoring an old backup. */
@@ -131,17 +132,17 @@ public final class FakeWallet implements Wallet {
     /** Whether it lacks the keys to sign. */
     public boolean isViewOnly;
 
-    /** Why it lacks a part of its history; null: it has all. */
+    /** Why part of its history is missing, or null if the history is complete. */
     public @Nullable String lag;
 
     public FakeWallet() {}
 
-    /** For the hooks: no answer came. */
+    /** Returns the exception that a hook throws to simulate a missing response. */
     public static WalletException unreachable(long call) {
         return new WalletException(Reason.UNREACHABLE, "call " + call + " stays without an answer as told");
     }
 
-    /** A confirmed coin of the wallet. */
+    /** Adds a confirmed UTXO to the wallet. */
     public synchronized void fund(long amount) {
         coins.put(new TxOutPoint(Sha256d.of(new byte[] {(byte) ++salt, (byte) (salt >> 8)}), 0), amount);
     }
@@ -154,7 +155,7 @@ public final class FakeWallet implements Wallet {
         return !locked.isEmpty();
     }
 
-    /** Confirms what waits, then buries it. */
+    /** Mines blocks, the first of which confirms all mempool transactions. */
     public synchronized void mine(int blocks) {
         waiting.forEach(txid -> heights.put(txid, height + 1));
         waiting.stream().map(known::get).forEach(t -> t.change(CHANGE).forEach(coins::put));
@@ -162,7 +163,10 @@ public final class FakeWallet implements Wallet {
         height += blocks;
     }
 
-    /** A reorganisation takes a transaction out of the chain, and perhaps what paid its coins. */
+    /**
+     * Simulates a reorg that removes a transaction from the chain and, optionally, the transactions that funded its
+     * inputs.
+     */
     public synchronized void takeBack(Hash256 txid, boolean withCoins) {
         heights.remove(txid);
         evict(txid);
@@ -173,40 +177,40 @@ public final class FakeWallet implements Wallet {
         }
     }
 
-    /** The process behind the wallet comes again: no locks, and nothing waits any more. */
+    /** Simulates a restart of the wallet process, which clears the locks and the mempool. */
     public synchronized void restart() {
         locked.clear();
         waiting.forEach(txid -> known.get(txid).inputs().forEach(spentBy::remove));
         waiting.clear();
     }
 
-    /** The wallet is made anew out of its keys: everything was sent when its block was read. */
+    /** Simulates restoring the wallet from its keys: every transaction's send time becomes the time of the rescan. */
     public synchronized void readIn() {
         sentAt.replaceAll((txid, at) -> now.getAsLong());
     }
 
-    /** Spends coins to nobody. */
+    /** Spends these UTXOs in a conflicting transaction that pays no third party. */
     public synchronized Hash256 spendElsewhere(List<TxOutPoint> inputs) {
         FakeTransaction rival = FakeTransaction.of(inputs, List.of(new PaymentOutput(CHANGE, ++salt)));
         take(rival);
         return rival.txid();
     }
 
-    /** Somebody with the same keys spends coins to these outputs. */
+    /** Spends UTXOs to these outputs, as another wallet with the same keys would. */
     public synchronized Hash256 pay(List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
         FakeTransaction other = FakeTransaction.of(inputs, outputs);
         take(other);
         return other.txid();
     }
 
-    /** As {@link #pay}, out of a coin of that amount: the payee bears the fee. */
+    /** Like {@link #pay}, but from a new UTXO of the output's amount, with the fee subtracted from the output. */
     public synchronized Hash256 payLessFee(PaymentOutput output, long fee) {
         fund(output.amount());
         TxOutPoint coin = List.copyOf(coins.keySet()).get(coins.size() - 1);
         return pay(List.of(coin), List.of(new PaymentOutput(output.script(), output.amount() - fee)));
     }
 
-    /** What a script got, waiting transactions included. */
+    /** Returns the total paid to a script, including mempool transactions. */
     public synchronized long received(byte[] script) {
         return known.keySet().stream()
                 .filter(this::isAlive)
@@ -215,7 +219,7 @@ public final class FakeWallet implements Wallet {
                 .sum();
     }
 
-    /** Transactions that wait or are in a block. */
+    /** Returns the transactions in the mempool or in a block. */
     public synchronized List<FakeTransaction> transactions() {
         return known.keySet().stream().filter(this::isAlive).map(known::get).toList();
     }
@@ -372,7 +376,10 @@ public final class FakeWallet implements Wallet {
         return in - t.outputs().stream().mapToLong(PaymentOutput::amount).sum();
     }
 
-    /** False when something that stays spends one of its coins. */
+    /**
+     * Evicts the lower-fee transactions that conflict with this one. Returns false if a conflicting transaction cannot
+     * be replaced.
+     */
     private boolean evictCheaper(FakeTransaction t) {
         Set<Hash256> rivals = new HashSet<>();
         t.inputs().stream().map(spentBy::get).filter(Objects::nonNull).forEach(rivals::add);
@@ -389,13 +396,16 @@ public final class FakeWallet implements Wallet {
         known.get(txid).inputs().forEach(spentBy::remove);
     }
 
-    /** The node drops what waits for less than this fee, and takes no more of it. */
+    /** Raises the mempool's minimum fee and evicts the transactions that pay less. */
     public synchronized void dropBelow(long fee) {
         leastFee = fee;
         List.copyOf(waiting).stream().filter(txid -> fee(known.get(txid)) < fee).forEach(this::evict);
     }
 
-    /** What the wallet's owner does with its own tools: the same payment under another id, dearer by so much. */
+    /**
+     * Simulates the wallet's owner bumping the fee with external tools: the same payment under a new txid, with the
+     * given extra fee.
+     */
     public synchronized Hash256 bumpFee(Hash256 txid, long more) {
         FakeTransaction dearer = known.get(txid).dearer(CHANGE, more);
         if (!evictCheaper(dearer)) {
@@ -477,7 +487,7 @@ public final class FakeWallet implements Wallet {
         return forgotten.contains(txid);
     }
 
-    /** No more than it must. */
+    /** Reads no further back than necessary. */
     @Override
     public synchronized List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
         List<WalletSend> all = sentSince(0);

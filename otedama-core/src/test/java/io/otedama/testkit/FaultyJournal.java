@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * A journal in memory with real durability: what was not flushed is gone when a flush fails. Appends and flushes fail when
- * told, counted from 1 over the whole life.
+ * An in-memory journal that models durability: unflushed records are lost when a flush fails. Appends and flushes are
+ * numbered from 1 over its lifetime and fail on demand.
  */
 public final class FaultyJournal implements ShareJournal {
     private final List<ByteBuffer> records = new ArrayList<>();
@@ -24,31 +24,31 @@ public final class FaultyJournal implements ShareJournal {
     private long flushes;
     private long refused;
 
-    /** What the last append or flush failed with, null when it did not. */
+    /** The error of the last append or flush, or null if it succeeded. */
     private volatile String trouble;
 
-    /** Which appends fail. */
+    /** Selects the appends that fail, by number. */
     public volatile LongPredicate failAppend = n -> false;
 
-    /** Which flushes fail. */
+    /** Selects the flushes that fail, by number. */
     public volatile LongPredicate failFlush = n -> false;
 
-    /** Before a flush fails, this many records of it become durable all the same. */
+    /** The number of records that a failing flush still makes durable. */
     public volatile int keptByFailedFlush;
 
-    /** Told from where on the journal has to keep what it has. */
+    /** Called with the first sequence that the journal must retain. */
     public volatile LongConsumer onRetain = sequence -> {};
 
-    /** What came before was dropped as too old. */
+    /** The first sequence; earlier records count as deleted. */
     public volatile long first = 1;
 
-    /** What everybody reads who has it. */
+    /** The boot record format that all readers of this journal support. */
     public volatile int bootFormat = BootRecord.newestFormat();
 
-    /** The first record that anybody has asked for. */
+    /** The lowest sequence that any reader has requested. */
     public volatile long oldestRead = Long.MAX_VALUE;
 
-    /** Whether it says that old records go. */
+    /** Whether it reports that it deletes old records. */
     public volatile boolean dropsOldRecords;
 
     /** The last record of the backup that it reports to be restored from; 0 for none. */
@@ -75,7 +75,7 @@ public final class FaultyJournal implements ShareJournal {
         return appends;
     }
 
-    /** Appends that failed as told. */
+    /** Returns the number of appends that failed on demand. */
     public synchronized long refused() {
         return refused;
     }
@@ -127,7 +127,7 @@ public final class FaultyJournal implements ShareJournal {
 
     @Override
     public void retain(long sequence) {
-        onRetain.accept(sequence); // everything is kept anyway
+        onRetain.accept(sequence); // All records are kept anyway.
     }
 
     @Override
@@ -147,7 +147,7 @@ public final class FaultyJournal implements ShareJournal {
 
     @Override
     public void close() {
-        // stays readable
+        // The journal stays readable after close.
     }
 
     private final class Cursor implements JournalCursor {
@@ -176,7 +176,7 @@ public final class FaultyJournal implements ShareJournal {
 
         @Override
         public void close() {
-            // nothing is held
+            // Nothing to release.
         }
     }
 }

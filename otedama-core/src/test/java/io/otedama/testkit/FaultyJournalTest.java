@@ -3,7 +3,7 @@ package io.otedama.testkit;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.ShareJournalContract;
 
-/** The fake keeps the promises too. */
+/** Checks that the fake fulfils the journal contract. */
 class FaultyJournalTest extends ShareJournalContract {
     @Override
     protected ShareJournal open() {

@@ -7,14 +7,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A port of loopback that nobody has, for a server that is started later. None of those that systems give to outgoing connections: one
- * of these could take it meanwhile.
+ * Finds a free loopback port for a server that starts later. It avoids the ephemeral range, where an outgoing
+ * connection could take the port in the meantime.
  */
 public final class FreePort {
     private static final int FIRST = 15_000;
     private static final int COUNT = 17_000;
 
-    /** Never the same twice; other builds on this machine begin elsewhere. */
+    /** Advances on every call; the random start keeps concurrent builds on this host apart. */
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
@@ -26,7 +26,7 @@ public final class FreePort {
             try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return free.getLocalPort();
             } catch (IOException e) {
-                continue; // somebody has it
+                continue; // The port is in use.
             }
         }
     }

@@ -10,26 +10,30 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A pool in which nobody does wrong, in steps of ten seconds of simulated time, for measuring how often detectors are wrong. What
+ * Simulates a pool of honest miners in ten-second steps, to measure the detectors' false alarm rate. What
  * it assumes of honest miners:
  *
  * <pre>
- *   who       machines at home, one address each; a farm of many names behind one address; a proxy of many accounts behind one
+ *   who       machines at home, one address each; a farm of many names behind one address; a proxy of many accounts
+ * behind one
  *             address; one name that many connections share
- *   shares    Poisson, one in 5 s and connection once vardiff has settled; it starts up to 50 times too easy, and follows a
+ *   shares    Poisson, one in 5 s and connection once vardiff has settled; it starts up to 50 times too easy, and
+ * follows a
  *             hashrate that halves or doubles twice a day
- *   stale     a change of block every 10 minutes, exponential; a miner hears of it after 0.15 s (median, log-normal, sigma 1), three
+ *   stale     a change of block every 10 minutes, exponential; a miner hears of it after 0.15 s (median, log-normal,
+ * sigma 1), three
  *             of a hundred after 2 to 6 s; one change of twenty reaches everybody 8 s late (exponential)
  *   duplicate one share in 10,000; one in 500 of the two machines in a hundred whose firmware repeats itself
  *   low       a few after each rise of difficulty
  *   malformed after a reconnect half a share on average for a job that the pool does not know
- *   reconnect twice a day, away for 5 minutes (exponential), groups together; the pool itself starts again every three days
+ *   reconnect twice a day, away for 5 minutes (exponential), groups together; the pool itself starts again every
+ * three days
  *   names     one login in 100 fails, for ever
  * </pre>
  */
 @NullMarked
 public final class HonestTraffic {
-    /** Of a step. */
+    /** The length of one step. */
     public static final long STEP_MS = 10_000;
 
     private static final double STEP_S = STEP_MS / 1e3;
@@ -43,15 +47,13 @@ public final class HonestTraffic {
     private final double networkDifficulty;
     private long nowMillis = 1_700_000_000_000L;
 
-    /**
-     * @param networkDifficulty in units in which a machine's hashrate is 1 difficulty by second
-     */
+    /** @param networkDifficulty in units where one miner's hashrate is 1 difficulty per second */
     public HonestTraffic(long seed, double networkDifficulty) {
         this.random = new Random(seed);
         this.networkDifficulty = networkDifficulty;
     }
 
-    /** So many machines, each with an address and an account of its own. */
+    /** Adds home miners, each with its own address and account. */
     public HonestTraffic homes(int machines) {
         for (int i = 0; i < machines; i++) {
             add("home" + i + ".x", "192.0.2." + i, new Group(), 1);
@@ -59,7 +61,7 @@ public final class HonestTraffic {
         return this;
     }
 
-    /** A farm: many names of one account behind one address. */
+    /** Adds a farm: many workers of one account behind one address. */
     public HonestTraffic farm(int machines) {
         Group together = new Group();
         for (int i = 0; i < machines; i++) {
@@ -68,7 +70,7 @@ public final class HonestTraffic {
         return this;
     }
 
-    /** A proxy: many accounts behind one address. */
+    /** Adds a proxy: many accounts behind one address. */
     public HonestTraffic proxy(int customers) {
         Group together = new Group();
         for (int i = 0; i < customers; i++) {
@@ -77,7 +79,7 @@ public final class HonestTraffic {
         return this;
     }
 
-    /** One name that many connections share. */
+    /** Adds one worker name that many connections share. */
     public HonestTraffic shared(int connections) {
         add("shared.all", "203.0.113.9", new Group(), connections);
         return this;
@@ -91,7 +93,7 @@ public final class HonestTraffic {
         return miners.size();
     }
 
-    /** Lets time pass, and has the detectors look at every step. */
+    /** Advances the simulation and runs the detectors after every step. */
     public void run(AttackDetectors detectors, long steps, Consumer<Alarm> alarms) {
         for (long i = 0; i < steps; i++) {
             nowMillis += STEP_MS;
@@ -146,7 +148,7 @@ public final class HonestTraffic {
         retarget(miner);
     }
 
-    /** Vardiff of the crudest kind: notices a factor of two within a minute. */
+    /** A crude vardiff that reacts to a factor of two within a minute. */
     private void retarget(Miner miner) {
         double wanted = miner.hashrate / SHARES_PER_SECOND;
         double ratio = wanted / miner.difficulty;
@@ -174,7 +176,7 @@ public final class HonestTraffic {
         return count;
     }
 
-    /** Those that come and go together. */
+    /** Miners that connect and disconnect together. */
     private final class Group {
         private boolean decided;
         private boolean returns;
@@ -234,7 +236,7 @@ public final class HonestTraffic {
             this.difficulty = 1 / SHARES_PER_SECOND / (1 + 49 * random.nextDouble());
         }
 
-        /** Shares by second of all its connections. */
+        /** Returns the shares per second over all its connections. */
         double rate() {
             return connections * hashrate / difficulty;
         }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
-/** What no class of any module may do; shared by the architecture tests of the core and of the whole. */
+/** Architecture rules for every class of every module, shared by the core's and the project-wide architecture tests. */
 public final class HouseRules {
     /** Suffixes that say nothing about a class's role. */
     public static final Pattern BANNED_SUFFIX = Pattern.compile(".*(Impl|Utils?|Helper|Manager|Info|Data)");
@@ -37,7 +37,7 @@ public final class HouseRules {
 
     private HouseRules() {}
 
-    /** Main classes of all modules on the class path, as directories or as jars; no tests. */
+    /** Returns the main classes of all modules on the class path, from directories or jars, excluding tests. */
     public static JavaClasses mainClasses() {
         return new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -45,7 +45,7 @@ public final class HouseRules {
                 .importPackages("io.otedama");
     }
 
-    /** Calls that make a queue, or a pool of threads with a queue, without a named limit. */
+    /** Matches calls that create a queue, or a thread pool with a queue, without an explicit capacity. */
     public static DescribedPredicate<JavaAccess<?>> makesUnboundedQueue() {
         return DescribedPredicate.describe("make an unbounded queue", access -> isUnbounded(access.getTarget()));
     }
@@ -72,7 +72,7 @@ public final class HouseRules {
         return call.getRawParameterTypes().stream().anyMatch(p -> p.isEquivalentTo(type));
     }
 
-    /** Sleeping, and talking to the console instead of a log or a listener. */
+    /** Matches sleeping, exiting the JVM, and printing to the console instead of using a log or a listener. */
     public static DescribedPredicate<JavaAccess<?>> sleepsOrPrints() {
         return DescribedPredicate.describe("sleep, print or end the JVM", access -> {
             AccessTarget target = access.getTarget();
@@ -89,7 +89,7 @@ public final class HouseRules {
         });
     }
 
-    /** Outermost classes that do what is forbidden: compare it with the list of those that may. */
+    /** Returns the top-level classes that make a forbidden access, for comparison with an allow list. */
     public static SortedSet<String> offenders(JavaClasses classes, DescribedPredicate<JavaAccess<?>> forbidden) {
         SortedSet<String> names = new TreeSet<>();
         for (JavaClass type : classes) {
@@ -100,7 +100,7 @@ public final class HouseRules {
         return names;
     }
 
-    /** Classes whose names end in one of the banned suffixes. */
+    /** Returns the classes whose names end in a banned suffix. */
     public static SortedSet<String> badlyNamed(JavaClasses classes) {
         SortedSet<String> names = new TreeSet<>();
         for (JavaClass type : classes) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A web server that keeps what is posted to it. */
+/** An HTTP server that records the requests posted to it. */
 public final class HttpReceiver implements AutoCloseable {
     public record Post(String path, String body, HttpExchange exchange) {
         public String header(String name) {
@@ -19,7 +19,7 @@ public final class HttpReceiver implements AutoCloseable {
         }
     }
 
-    /** What a post is told. */
+    /** The response to a posted request. */
     public record Answer(int status, Map<String, String> headers, String body) {}
 
     private final HttpServer server;

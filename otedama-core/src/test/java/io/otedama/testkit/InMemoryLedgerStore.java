@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Snapshots in memory, which may be damaged or fail. Any thread. */
+/** An in-memory snapshot store that can corrupt snapshots or fail on demand. Thread-safe. */
 public class InMemoryLedgerStore implements LedgerStore {
-    /** Closed and opened again it has everything: give the same map to the next store. */
+    /** The snapshots by sequence. To simulate reopening, pass the same map to a new store. */
     public final Map<Long, LedgerSnapshot> kept;
 
     /** Every call fails while this is true. */
@@ -27,7 +27,7 @@ public class InMemoryLedgerStore implements LedgerStore {
         this.kept = kept;
     }
 
-    /** Changes one byte of a state that is kept. */
+    /** Corrupts one byte of a stored snapshot's state. */
     public void damage(long sequence) {
         LedgerSnapshot whole = Objects.requireNonNull(kept.get(sequence));
         byte[] state = whole.state().clone();

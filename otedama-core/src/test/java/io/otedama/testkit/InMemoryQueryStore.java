@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A store of small pools, in memory. Any thread. */
+/** An in-memory query store for small pools. Thread-safe. */
 public final class InMemoryQueryStore implements QueryStore, PoolQuery {
     private volatile StoreRows rows = new StoreRows();
     private final Map<String, InMemoryQueryStore> ofCoins = new ConcurrentHashMap<>();
@@ -34,7 +34,7 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
 
     public InMemoryQueryStore() {}
 
-    /** From now on, or no longer, every call fails. */
+    /** Sets whether every call fails. */
     public void setGone(boolean isGone) {
         gone = isGone;
     }
@@ -71,7 +71,7 @@ public final class InMemoryQueryStore implements QueryStore, PoolQuery {
         return this;
     }
 
-    /** The same one for the same chain. */
+    /** Returns the same store for the same chain. */
     @Override
     public Optional<QueryStore> ofCoin(String chain) {
         return Optional.of(ofCoins.computeIfAbsent(chain, name -> new InMemoryQueryStore()));

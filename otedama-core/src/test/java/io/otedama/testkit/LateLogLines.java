@@ -13,14 +13,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Keeps the counts of a {@link RepeatLog} out of the log of the tests' JVM. They come one and two minutes after the line that they count,
- * when another test runs, which would take them for its own. That line itself stays.
+ * Filters the summary lines of a {@link RepeatLog} out of the test JVM's log. They appear one and two minutes after the
+ * original line, when another test is running and would mistake them for its own. The original line is not filtered.
  */
 public final class LateLogLines extends TurboFilter implements BeforeAllCallback {
     private static final Pattern COUNT =
             Pattern.compile("(\\d+ more occurrences within|no further occurrences for) a minute; ");
 
-    /** For each class, since Spring resets the log. */
+    /** Installs the filter for each test class, because Spring resets the logging context. */
     @Override
     public void beforeAll(ExtensionContext test) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log

@@ -2,11 +2,11 @@ package io.otedama.testkit;
 
 import org.junit.jupiter.api.Assumptions;
 
-/** What becomes of a test that needs a program which this machine lacks. */
+/** Handles a test that needs a program which is not installed on this host. */
 public final class MissingTool {
     private MissingTool() {}
 
-    /** Never returns: the calling test is skipped, or fails when the environment says {@code CI=true}. */
+    /** Never returns: skips the calling test, or fails it if the environment has {@code CI=true}. */
     public static <T> T skipOrFail(String remedy) {
         if ("true".equals(System.getenv("CI"))) {
             throw new AssertionError(remedy);

@@ -6,15 +6,15 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the threads that an action started and no others, whatever tests run beside it: threads inherit the group of the one
- * that starts them.
+ * Finds only the threads that an action started, even while other tests run in parallel. It relies on threads
+ * inheriting the group of the thread that starts them.
  */
 public final class OwnThreads {
     private final ThreadGroup group = new ThreadGroup("own-threads");
 
     public OwnThreads() {}
 
-    /** Runs it on a thread of the group and waits. */
+    /** Runs the action on a thread of the group and waits for it to finish. */
     public void run(Runnable action) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Thread thread = new Thread(group, () -> {
@@ -34,7 +34,7 @@ public final class OwnThreads {
         done.join();
     }
 
-    /** Names of the pool's threads that still live. */
+    /** Returns the names of the pool's threads that are still alive. */
     public List<String> alive() {
         Thread[] threads = new Thread[256];
         int count = group.enumerate(threads);

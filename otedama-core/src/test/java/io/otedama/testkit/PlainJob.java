@@ -7,7 +7,7 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import java.util.List;
 
-/** As much of a job as a journal record takes. */
+/** A minimal job with only the fields that a journal record needs. */
 public record PlainJob(long number, Hash256 previousBlock, int bits, int height) implements MiningJob {
     public PlainJob(long number, Hash256 previousBlock, int bits) {
         this(number, previousBlock, bits, 1);

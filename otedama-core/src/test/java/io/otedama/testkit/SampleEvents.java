@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Made by reflection, so that a new kind of event is tested without being named. */
+/** Creates sample events by reflection, so that new event types are tested automatically. */
 public final class SampleEvents {
     private SampleEvents() {}
 
-    /** Every kind of event that there is, with that text wherever one can stand. */
+    /** Returns one event of every type, with the given text in every text field. */
     public static List<PoolEvent> with(String text) throws ReflectiveOperationException {
         List<PoolEvent> events = new ArrayList<>();
         for (Class<?> type : types()) {

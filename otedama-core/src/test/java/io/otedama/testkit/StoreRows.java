@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The rows of a store in memory: changed by one batch, then only read. */
+/** The rows of an in-memory store. Each copy is modified by one batch and is read-only afterwards. */
 final class StoreRows {
     StorePosition position = StorePosition.NONE;
     final TreeMap<String, StoredAccount> accounts = new TreeMap<>();
@@ -29,7 +29,7 @@ final class StoreRows {
     final TreeMap<Long, StoredPayment> payments = new TreeMap<>();
     final TreeMap<Long, StoredRound> rounds = new TreeMap<>();
 
-    /** By bucket, then account, a text that sorts so. */
+    /** Keyed by a string that sorts by bucket, then by account. */
     final TreeMap<String, StoredWork> work = new TreeMap<>();
 
     final TreeMap<EntryEvent, Map<String, Long>> entries = new TreeMap<>(EntryEvent.ORDER);

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the few fields that matter of an answer to {@code getblocktemplate}, without a JSON library. */
+/** Reads the relevant fields of a {@code getblocktemplate} response, without a JSON library. */
 public final class TemplateSample {
     private static final Pattern TRANSACTION = Pattern.compile(
             "\"data\": \"([0-9a-f]+)\",\\s*\"txid\": \"([0-9a-f]{64})\",\\s*\"hash\": \"([0-9a-f]{64})\".*?"

@@ -33,7 +33,10 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate for {@code localhost} with its key, made on the spot, and the files that a server reads. Immutable. */
+/**
+ * A freshly generated certificate for {@code localhost} with its key, which can be written to the files that a server
+ * reads. Immutable.
+ */
 public final class TestCertificate {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+");
@@ -48,12 +51,15 @@ public final class TestCertificate {
         this.issuer = issuer;
     }
 
-    /** Valid since an hour ago, for so long from now on, signed by itself; for localhost, or for the address that is its name. */
+    /**
+     * Creates a self-signed certificate that is valid from an hour ago until {@code validity} from now. It covers
+     * localhost, and the name itself if that is an IP address.
+     */
     public static TestCertificate of(String algorithm, String name, Duration validity) {
         return make(algorithm, name, validity, null);
     }
 
-    /** The same, signed by {@code this}. */
+    /** Creates a certificate in the same way, but signed by this one. */
     public TestCertificate issue(String algorithm, String name, Duration validity) {
         return make(algorithm, name, validity, this);
     }
@@ -100,7 +106,7 @@ public final class TestCertificate {
         return certificate;
     }
 
-    /** The chain, this one first. */
+    /** Returns the chain as PEM, starting with this certificate. */
     public String chainPem() {
         List<String> blocks = new ArrayList<>();
         for (TestCertificate c = this; c != null; c = c.issuer) {
@@ -113,7 +119,7 @@ public final class TestCertificate {
         return String.join("", blocks);
     }
 
-    /** The key as PKCS#8. */
+    /** Returns the key as PKCS#8 PEM. */
     public String keyPem() {
         return pem("PRIVATE KEY", keys.getPrivate().getEncoded());
     }
@@ -124,7 +130,7 @@ public final class TestCertificate {
                 + "-----\n";
     }
 
-    /** Writes both files, the key for its owner only; replaces those that are there. */
+    /** Writes the certificate and key files, replacing existing ones. Only the owner can read the key. */
     public TlsFiles write(Path directory) throws IOException {
         TlsFiles files = new TlsFiles(directory.resolve("tls.crt"), directory.resolve("tls.key"));
         Files.writeString(files.certificates(), chainPem());
@@ -132,12 +138,12 @@ public final class TestCertificate {
         return files;
     }
 
-    /** What a client uses that believes this certificate alone. */
+    /** Returns a client context that trusts only this certificate. */
     public SSLContext trusting() {
         return trusting(certificate);
     }
 
-    /** What a client uses that believes that certificate alone. */
+    /** Returns a client context that trusts only the given certificate. */
     public static SSLContext trusting(X509Certificate only) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -159,7 +165,7 @@ public final class TestCertificate {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 
-    /** For a server that shows this certificate. */
+    /** Returns a server context that presents this certificate. */
     public SSLContext serving() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

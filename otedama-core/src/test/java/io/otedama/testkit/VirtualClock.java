@@ -4,7 +4,7 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Time that passes when a test says so. Any thread. */
+/** A clock that advances only when the test advances it. Thread-safe. */
 public final class VirtualClock implements PoolClock {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong startMillis;
@@ -17,7 +17,7 @@ public final class VirtualClock implements PoolClock {
         nanos.addAndGet(by.toNanos());
     }
 
-    /** Somebody sets the clock; no time passes. */
+    /** Shifts the wall clock without advancing the monotonic time. */
     public void set(Duration forward) {
         startMillis.addAndGet(forward.toMillis());
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The shapes and sizes of coinbase that other pools send. */
+/** Tests the coinbase layouts and sizes that other pools send. */
 class ForeignCoinbaseTest extends SourceFixture {
 
     /** A version, and one input at height 840,001. */
@@ -36,7 +36,7 @@ class ForeignCoinbaseTest extends SourceFixture {
         return ForeignCoinbase.read(job(prefix, suffix), ScriptedUpstream.PAYEE);
     }
 
-    /** DATUM Gateway puts it there. */
+    /** DATUM Gateway puts the extranonce there. */
     @Test
     void theExtranonceMayLieInTheScriptOfAnOutputWithoutValue() {
         ForeignCoinbase expected = new ForeignCoinbase(840_001, 1_000, 1_000);

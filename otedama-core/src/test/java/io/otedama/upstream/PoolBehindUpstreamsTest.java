@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A whole pool, from the miner's share to the scripted upstream that receives it, in virtual time. */
+/** Tests a whole pool in virtual time, from the miner's share to the scripted upstream that receives it. */
 class PoolBehindUpstreamsTest {
 
     /** One hash in 16 is a share. */
@@ -59,7 +59,9 @@ class PoolBehindUpstreamsTest {
     private final ScriptedUpstream a = upstream(1);
     private final ScriptedUpstream b = upstream(2);
 
-    /** A backup that is never used. Its jobs wake the job thread, which otherwise looks at the clock only now and then. */
+    /**
+     * A backup that is never used. Its jobs wake the job thread, which otherwise checks the clock only occasionally.
+     */
     private final ScriptedUpstream idle = upstream(99);
 
     private final PoolBuilder builder =
@@ -81,7 +83,7 @@ class PoolBehindUpstreamsTest {
     }
 
     private void start(WorkSources sources) {
-        node.silent = true; // so that the first source has the first turn
+        node.silent = true; // Withhold the node's template so that the first source gets the first turn.
         pool = builder.upstreams(sources).build();
         pool.start();
         node.push(node.template(100, ScriptedUpstream.block(100)), false);
@@ -101,7 +103,7 @@ class PoolBehindUpstreamsTest {
         int turnsOfFirst = 0;
         for (int turn = 0; turn < 200; turn++) {
             Job job = newest();
-            extranonce2 = 0; // as an ASIC does on every job
+            extranonce2 = 0; // Like an ASIC does on every job.
             ShareSubmission late = share(job);
             turnsOfFirst += sourceOf(job).equals("a") ? 1 : 0;
 
@@ -118,7 +120,8 @@ class PoolBehindUpstreamsTest {
     @ValueSource(strings = {"a", WorkSource.OWN})
     void anotherSourcesBlocksNeitherEndAJobNorAllowAReplay(String source) throws InterruptedException {
         if (source.equals(WorkSource.OWN)) {
-            builder.follower(new FollowerConfig(TURN.plusSeconds(20))); // so that no refresh races with a turn
+            // Refresh less often than turns change, so that the two do not race.
+            builder.follower(new FollowerConfig(TURN.plusSeconds(20)));
             start(WorkSource.own(), WorkSource.of("b", b));
         } else {
             start(WorkSource.of("a", a), WorkSource.of("b", b));
@@ -332,7 +335,7 @@ class PoolBehindUpstreamsTest {
     void workThatADailyUpstreamHasNotPaidForThreeDaysRaisesAnAlarm() throws InterruptedException {
         builder.payout(PayoutTerms.parse("pplns")).payments(new FakeWallet(), PaymentPolicy.defaults());
         start(WorkSources.of(WorkSource.of("a", a).withEarningsAccount(FakeAddresses.of(2))));
-        moveTo(a, a.height); // this job's record carries the node's template
+        moveTo(a, a.height); // This job's record carries the node's template.
         assertThat(miner.submit(share(newest()))).isEqualTo(ShareVerdict.ACCEPTED);
 
         clock.advance(Duration.ofDays(4));
@@ -368,7 +371,7 @@ class PoolBehindUpstreamsTest {
 
     private void awaitAlarm(AlarmKind kind) {
         awaitThat(() -> {
-            var unused = pool.health(); // which raises the alarms about earnings
+            var unused = pool.health(); // The health check raises the earnings alarms.
             return pool.control().orElseThrow().alarms().stream()
                     .anyMatch(alarm -> alarm.kind().equals(kind.name()));
         });
@@ -410,7 +413,7 @@ class PoolBehindUpstreamsTest {
         return miner.solve(job, ++extranonce2, miner.session.currentTarget().target(), job.networkTarget());
     }
 
-    /** Has the upstream in use send a clean job at this height, and waits for the pool to pass it on. */
+    /** Makes the active upstream send a clean job at this height, and waits for the pool to forward it. */
     private void moveTo(ScriptedUpstream upstream, int height) {
         long before = newest().number();
         clock.advance(Duration.ofMillis(100));

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** An upstream pool that the test plays, without a socket. It sends its first job as soon as it is started. */
+/** A fake upstream pool that the test controls, without a socket. It sends its first job as soon as it is started. */
 public final class ScriptedUpstream implements UpstreamPool {
 
     static final byte[] PAYEE = Hex.decode("0014751e76e8199196d454941c45d1b3a323f1433bd6");

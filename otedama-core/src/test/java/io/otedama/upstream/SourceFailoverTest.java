@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When an upstream is down, and when the miners return to it. */
+/** Tests when an upstream counts as down and when the miners fail back to it. */
 class SourceFailoverTest extends SourceFixture {
 
     @Test

@@ -109,7 +109,7 @@ abstract class SourceFixture {
         sources.step();
     }
 
-    /** Has the pool's own nodes supply a template for this height. */
+    /** Makes the pool's own nodes supply a template for this height. */
     void nodeAt(int height) {
         template = BlockTemplate.builder()
                 .height(height)
@@ -147,7 +147,7 @@ abstract class SourceFixture {
         return session;
     }
 
-    /** The rest of the pool. */
+    /** Stands in for the rest of the pool. */
     private final class Host implements OwnJobs, SourceObserver {
         private long number;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How healthy sources share the miners by weight. */
+/** Tests how healthy sources share the miners by weight. */
 class SourceRotationTest extends SourceFixture {
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How an upstream's work becomes the miners' jobs, and when those expire. */
+/** Tests how an upstream's work becomes the miners' jobs, and when those jobs expire. */
 class UpstreamJobsTest extends SourceFixture {
 
     @Test

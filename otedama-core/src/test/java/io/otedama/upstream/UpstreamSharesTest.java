@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which shares and blocks go to an upstream, and what miners are credited with. */
+/** Tests which shares and blocks are forwarded to an upstream, and how miners are credited. */
 class UpstreamSharesTest extends SourceFixture {
 
     @Test
@@ -166,7 +166,7 @@ class UpstreamSharesTest extends SourceFixture {
         assertThat(blocks).containsExactly(solution);
     }
 
-    /** As on a test network, whose difficulty falls to the minimum after a long gap. */
+    /** This happens on a test network, whose difficulty falls to the minimum after a long gap. */
     @Test
     void blocksBelowTheUpstreamsShareDifficultyCannotTakeItDown() {
         a.bits = 0x1d00ffff;

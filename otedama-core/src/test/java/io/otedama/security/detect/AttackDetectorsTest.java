@@ -173,7 +173,7 @@ class AttackDetectorsTest {
         return found;
     }
 
-    /** What the worker has done in one more minute. */
+    /** Adds one minute of activity to the worker's counters. */
     private void add(
             String name,
             long accepted,

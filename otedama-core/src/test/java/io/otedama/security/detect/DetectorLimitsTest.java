@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
 
-/** Each rule at its limit and one past it. */
+/** Tests each detector at its threshold and just past it. */
 class DetectorLimitsTest {
     private static final JumpConfig JUMPS = new JumpConfig(4, 3_600_000, 20);
 
@@ -114,7 +114,10 @@ class DetectorLimitsTest {
         assertThat(alarms).isBetween(1, 3);
     }
 
-    /** Two shares of work 1 every 10 s for that long, then for ten minutes so many times the shares, of so much work. */
+    /**
+     * Simulates two shares of work 1 every 10 s for {@code learnMs}, then ten minutes with {@code times} as many shares
+     * of {@code work} each. Returns the largest jump reported.
+     */
     private static double jumpAfter(long learnMs, int times, int work) {
         HashrateJump jump = new HashrateJump();
         for (long i = 0; i < learnMs / 10_000; i++) {

@@ -43,7 +43,7 @@ class LoginEnumerationTest {
         for (int i = 0; i < 5_000; i++) {
             logins.onMined(ADDRESS, "account" + i, NOW + 60_000);
         }
-        for (int i = 0; i < 100; i++) { // two in a hundred customers cannot spell their address
+        for (int i = 0; i < 100; i++) { // Two percent of the customers mistype their address.
             logins.onLogin(ADDRESS, "misspelt" + i, false, NOW + 60_000);
         }
         assertThat(logins.suspects(NOW + CONFIG.graceMs() + 1)).isEmpty();

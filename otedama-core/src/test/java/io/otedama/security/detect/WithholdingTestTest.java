@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Vectors computed by hand from the formulas; rates from seeded simulation. */
+/** The expected values follow from the formulas; the rates come from a seeded simulation. */
 class WithholdingTestTest {
     private static final long SEED = 20_11;
 
@@ -75,7 +75,10 @@ class WithholdingTestTest {
         assertThat(test.withheld(test.observe(10, 0))).isEqualTo(1);
     }
 
-    /** e^upper - 1 is the mean time to the first gap: here 19, so 20 nats' worth is seen often enough to measure. */
+    /**
+     * The mean time to the first false alarm is e^upper - 1. It is 19 blocks here, so alarms are frequent enough to
+     * measure.
+     */
     @Test
     void falseAlarmsComeAsOftenAsTheFormulaSaysAndNotMoreOften() {
         double expected = 200_000;
@@ -90,14 +93,14 @@ class WithholdingTestTest {
         Random random = new Random(SEED);
         WithholdingTest test = new WithholdingTest(SprtBounds.page(100, 3), 0.25, 0.5, 1);
         int alarms = 0;
-        for (int i = 0; i < 100_000; i++) { // each share is a block with probability 1/2
+        for (int i = 0; i < 100_000; i++) { // Each share is a block with probability 1/2.
             alarms += test.observe(0.5, random.nextInt(2)) == WithholdingTest.NONE ? 0 : 1;
         }
         assertThat(alarms)
                 .as("seed %d, 50,000 expected blocks, at most one in 100", SEED)
                 .isLessThan(500);
         WithholdingTest regtest = new WithholdingTest(SprtBounds.page(1, 3), 0.25, 0.5, 1);
-        for (int i = 0; i < 1_000; i++) { // every share is a block
+        for (int i = 0; i < 1_000; i++) { // Every share is a block.
             assertThat(regtest.observe(1, 1)).isEqualTo(WithholdingTest.NONE);
         }
     }
@@ -106,11 +109,12 @@ class WithholdingTestTest {
     void whoWithholdsIsFoundAfterAboutTheExpectedNumberOfBlocks() {
         double upper = SprtBounds.page(10_000, 3).upper();
         assertThat(meanDelay(1)).as("exactly the upper bound").isBetween(upper, upper + 0.2);
-        double half = upper / (0.5 + 0.5 * Math.log(0.5)); // 67, less what starting at a bound saves
+        // About 67 blocks; the real delay is shorter because the ratio is clamped at the lower bound.
+        double half = upper / (0.5 + 0.5 * Math.log(0.5));
         assertThat(meanDelay(0.5)).as("seed %d", SEED).isBetween(0.6 * half, 1.1 * half);
     }
 
-    /** Mean expected blocks from start to alarm, with so much withheld. */
+    /** Returns the mean number of expected blocks until the alarm, when the given fraction of blocks is withheld. */
     private static double meanDelay(double withheld) {
         double sum = 0;
         int runs = 200;
