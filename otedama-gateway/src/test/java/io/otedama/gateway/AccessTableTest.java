@@ -18,13 +18,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every operation, asked with every kind of credential, where nothing is public. */
+/** Calls every operation with every kind of credential, on a gateway with no public access. */
 class AccessTableTest {
     private static final HttpLimits LIMITS = GatewayRig.LIMITS
             .withRefusedCredentials(1_000_000)
             .withTimeouts(Duration.ofMinutes(10), Duration.ofMinutes(10));
 
-    /** Only a key has one. */
+    /** The name field, which keys have and tokens do not. */
     private static final String NAME = ",\"name\":\"x\"";
 
     @TempDir
@@ -83,7 +83,7 @@ class AccessTableTest {
         return GatewayRig.json(made).get(field).textValue();
     }
 
-    /** Somewhere in the middle: the last letters of a signature may mean nothing. */
+    /** Changes one character inside the signature, because its last characters may encode only padding bits. */
     private static String flipped(String credential) {
         int place = credential.length() - 20;
         char other = credential.charAt(place) == 'A' ? 'B' : 'A';

@@ -145,7 +145,7 @@ class AccountingRoutesTest {
         start("prop");
         wallet.fund(finances().path("payable").asLong() / 4);
 
-        skippedNanos.addAndGet(Duration.ofSeconds(15).toNanos()); // the least time between two measurements
+        skippedNanos.addAndGet(Duration.ofSeconds(15).toNanos()); // The minimum interval between two measurements.
 
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(metrics.snapshot().gauges()).containsEntry("ledger.solvency", 0.25));

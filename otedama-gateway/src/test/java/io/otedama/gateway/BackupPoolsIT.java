@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What miners see of other pools, in a real browser. */
+/** Tests how the dashboard shows backup and upstream pools, in a real browser. */
 class BackupPoolsIT extends BrowserSession {
     private static final String HOSTILE = "<img src=x onerror=window.hacked=1>";
 

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-/** One browser for all tests of a class, and a new look at the dashboard for each. */
+/** Shares one browser among the tests of a class, and gives each test a fresh dashboard page. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BrowserSession {
-    /** Says whether the page hears of what happens. */
+    /** The selector of the indicator that shows whether the page receives live updates. */
     static final String LIVE = "#live";
 
     ChromeDriver browser;

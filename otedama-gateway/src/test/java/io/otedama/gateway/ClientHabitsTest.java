@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What programs send out of habit is understood, and what they get wrong is named. */
+/** The API tolerates common client conventions and explains client mistakes. */
 class ClientHabitsTest {
     private static final String ORDERS = "/api/v1/admin/payout/";
     private static GatewayRig rig;
@@ -54,7 +54,7 @@ class ClientHabitsTest {
         assertThat(detail(nameless)).isEqualTo("the body needs a string 'name'");
     }
 
-    /** Half of an order is none: what is passed over may be what was to keep it small. */
+    /** A request must not be executed in part: the ignored field may be the one that was meant to limit it. */
     @Test
     void whatIsNotUnderstoodIsNamedBeforeAnythingMoves() {
         long before = rig.pool.pool.payouts().orElseThrow().status().completedRuns();

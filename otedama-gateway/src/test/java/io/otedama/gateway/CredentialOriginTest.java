@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What a credential made ends with it. */
+/** Deleting or revoking a credential also invalidates the credentials that it created. */
 class CredentialOriginTest {
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
@@ -130,7 +130,7 @@ class CredentialOriginTest {
         }
     }
 
-    /** As the manual tells those whose first key stands in a log. */
+    /** The manual recommends this procedure when the first key has ended up in a log. */
     @Test
     void theFirstKeyIsReplacedByOneThatItMade() {
         try (GatewayRig rig = open()) {
@@ -168,7 +168,8 @@ class CredentialOriginTest {
             assertThat(status(rig, token.text)).isEqualTo(401);
             Made next = token(rig, rig.adminKey, 3_600);
 
-            Files.delete(directory.resolve("gateway-keys.json")); // and forgets to stop the pool before
+            // The operator forgets to stop the pool before deleting the file.
+            Files.delete(directory.resolve("gateway-keys.json"));
             Awaitility.await().until(() -> status(rig, next.text) == 401);
             assertThat(status(rig, rig.adminKey)).isEqualTo(401);
         }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What a credential may hand on, what an old one costs, and by which names a gateway goes. */
+/** Tests credential delegation, throttling of revoked tokens, and Host header validation. */
 class CredentialRulesTest {
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";

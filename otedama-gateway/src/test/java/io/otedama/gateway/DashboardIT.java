@@ -10,7 +10,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The dashboard in a real browser, against a gateway that answers by script. */
+/** Tests the dashboard in a real browser, against a gateway with scripted responses. */
 class DashboardIT extends BrowserSession {
     private static final List<String> HOSTILE = List.of(
             "<img src=x onerror=window.hacked=1>.rig",
@@ -65,7 +65,7 @@ class DashboardIT extends BrowserSession {
         return "tbody tr:first-child .name[title='" + worker + "']";
     }
 
-    /** Each letter by itself, but with no pause in between, however busy the machine is. */
+    /** Types one character at a time without pauses, however busy the host is. */
     private void typeAtOnce(String selector, String text) {
         page.script(
                 "const field = document.querySelector(arguments[0]);"
@@ -277,7 +277,7 @@ class DashboardIT extends BrowserSession {
             page.see("th[aria-sort=descending]", "Worker");
             assertThat(page.script("return getComputedStyle(document.activeElement).outlineStyle"))
                     .isEqualTo("solid");
-            page.find("main [aria-busy=false]"); // rows that still come would take the focus away
+            page.find("main [aria-busy=false]"); // Rows that arrive later would steal the focus.
 
             page.tabTo(".pager button:last-child");
             page.press(Keys.ENTER);
@@ -289,7 +289,7 @@ class DashboardIT extends BrowserSession {
         }
     }
 
-    /** Whatever was asked for before. */
+    /** This also applies to a refresh that was requested before the row got the focus. */
     @Test
     void rowsStayWhileSomebodyWorksInThem() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
@@ -350,7 +350,7 @@ class DashboardIT extends BrowserSession {
                 .matches("https://explorer.example/tx/[0-9a-f]{64}");
     }
 
-    /** From now on the page repeats at once what it would repeat after half a minute. */
+    /** Shortens the page's timers, so that refreshes due in about half a minute run immediately. */
     private void hurry() {
         page.script("const wait = setTimeout; window.setTimeout = (work, ms) =>"
                 + " wait(work, ms >= 15000 && ms < 45000 ? 50 : ms)");
@@ -396,7 +396,7 @@ class DashboardIT extends BrowserSession {
         }
     }
 
-    /** The live connection has told of it: a page that was built before is built anew then, and its messages go. */
+    /** Waits for the live connection to deliver the pool summary, which rebuilds the page and clears its messages. */
     private void seePool() {
         page.see("#pool-name", "Juggler's pool");
     }

@@ -13,12 +13,15 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** What the dashboard looks like in a real browser, on every screen and to everyone; its pictures are build output. */
+/**
+ * Tests the dashboard's layout and accessibility in a real browser, at desktop and phone sizes. Screenshots are saved
+ * as build output.
+ */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class DashboardLookIT extends BrowserSession {
     private static final String LTC = "{ticker: 'LTC', decimals: 8}";
 
-    /** Between them they have every colour. */
+    /** The pages to check in the dark theme. Together they use every colour. */
     private static final List<String> IN_THE_DARK = List.of("overview", "blocks", "miner");
 
     @Test
@@ -201,7 +204,7 @@ class DashboardLookIT extends BrowserSession {
         }
     }
 
-    /** Any one in every build, all with the profile {@code long-runs}. */
+    /** Returns one random page in a normal build, and all of them with the {@code long-runs} profile. */
     private static Set<String> inTheDark() {
         List<String> pages = new ArrayList<>(IN_THE_DARK);
         Collections.shuffle(pages, SeededRandom.forTest(DashboardLookIT.class));
@@ -213,7 +216,7 @@ class DashboardLookIT extends BrowserSession {
         assertThat(picture.endsWith("-dark") ? page.objectionsToColours() : page.objections())
                 .as(picture)
                 .isEmpty();
-        // a message that an answer is late goes with the next answer
+        // A notice about a slow response disappears with the next response.
         Awaitility.await(picture).until(() -> page.count(".notice") == 0);
         assertThat(page.count("h1")).isEqualTo(1);
         assertThat(page.count("main")).isEqualTo(1);

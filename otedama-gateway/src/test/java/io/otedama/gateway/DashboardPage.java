@@ -23,7 +23,7 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
-/** The dashboard as somebody sees it who sits before the browser. */
+/** A page object that drives and inspects the dashboard as a user would. */
 final class DashboardPage {
     static final Path SCREENSHOTS = Path.of("target", "screenshots");
     static final int PHONE_WIDTH = 360;
@@ -36,7 +36,7 @@ final class DashboardPage {
         this.browser = browser;
     }
 
-    /** At another address than before, whatever it was. */
+    /** Loads the URL afresh, even if the browser is already on that page. */
     void open(String url) {
         browser.get("about:blank");
         browser.get(url);
@@ -63,7 +63,7 @@ final class DashboardPage {
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }
 
-    /** As the browser's setting does; 100 is its default. A photograph resets it. */
+    /** Sets the browser's font size; 100 is the default. Taking a screenshot resets it. */
     void textSize(int percent) {
         browser.executeCdpCommand("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16 * percent / 100)));
     }
@@ -89,13 +89,13 @@ final class DashboardPage {
         return browser.findElements(By.cssSelector(selector)).size();
     }
 
-    /** As it is rendered: what is hidden is not in it. */
+    /** Returns the rendered text, without hidden elements. */
     String text(String selector) {
         return script("return document.querySelector(arguments[0])?.innerText", selector)
                 .toString();
     }
 
-    /** Waits for a text; the failure tells what was there instead. */
+    /** Waits for matching text. On failure, reports the actual text. */
     void see(String selector, Predicate<String> expected) {
         await(selector)
                 .atMost(PATIENCE)
@@ -115,7 +115,7 @@ final class DashboardPage {
                         .isEqualTo(expected));
     }
 
-    /** Texts of one column of a table, read at one moment. */
+    /** Returns the cell texts of one table column, read atomically. */
     @SuppressWarnings("unchecked")
     List<String> column(String label) {
         return (List<String>) script(
@@ -134,7 +134,7 @@ final class DashboardPage {
         new Actions(browser).sendKeys(keys).perform();
     }
 
-    /** Goes on with the tab key until something has the focus. */
+    /** Presses Tab until the selected element has the focus. */
     void tabTo(String selector) {
         for (int i = 0; i < 60; i++) {
             press(Keys.TAB);
@@ -150,24 +150,27 @@ final class DashboardPage {
         return Objects.requireNonNullElse(browser.executeScript(code, arguments), "");
     }
 
-    /** Everything that axe knows. */
+    /** Returns the violations of all axe rules. */
     List<String> objections() {
         return objections("");
     }
 
-    /** What differs between two themes. */
+    /** Returns the violations of the axe rules that depend on the theme's colours. */
     List<String> objectionsToColours() {
         return objections("runOnly: ['color-contrast', 'link-in-text-block']");
     }
 
-    /** The value of an expression that may wait, with the page's modules {@code f} (format) and {@code a} (amounts). */
+    /**
+     * Evaluates a possibly asynchronous expression with the page's modules {@code f} (format) and {@code a} (amounts)
+     * in scope.
+     */
     Object formatted(String expression) {
         return browser.executeAsyncScript("const done = arguments[arguments.length - 1];"
                 + "Promise.all(['format', 'amounts'].map(name => import(`/assets/${name}.js`))).then(([f, a]) => done("
                 + expression + "), broken => done(String(broken)));");
     }
 
-    /** What the rules for accessible pages object to, one line each: rule, then what breaks it. */
+    /** Returns the accessibility violations, one per line: the rule, then the offending element. */
     @SuppressWarnings("unchecked")
     List<String> objections(String rules) {
         browser.executeScript(resource(AXE));
@@ -185,7 +188,7 @@ final class DashboardPage {
         }
     }
 
-    /** Once it has been laid out anew. */
+    /** Waits until the page, after reflow, fits the phone's width. */
     void assertFitsThePhone() {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(script("return document.scrollingElement.scrollWidth"))
@@ -193,7 +196,7 @@ final class DashboardPage {
                         .isEqualTo((long) PHONE_WIDTH));
     }
 
-    /** What the browser complained of since the last call: errors, refused scripts, lost connections. */
+    /** Returns the browser's console errors since the last call, including blocked scripts and lost connections. */
     List<String> complaints() {
         return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.SEVERE.intValue())
@@ -201,7 +204,7 @@ final class DashboardPage {
                 .toList();
     }
 
-    /** The whole page, however long, kept as build output. */
+    /** Saves a full-page screenshot as build output. */
     void photograph(String name) {
         Number height = (Number) script("return document.documentElement.scrollHeight");
         Number width = (Number) script("return window.innerWidth");

@@ -17,7 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** An operator learns of an unassigned upstream payment, and shares it over HTTP. */
+/** An operator is alerted to an unassigned upstream payment and distributes it over HTTP. */
 class EarningsRoutesTest {
     private static final String ADMIN = "/api/v1/admin/";
 

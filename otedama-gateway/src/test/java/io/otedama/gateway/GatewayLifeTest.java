@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Opening, closing, being mounted, and pools with less than everything. */
+/** Tests starting, closing and mounting the gateway, and pools that lack optional components. */
 class GatewayLifeTest {
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
 
@@ -223,7 +223,7 @@ class GatewayLifeTest {
         }
     }
 
-    /** Health is looked at a few times a second. */
+    /** Polls, because health is refreshed only a few times per second. */
     private static void awaitHealth(String url, String status) {
         await().atMost(Duration.ofMinutes(5)).until(() -> get(url).contains(status));
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A gateway on a free port of this machine, before the pool that all tests share, and somebody who asks it. */
+/** A gateway on a free loopback port in front of the shared test pool, with an HTTP client for it. */
 final class GatewayRig implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
     static final HttpLimits LIMITS = HttpLimits.DEFAULT.withRate(1_000_000, 1_000_000);
@@ -56,7 +56,7 @@ final class GatewayRig implements AutoCloseable {
         return open(builder -> builder.access(access));
     }
 
-    /** Before a pool on another machine. */
+    /** Opens a gateway for a pool that runs on another host. */
     static GatewayRig before(PoolSource reported) {
         return open(builder -> builder.pool(reported).access(PublicAccess.POOL));
     }
@@ -85,7 +85,7 @@ final class GatewayRig implements AutoCloseable {
         return send("GET", path, credential, null);
     }
 
-    /** As the operator. */
+    /** Sends a request with the admin key. */
     HttpResponse<String> admin(String method, String path, @Nullable String json) {
         return send(method, path, adminKey, json);
     }

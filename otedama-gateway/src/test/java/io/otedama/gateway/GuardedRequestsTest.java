@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Rule 21 at the gateway: bans and limits of the pool's guard hold here too. */
+/** Rule 21 at the gateway: the bans and rate limits of the pool's guard also apply to HTTP requests. */
 class GuardedRequestsTest {
     private static final int BURST = 3;
 

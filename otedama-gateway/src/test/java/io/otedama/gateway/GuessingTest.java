@@ -18,12 +18,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Guessing credentials, and where they may not appear. */
+/** Tests the throttling of credential guessing, and that credentials do not leak. */
 class GuessingTest {
-    /** Behind a reverse proxy all come from its address, the operator too. */
+    /** Behind a reverse proxy, all requests come from the proxy's address, including the operator's. */
     @Test
     void whoGuessesHasToWaitAndWhoHasAGoodCredentialNever() {
-        VirtualClock clock = new VirtualClock(1_700_000_000); // nothing is forgotten meanwhile
+        // The clock is frozen so that no failure expires during the test.
+        VirtualClock clock = new VirtualClock(1_700_000_000);
         HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 2 * FailureThrottle.MAX_FAILURES);
         try (GatewayRig rig =
                 GatewayRig.open(builder -> builder.clock(clock).limits(limits).access(PublicAccess.NONE))) {
@@ -41,7 +42,8 @@ class GuessingTest {
             assertThat(answer.headers().firstValue("Retry-After")).contains("30");
             assertThat(rig.getAs(rig.adminKey + "x", "/api/v1/pool").statusCode())
                     .isEqualTo(429);
-            for (int i = 0; i < 2 * FailureThrottle.MAX_FAILURES; i++) { // more than guests may ask
+            // More requests than the anonymous rate limit allows.
+            for (int i = 0; i < 2 * FailureThrottle.MAX_FAILURES; i++) {
                 assertThat(rig.getAs(rig.adminKey, "/api/v1/pool").statusCode()).isEqualTo(200);
                 assertThat(rig.getAs(token, "/api/v1/pool").statusCode()).isEqualTo(200);
             }
@@ -92,7 +94,7 @@ class GuessingTest {
                             .body();
             assertThat(answers).doesNotContain(secret).doesNotContain(second);
             List<ILoggingEvent> lines;
-            synchronized (log) { // other threads still write to it
+            synchronized (log) { // Other threads are still appending to the log.
                 lines = List.copyOf(log.list);
             }
             String logged =

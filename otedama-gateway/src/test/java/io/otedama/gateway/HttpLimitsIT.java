@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What clients may not do, with real sockets. */
+/** Tests the limits on HTTP clients, with real sockets. */
 class HttpLimitsIT {
     private static Socket connect(GatewayRig rig) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), rig.port());
@@ -35,7 +35,7 @@ class HttpLimitsIT {
         return socket;
     }
 
-    /** Sends as much as is taken, and reads to the end. */
+    /** Sends as much of the request as the server accepts, then reads until the connection closes. */
     private static String exchange(GatewayRig rig, String request) throws IOException {
         try (Socket socket = connect(rig)) {
             OutputStream out = socket.getOutputStream();
@@ -43,7 +43,7 @@ class HttpLimitsIT {
                 out.write(request.getBytes(StandardCharsets.US_ASCII));
                 out.flush();
             } catch (IOException e) {
-                // refused before all of it was sent
+                // The server rejected the request before all of it was sent.
             }
             return readAll(socket.getInputStream());
         }
@@ -125,7 +125,8 @@ class HttpLimitsIT {
                     .atMost(60, TimeUnit.SECONDS)
                     .until(() -> {
                         try {
-                            out.write("X: y\r\n".getBytes(StandardCharsets.US_ASCII)); // never idle
+                            // Keep sending so that the idle timeout never fires.
+                            out.write("X: y\r\n".getBytes(StandardCharsets.US_ASCII));
                             out.flush();
                         } catch (IOException e) {
                             return true;
@@ -165,7 +166,7 @@ class HttpLimitsIT {
 
     @Test
     void whoeverKeepsConnectionsKeepsNobodyOut() throws Exception {
-        Duration patience = Duration.ofMinutes(10); // those that say nothing stay
+        Duration patience = Duration.ofMinutes(10); // A long timeout keeps idle connections open.
         for (HttpLimits few :
                 List.of(GatewayRig.LIMITS.withConnections(50, 3, 1), GatewayRig.LIMITS.withConnections(3, 50, 1))) {
             List<Socket> kept = new ArrayList<>();
@@ -195,13 +196,14 @@ class HttpLimitsIT {
 
     @Test
     void anAddressThatAsksTooOftenIsToldWhenToComeBack() {
-        VirtualClock clock = new VirtualClock(1_700_000_000); // on a busy machine five requests can take a second
+        // The clock is frozen because five requests can take a second on a busy host.
+        VirtualClock clock = new VirtualClock(1_700_000_000);
         HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 5);
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock).limits(limits))) {
             for (int i = 0; i < 5; i++) {
                 assertThat(rig.get("/api/v1/pool").statusCode()).isEqualTo(200);
             }
-            clock.advance(Duration.ofMillis(500)); // half of the next one
+            clock.advance(Duration.ofMillis(500)); // Half of the time until the next request is allowed.
             HttpResponse<String> refused = rig.get("/api/v1/pool");
             assertThat(refused.statusCode()).isEqualTo(429);
             assertThat(refused.headers().firstValueAsLong("Retry-After")).hasValue(1);
@@ -258,7 +260,7 @@ class HttpLimitsIT {
         }
     }
 
-    /** Requests that are sent without waiting for answers, connections that break off among them, and paths that cannot be read. */
+    /** Covers pipelined requests, connections aborted in the middle of them, and malformed paths. */
     @Test
     void strangersDoNotWriteTheLog() throws Exception {
         Logger log = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);

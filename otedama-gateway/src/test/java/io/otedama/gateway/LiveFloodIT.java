@@ -16,33 +16,31 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** WebSocket clients that do not read. */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class LiveFloodIT {
-    /** As the README says. */
+    /** The burst limit documented in the README. */
     private static final int BURST = 64;
 
     private static final int MANY = 1_000;
 
-    /**
-     * @param others connections that may stay: the rig's own
-     */
+    /** @param others the number of connections that may remain open, which are the rig's own */
     private static void awaitNobody(GatewayRig rig, int others) {
         await().atMost(60, TimeUnit.SECONDS).until(() -> rig.gateway.liveClients() == 0);
         await().until(() -> Integer.parseInt(rig.gateway.health().facts().get("connections")) <= others);
     }
 
-    /** More than the sockets of this machine hold. */
+    /** Publishes more data than this host's socket buffers can hold. */
     private static void fill(GatewayRig rig) {
         PoolEvent block = new PoolEvent.BlockFound(1, 1, Hash256.ZERO, "x".repeat(10_000), 50);
         for (int i = 0; i < 2 * MANY; i++) {
             rig.source.publish(block);
             if (i % 100 == 0) {
-                rig.get("/health/live"); // meanwhile the sockets take what waits
+                rig.get("/health/live"); // Gives the sockets time to take the queued data.
             }
         }
     }
 
     @Test
     void asManyPingsAsAllowedAreAnsweredAndOneMoreEndsTheConnection() throws IOException {
-        VirtualClock clock = new VirtualClock(1_700_000_000); // no second passes, so no more are allowed
+        VirtualClock clock = new VirtualClock(1_700_000_000); // The clock is frozen, so the rate limit does not refill.
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock).access(PublicAccess.POOL));
                 RawLiveClient client = new RawLiveClient(rig.port())) {
             client.ping(BURST);
@@ -70,7 +68,7 @@ class LiveFloodIT {
                     taken += MANY;
                 }
             } catch (IOException e) {
-                // it was cut off
+                // The gateway closed the connection.
             }
             assertThat(taken).as("what the sockets of this machine hold").isLessThan(2_000 * MANY);
             awaitNobody(rig, 0);
@@ -87,10 +85,10 @@ class LiveFloodIT {
             await().until(() -> rig.gateway.liveClients() == 1);
             await().atMost(5, TimeUnit.MINUTES).until(() -> {
                 fill(rig);
-                clock.advance(Duration.ofSeconds(31)); // it was full at one look and is at the next one
+                clock.advance(Duration.ofSeconds(31)); // The queue must be full at two consecutive checks.
                 return rig.gateway.liveClients() == 0;
             });
-            awaitNobody(rig, 1); // it asked for the health meanwhile
+            awaitNobody(rig, 1); // The rig's own connection stays open from its health requests.
         }
     }
 
@@ -106,7 +104,7 @@ class LiveFloodIT {
             fill(rig);
             deaf.sayGoodbye();
             other.say("{\"subscribe\":[\"blocks\"]}");
-            other.say("{\"subscribe\":[\"nonsense\"]}"); // heard once the first was done
+            other.say("{\"subscribe\":[\"nonsense\"]}"); // This arrives only after the first client has been handled.
             other.awaitText("no such topic");
             rig.source.publish(new PoolEvent.BlockFound(1, 4_711, Hash256.ZERO, "x", 50));
             other.awaitText("\"height\":4711");

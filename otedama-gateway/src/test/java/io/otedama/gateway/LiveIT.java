@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class LiveIT {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-    /** Somebody who listens. */
+    /** A WebSocket client that records the messages it receives. */
     private static final class Listener implements WebSocket.Listener, AutoCloseable {
         private final List<JsonNode> heard = new CopyOnWriteArrayList<>();
         private final StringBuilder part = new StringBuilder();
@@ -264,7 +264,7 @@ class LiveIT {
 
     @Test
     void tooLongAndTooManyMessagesEndAClient() {
-        VirtualClock clock = new VirtualClock(1_700_000_000); // no second passes, so no more are allowed
+        VirtualClock clock = new VirtualClock(1_700_000_000); // The clock is frozen, so the rate limit does not refill.
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock))) {
             try (Listener listener = new Listener(rig)) {
                 listener.say("{\"subscribe\":[\"" + "x".repeat(5_000) + "\"]}");
@@ -283,7 +283,7 @@ class LiveIT {
                     try {
                         listener.say("{\"subscribe\":[\"pool\"]}");
                     } catch (RuntimeException e) {
-                        break; // it was ended meanwhile
+                        break; // The gateway has already closed the connection.
                     }
                 }
                 await().until(listener.closed::isDone);

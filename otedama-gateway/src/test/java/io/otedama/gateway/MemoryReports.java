@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports of a pool in this process. */
+/** An in-memory store for a pool's reports. */
 final class MemoryReports implements ReportStore {
     private final Map<String, Report> reports = new HashMap<>();
 

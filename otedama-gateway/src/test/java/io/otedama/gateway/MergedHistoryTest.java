@@ -39,7 +39,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the routes tell of a coin that is mined along. */
+/** Tests the API routes for a merge-mined coin. */
 class MergedHistoryTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final OpenApiDocument DOCUMENT = new OpenApiDocument();
@@ -55,7 +55,7 @@ class MergedHistoryTest {
     private static Pool pool;
     private static Gateway gateway;
 
-    /** A block of the coin that is mature, and its payment. */
+    /** Mines a block of the merged coin, lets it mature and pays it out. */
     @BeforeAll
     static void mine() throws Exception {
         WALLET.fund(100 * VALUE);

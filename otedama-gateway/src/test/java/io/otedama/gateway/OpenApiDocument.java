@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The description of the API, and whether answers keep to it. */
+/** The OpenAPI document, with validation of responses against it. */
 final class OpenApiDocument {
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete");
 
@@ -36,7 +36,7 @@ final class OpenApiDocument {
         return document;
     }
 
-    /** {@code GET /api/v1/pool}, … */
+    /** Returns all operations, in the form {@code GET /api/v1/pool}. */
     Set<String> operations() {
         Set<String> all = new TreeSet<>();
         document.get("paths")
@@ -49,7 +49,7 @@ final class OpenApiDocument {
         return all;
     }
 
-    /** Statuses below 300 that are described. */
+    /** Returns the operation's documented 2xx statuses. */
     Set<String> goodStatuses(String operation) {
         Set<String> good = new TreeSet<>();
         responses(operation).fieldNames().forEachRemaining(status -> {
@@ -69,7 +69,7 @@ final class OpenApiDocument {
         return described(operation).get("responses");
     }
 
-    /** Names of those that are in its query. */
+    /** Returns the names of the operation's query parameters. */
     List<String> queryKeys(String operation) {
         List<String> names = new ArrayList<>();
         described(operation).path("parameters").forEach(parameter -> {
@@ -80,7 +80,7 @@ final class OpenApiDocument {
         return names;
     }
 
-    /** Keys that its body may have. */
+    /** Returns the keys allowed in the operation's request body. */
     Set<String> bodyKeys(String operation) {
         Set<String> keys = new TreeSet<>();
         String schema = described(operation)
@@ -90,7 +90,7 @@ final class OpenApiDocument {
         return keys;
     }
 
-    /** What is wrong with an answer. */
+    /** Returns the ways in which a response violates the document. */
     List<String> errors(String operation, HttpResponse<String> answer) {
         JsonNode response = responses(operation).get(String.valueOf(answer.statusCode()));
         if (response == null) {

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Every operation is described, and every answer is what its description says. An operation without a case fails. */
+/**
+ * Every operation is documented, and every response matches its documentation. An operation without a test case fails.
+ */
 class OpenApiTest {
     private static final OpenApiDocument DOCUMENT = new OpenApiDocument();
     private static final String LIVE = "GET /api/v1/live";
@@ -32,7 +34,7 @@ class OpenApiTest {
 
     private static GatewayRig rig;
 
-    /** @param path what stands for the operation's path */
+    /** @param path the concrete request path for the operation's path template */
     private record Case(
             String operation, String path, @Nullable String body, int status) {}
 
@@ -239,7 +241,7 @@ class OpenApiTest {
                 assertThat(seen.get(operation)).as(operation).containsAnyElementsOf(DOCUMENT.goodStatuses(operation)));
     }
 
-    /** One that waits, then one whose coins somebody else has spent. */
+    /** Bumps the fee of a pending payment, then cancels it after its inputs have been spent elsewhere. */
     private static void ordersAboutAPayment(Map<String, Set<String>> seen) {
         RigPool own = new RigPool(true);
         try (GatewayRig at = GatewayRig.over(own)) {
@@ -323,7 +325,7 @@ class OpenApiTest {
         }
     }
 
-    /** As {@code --dry-run} is called in commands: an order that passed it over would move the money. */
+    /** Ignoring a misspelled key such as {@code --dry-run}, the command-line spelling, would really move the funds. */
     @Test
     void aBodyWithAKeyThatMeansNothingIsRefused() {
         Set<String> refused = new TreeSet<>();

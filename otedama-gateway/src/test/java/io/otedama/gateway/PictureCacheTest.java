@@ -14,7 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Somebody asks while the pool is looked at for another. */
+/** Tests a request that arrives while a pool snapshot is being taken for another request. */
 class PictureCacheTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final RigSource source = new RigSource(RigPool.shared().pool);

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the routes say about a pool in which something has happened. */
+/** Tests the API routes against a pool with shares, blocks and a payment. */
 class PoolRoutesTest {
     private static GatewayRig rig;
 
     @BeforeAll
     static void open() {
         rig = GatewayRig.open(PublicAccess.MINERS);
-        rig.source.more = RigSource.workers(3); // the first of them has left
+        rig.source.more = RigSource.workers(3); // The first of these workers is disconnected.
     }
 
     @AfterAll

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What miners and their apps ask first: best share, next payout, silent machines, and whether an address is good. */
+/** Tests what miners and their apps query most: best share, next payout, offline workers and address validation. */
 class ProspectsTest {
     private static final String CAROL = FakeAddresses.of(7);
     private static final String MISTYPED = RigPool.BOB.replace("w508", "w509");

@@ -10,7 +10,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A WebSocket client of bytes, as badly behaved as a test wants. It reads only when asked to, and has little room until then. */
+/**
+ * A byte-level WebSocket client that tests can make misbehave. It reads only on request and has a small receive buffer.
+ */
 final class RawLiveClient implements AutoCloseable {
     /** An empty PING, masked with zeros. */
     static final byte[] PING = {(byte) 0x89, (byte) 0x80, 0, 0, 0, 0};
@@ -19,9 +21,7 @@ final class RawLiveClient implements AutoCloseable {
     private final OutputStream out;
     private final InputStream in;
 
-    /**
-     * @param port of a gateway
-     */
+    /** @param port the gateway's port */
     RawLiveClient(int port) {
         this(port, "127.0.0.1");
     }
@@ -55,7 +55,7 @@ final class RawLiveClient implements AutoCloseable {
         }
     }
 
-    /** A short text in one frame, masked with zeros. */
+    /** Sends a short text message in one frame, masked with zeros. */
     void say(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         byte[] frame = Arrays.copyOf(new byte[] {(byte) 0x81, (byte) (0x80 | bytes.length)}, 6 + bytes.length);
@@ -63,7 +63,7 @@ final class RawLiveClient implements AutoCloseable {
         out.write(frame);
     }
 
-    /** So many PINGs in one go. */
+    /** Sends the given number of PINGs in one write. */
     void ping(int times) throws IOException {
         byte[] frames = new byte[times * PING.length];
         for (int i = 0; i < times; i++) {
@@ -72,17 +72,17 @@ final class RawLiveClient implements AutoCloseable {
         out.write(frames);
     }
 
-    /** A CLOSE frame with the code 1000, masked with zeros. */
+    /** Sends a CLOSE frame with code 1000, masked with zeros. */
     void sayGoodbye() throws IOException {
         out.write(new byte[] {(byte) 0x88, (byte) 0x82, 0, 0, 0, 0, 1_000 >> 8, (byte) (1_000 & 0xFF)});
     }
 
-    /** The answers to so many empty PINGs. */
+    /** Reads the PONGs for the given number of empty PINGs. */
     byte[] readPongs(int times) throws IOException {
         return in.readNBytes(2 * times);
     }
 
-    /** Reads until this is there, and returns what was read. */
+    /** Reads until the given text arrives, and returns everything read. */
     String awaitText(String wanted) throws IOException {
         StringBuilder text = new StringBuilder();
         while (text.indexOf(wanted, Math.max(0, text.length() - wanted.length())) < 0) {
@@ -95,11 +95,11 @@ final class RawLiveClient implements AutoCloseable {
         return text.toString();
     }
 
-    /** True when the gateway has ended the connection; what it sent before is thrown away. */
+    /** Returns whether the gateway has closed the connection, discarding any data that it sent before. */
     boolean isEnded() {
         try {
             while (in.read() >= 0) {
-                // older
+                // Discard data sent before the close.
             }
             return true;
         } catch (IOException e) {

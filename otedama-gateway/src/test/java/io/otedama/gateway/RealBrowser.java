@@ -19,20 +19,20 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** Finds the browser that tests look at the dashboard with, and starts it without a window. */
+/** Locates the browser for dashboard tests and starts it headless. */
 final class RealBrowser {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private RealBrowser() {}
 
-    /** A program, the variable that names one elsewhere than on the {@code PATH}, and what to install. */
+    /** A required program, the environment variable that overrides the {@code PATH} lookup, and its Debian package. */
     record Program(String name, String variable, String debianPackage) {
         static final Program BROWSER = new Program("chromium", "OTEDAMA_CHROMIUM", "chromium");
         static final Program DRIVER = new Program("chromedriver", "OTEDAMA_CHROMEDRIVER", "chromium-driver");
 
         /**
-         * Its executable. Without one the calling test is skipped, or fails when the environment says {@code CI=true}: a check
-         * that nobody notices missing is none.
+         * Returns the executable. If it is missing, the calling test is skipped, or fails when {@code CI=true}, so that
+         * CI cannot skip it unnoticed.
          */
         Path requireOrSkip(Map<String, String> environment) {
             Optional<Path> found = locate(environment);
@@ -45,7 +45,10 @@ final class RealBrowser {
             return found.orElseThrow();
         }
 
-        /** A named program that cannot be run is a mistake of whoever named it, not a reason to skip. */
+        /**
+         * Finds the executable. A configured path that is not executable is a configuration error, not a reason to
+         * skip.
+         */
         private Optional<Path> locate(Map<String, String> environment) {
             String named = environment.get(variable);
             if (named != null && !named.isBlank()) {
@@ -61,7 +64,7 @@ final class RealBrowser {
         }
     }
 
-    /** Starts one; whoever asked quits it. Its profile is new and lies in {@code directory}. */
+    /** Starts a browser with a fresh profile in {@code directory}. The caller must quit it. */
     static ChromeDriver start(Path directory) {
         Path browser = Program.BROWSER.requireOrSkip(System.getenv());
         Path driver = Program.DRIVER.requireOrSkip(System.getenv());
@@ -77,7 +80,7 @@ final class RealBrowser {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
-                // else every page that is opened starts two processes
+                // Otherwise every opened page starts two processes.
                 "--renderer-process-limit=1",
                 "--disable-site-isolation-trials",
                 "--disable-features=SpareRendererForSitePerProcess",

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A gateway that knows a pool by its store and reports alone answers as the pool's own. */
+/** A gateway that has only a pool's store and reports gives the same responses as the pool's own gateway. */
 class ReportedPoolTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -70,7 +70,7 @@ class ReportedPoolTest {
                 .replace("{name}", GatewayRig.encode(RigPool.ALICE_RIG));
     }
 
-    /** What changes between two questions to the same gateway. */
+    /** Removes the fields that can change between two requests to the same gateway. */
     private static void removeMoments(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(List.of(

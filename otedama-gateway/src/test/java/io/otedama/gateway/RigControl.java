@@ -13,9 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A guard that remembers what it is told, in front of the pool's own control. */
+/** Wraps the pool's own control with a fake guard that records bans and drain requests. */
 final class RigControl implements PoolControl {
-    /** Of whom it knows something. */
+    /** The only address that has a recorded standing. */
     static final String KNOWN = "203.0.113.9";
 
     private final Supplier<PoolControl> real;
@@ -23,7 +23,7 @@ final class RigControl implements PoolControl {
     final List<Alarm> alarms = new CopyOnWriteArrayList<>();
     volatile boolean drained;
 
-    /** Called before it tells alarms. */
+    /** Runs before the alarms are returned. */
     volatile Runnable beforeAlarms = () -> {};
 
     RigControl(Supplier<PoolControl> real) {
@@ -75,6 +75,6 @@ final class RigControl implements PoolControl {
 
     @Override
     public void drain() {
-        drained = true; // the shared pool goes on
+        drained = true; // The shared pool must keep running.
     }
 }

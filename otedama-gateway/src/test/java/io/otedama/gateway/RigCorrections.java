@@ -7,7 +7,7 @@ import io.otedama.LedgerCorrections;
 import io.otedama.error.PoolException;
 import java.util.Objects;
 
-/** Books in which the reserve has money and nobody else. */
+/** A fake ledger in which only the reserve has funds. */
 final class RigCorrections implements LedgerCorrections {
     static final long RESERVE = 1_000;
     static final long RECORD = 77;

@@ -27,15 +27,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole pool without sockets in which everything has happened once: two miners, a mature block, one that is not in the chain, a
- * payment. One for all tests of the module, since it takes the chain a second or two.
+ * A complete pool without sockets and with a small history: two miners, a mature block, a block that is not in the
+ * chain, and a payment. All tests of the module share one, because building the history takes a second or two.
  */
 final class RigPool {
     static final String ALICE = FakeAddresses.of(1);
     static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     static final String ALICE_RIG = ALICE + ".rig";
 
-    /** A name as attackers choose it. */
+    /** A worker name that an attacker might choose. */
     static final String HOSTILE_RIG = BOB + ".<img src=x onerror=alert(1)>\"'&/?#%";
 
     private static final String POOL_ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
@@ -52,9 +52,7 @@ final class RigPool {
     Hash256 mature = Hash256.ZERO;
     Hash256 found = Hash256.ZERO;
 
-    /**
-     * @param withHistory with a store, a wallet, and everything that has happened; else a pool that has just begun
-     */
+    /** @param withHistory whether to add a store, a wallet and the history; otherwise the pool is freshly started */
     RigPool(boolean withHistory) {
         this(withHistory, UnaryOperator.identity());
     }
@@ -116,7 +114,7 @@ final class RigPool {
                 .until(() -> !store.payments(PoolQuery.NEWEST, 10).isEmpty());
     }
 
-    /** Returns when the block's finder is owed it. */
+    /** Mines a block and waits until it is mature and credited to its finder. */
     void mineMature(String worker) {
         mature = mine(connect(worker), 1);
         node.pushBlock(2, 1);
@@ -146,7 +144,7 @@ final class RigPool {
         return miner;
     }
 
-    /** A share that is a block. */
+    /** Submits a share that solves a block, and returns the block's hash. */
     Hash256 mine(FakeMiner miner, int extranonce2) {
         MiningJob job = frontEnd.ingress().currentJob();
         ShareSubmission share = miner.solve(job, extranonce2, job.networkTarget(), null);

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-/** A real pool, with a guard, as many more workers as a test wants, and events on demand. */
+/** Wraps a real pool and adds a fake guard, any number of extra workers, and events on demand. */
 final class RigSource implements PoolSource {
     private final Pool pool;
     final RigControl control;
@@ -35,7 +35,7 @@ final class RigSource implements PoolSource {
     volatile List<SourceView> sources = List.of();
     volatile Map<String, List<AccountIssue>> issues = Map.of();
 
-    /** Called before the pool is looked at. */
+    /** Runs before each snapshot is taken. */
     volatile Runnable beforeSnapshot = () -> {};
 
     RigSource(Pool pool) {
@@ -43,7 +43,7 @@ final class RigSource implements PoolSource {
         this.control = new RigControl(() -> pool.control().orElseThrow());
     }
 
-    /** Workers that do not exist, 0 upwards, each with other numbers. */
+    /** Creates fake workers, numbered from 0, each with different statistics. */
     static List<WorkerSnapshot> workers(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> new WorkerSnapshot(
@@ -60,7 +60,7 @@ final class RigSource implements PoolSource {
                 .toList();
     }
 
-    /** As if the pool had said it. */
+    /** Publishes an event as if it came from the pool. */
     void publish(PoolEvent event) {
         listeners.forEach(listener -> listener.onEvent(event));
     }

@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The manual lists every route once, with what it needs. */
+/** The manual lists every route once, with the permission that it requires. */
 class RoutesPageTest {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `((?:GET|POST|PUT|DELETE) /[^`]+)` \\| `?([a-z:]+)`? \\|");
 
-    /** A WebSocket asks for itself. */
+    /** The WebSocket route does its own authorization. */
     private static final String LIVE = "GET /api/v1/live";
 
     @Test

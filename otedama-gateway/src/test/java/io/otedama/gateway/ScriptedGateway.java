@@ -25,11 +25,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 
 /**
- * Serves the dashboard and answers it by script: any number of workers, hostile names, failures on demand. One loopback port, closed
- * with the test.
+ * Serves the dashboard with scripted API responses: any number of workers, hostile names, and failures on demand. It
+ * listens on one loopback port until the test closes it.
  */
 final class ScriptedGateway implements AutoCloseable {
-    /** As strict as a page can be told to be: no script, style, frame or connection that is not ours, no markup from text. */
+    /**
+     * The strictest Content Security Policy: no foreign scripts, styles, frames or connections, and no markup built
+     * from strings.
+     */
     static final String POLICY =
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; object-src 'none';"
                     + " require-trusted-types-for 'script'; trusted-types 'none'";
@@ -52,10 +55,10 @@ final class ScriptedGateway implements AutoCloseable {
             "application/manifest+json");
 
     final ScriptedPool pool;
-    /** What clients of the live connection said. */
+    /** The messages received from WebSocket clients. */
     final List<JsonObject> heard = new CopyOnWriteArrayList<>();
 
-    /** Addresses below the API, with their queries. */
+    /** The requested API URIs, including their query strings. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
     private final Vertx vertx = Vertx.vertx();
@@ -90,32 +93,32 @@ final class ScriptedGateway implements AutoCloseable {
         return "http://127.0.0.1:" + server.actualPort() + "/";
     }
 
-    /** From now on every answer of the API is this problem; 0 ends it. */
+    /** Makes every API request fail with this status; 0 restores normal responses. */
     void failWith(int status) {
         problem = status;
     }
 
-    /** From now on there is no history: what a pool without a store answers. */
+    /** Makes the history routes respond like a pool without a store. */
     void keepsNoStore() {
         noStore = true;
     }
 
-    /** From now on nothing can be sorted by this. */
+    /** Rejects requests that sort by this key. */
     void knowsNoOrder(String sort) {
         unknownOrder = sort;
     }
 
-    /** From now on the API wants this token; an empty one ends it. */
+    /** Makes the API require this token; an empty string removes the requirement. */
     void want(String value) {
         token = value;
     }
 
-    /** From now on an answer about blocks takes so long. */
+    /** Delays responses of the blocks route by this long. */
     void takesForBlocks(long millis) {
         blocksMillis = millis;
     }
 
-    /** Ends every live connection and takes no new one until told. */
+    /** Closes every WebSocket connection and rejects new ones until {@link #takeSockets()} is called. */
     void cutSockets() {
         refusesSockets = true;
         sockets.forEach(ServerWebSocket::close);
@@ -125,12 +128,15 @@ final class ScriptedGateway implements AutoCloseable {
         refusesSockets = false;
     }
 
-    /** Live connections that have been told the state of the pool. */
+    /** Returns the number of WebSocket connections that have received the pool's state. */
     int sockets() {
         return sockets.size();
     }
 
-    /** Says it to everyone who is connected, after the state of the pool; the page may still be about to connect. */
+    /**
+     * Sends a message to every client that has received the pool's state. Waits for one first, because the page may
+     * still be connecting.
+     */
     void push(String topic, String type, JsonObject data) {
         Awaitility.await("a live connection").until(() -> !sockets.isEmpty());
         String text = new JsonObject()

@@ -3,7 +3,9 @@ package io.otedama.gateway;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
-/** How the parts of a scripted pool are: most are well, a daemon and another pool are away. */
+/**
+ * The component health of a scripted pool: most components are up, but one daemon and one peer pool are unreachable.
+ */
 final class ScriptedHealth {
     private ScriptedHealth() {}
 

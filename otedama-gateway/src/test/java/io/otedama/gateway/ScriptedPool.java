@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-/** What a scripted gateway says of a pool: any number of workers with any names, the same figures for the same number. */
+/**
+ * The pool data that a scripted gateway serves. It supports any number of workers with any names, and the figures are
+ * deterministic.
+ */
 final class ScriptedPool {
     static final String DOGE_ADDRESS = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
     static final long MINUTE = 60_000;
@@ -22,20 +25,20 @@ final class ScriptedPool {
     final List<JsonObject> workers;
     final List<JsonObject> blocks;
     final List<JsonObject> events = new CopyOnWriteArrayList<>();
-    /** Other pools, as their owners describe them. */
+    /** The backup pools, as their operators describe them. */
     final JsonArray backups = new JsonArray();
 
     final JsonArray merged = new JsonArray();
     final JsonArray upstreams = new JsonArray();
 
-    /** What every miner has of coins that are mined along. */
+    /** Every miner's balances in merge-mined coins. */
     final JsonArray minerCoins = new JsonArray();
 
     private final JsonArray coins = new JsonArray().add(coin("LTC", 8));
     private final long now = System.currentTimeMillis();
     private volatile double hashrate;
 
-    /** One that pays an address, and one that has none. */
+    /** Adds two merge-mined coins: one for which the miner has a payout address, and one for which it has none. */
     void mineAlong() {
         coins.add(coin("DOGE", 8)).add(coin("PEPE", 12));
         JsonObject balance = new JsonObject()
@@ -108,12 +111,12 @@ final class ScriptedPool {
         }
     }
 
-    /** Nobody came yet. */
+    /** Returns a pool without workers or blocks. */
     static ScriptedPool empty() {
         return new ScriptedPool(List.of(), 0);
     }
 
-    /** Ten workers for each address. */
+    /** Returns a pool with ten workers per address. */
     static ScriptedPool of(int workers) {
         return new ScriptedPool(
                 IntStream.range(0, workers)
@@ -235,7 +238,7 @@ final class ScriptedPool {
         }
     }
 
-    /** A block is found now: it is the newest event. */
+    /** Adds a block-found event as the newest event. */
     void found(String worker) {
         event(
                 System.currentTimeMillis(),

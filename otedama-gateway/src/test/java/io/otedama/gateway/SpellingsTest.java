@@ -22,7 +22,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** An address that was typed in capitals while the pool had no payouts. */
+/** Tests an address that was entered in upper case while the pool had no payout scheme. */
 class SpellingsTest {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String TYPED = ADDRESS.toUpperCase(Locale.ROOT);

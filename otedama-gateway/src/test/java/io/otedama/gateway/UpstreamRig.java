@@ -32,7 +32,7 @@ final class UpstreamRig {
         return upstream(name).withEarningsAccount(EarningsJournal.PAYS_TO);
     }
 
-    /** A pool that shares its upstreams' payments, and has unsettled work of Alice. */
+    /** Opens a pool that distributes its upstreams' payments and has unsettled work from Alice. */
     static GatewayRig sharing(WorkSource... sources) {
         return open(
                 builder -> builder.payout(PayoutTerms.of("tides"))

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
 
-/** A miner with a phone and an operator with a laptop, before a real pool and its real gateway. */
+/** A miner on a phone and an operator on a laptop use the dashboard of a real pool through its real gateway. */
 class VisitorsIT extends BrowserSession {
     private static final long COIN = 100_000_000;
     private static final PoolCard CARD = PoolCard.of("Shared")
@@ -59,7 +59,7 @@ class VisitorsIT extends BrowserSession {
         page.open(rig.uri("/").toString() + "#/" + place);
     }
 
-    /** Alice is owed a block, which the wallet may pay twice a day. */
+    /** Returns a pool that owes Alice a block reward and runs payouts twice a day. */
     private static RigPool owing(FakeWallet wallet, PaymentPolicy policy) {
         wallet.fund(100 * COIN);
         RigPool pool = new RigPool(
@@ -175,7 +175,7 @@ class VisitorsIT extends BrowserSession {
     void aBalanceThatNoWalletOrCoinbaseIsSureToPayIsTheOperatorsToPay() {
         serve(new RigPool(
                 false, builder -> builder.payout(PayoutTerms.of("tides")).store(new InMemoryQueryStore())));
-        pool.mineMature(RigPool.ALICE_RIG); // the first block's job predates every share, so its coinbase pays nobody
+        pool.mineMature(RigPool.ALICE_RIG); // The first block's job predates every share, so its coinbase pays nobody.
         await().until(() -> rig.get("/api/v1/miners/" + RigPool.ALICE).body().contains("OPERATOR"));
 
         open("miner/" + RigPool.ALICE);

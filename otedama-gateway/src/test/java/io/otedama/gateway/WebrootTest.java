@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** The dashboard's files: small, of our own, and without a way from text to markup. */
+/** The dashboard's files are small, self-contained, and never turn strings into markup. */
 class WebrootTest {
     private static final Path WEBROOT = Path.of("src", "main", "resources", "webroot");
     private static final int MAX_COMPRESSED_BYTES = 100_000;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@SuppressWarnings("JavaUtilDate") // the library's word for a time
+@SuppressWarnings("JavaUtilDate") // The JWT library represents times as Date.
 class TokensTest {
     private static final String ISSUER = "otedama:pool";
     private static final String AUDIENCE = "otedama-gateway:pool";
@@ -180,7 +180,7 @@ class TokensTest {
                 .doesNotContain(made.id());
     }
 
-    /** It names no maker: versions that kept no list of tokens wrote such. */
+    /** Versions that kept no token list issued tokens without a {@code maker} claim. */
     @Test
     void anOlderVersionsTokenIsGoodUntilItIsRevoked() throws Exception {
         String older = sign(claims().expirationTime(in(3_600)).build());

@@ -57,10 +57,10 @@ class HostRuleTest {
         "127.0.0.1, 8080, 8080, true",
         "fd00::5, 8080, 8080, true",
         "192.168.1.20, -1, 80, true",
-        "203.0.113.7, 8080, 8080, false", // a public pool's visitor
+        "203.0.113.7, 8080, 8080, false", // A visitor of a public pool.
         "2001:db8::7, 8080, 8080, false",
-        "10.0.0.2, 8080, 8080, false", // a listed proxy
-        "127.0.0.1, -1, 8080, false" // an unlisted one, on port 80 or 443
+        "10.0.0.2, 8080, 8080, false", // A trusted proxy.
+        "127.0.0.1, -1, 8080, false" // An unlisted proxy on port 80 or 443.
     })
     void onlyABrowserOnAPrivateNetworkCanBeRebound(String peer, int hostPort, int listenPort, boolean isDirect)
             throws UnknownHostException {

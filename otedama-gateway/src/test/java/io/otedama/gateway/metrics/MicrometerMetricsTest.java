@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The port over the registry that is scraped. */
+/** Tests the {@code MetricsSink} implementation on the registry that Prometheus scrapes. */
 class MicrometerMetricsTest extends MetricsSinkContract {
     private static final int UPDATES = 200_000;
 
@@ -117,7 +117,7 @@ class MicrometerMetricsTest extends MetricsSinkContract {
         MetricsSink.LatencyRecorder latency = metrics.latency("share.latency", "");
         ThreadMXBean threads = (ThreadMXBean) Objects.requireNonNull(ManagementFactory.getThreadMXBean());
         double least = Double.MAX_VALUE;
-        for (int round = 0; round < 6; round++) { // the first ones warm up
+        for (int round = 0; round < 6; round++) { // The first rounds are warm-up.
             long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = 0; i < UPDATES; i++) {
                 counter.increment();

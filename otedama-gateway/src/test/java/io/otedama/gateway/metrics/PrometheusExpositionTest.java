@@ -26,7 +26,7 @@ import org.hawkular.agent.prometheus.types.MetricFamily;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a scrape shows, read by a parser that others wrote. */
+/** Checks the scrape output with a third-party parser. */
 class PrometheusExpositionTest {
     private static final int WORKERS = 10_000;
 
@@ -113,7 +113,7 @@ class PrometheusExpositionTest {
         try (Pool pool = pool(frontEnd)) {
             pool.start();
             exposition.watch(pool::health);
-            exposition.scrape(); // the collector's own meters come with the first collection
+            exposition.scrape(); // The garbage collector's meters appear only after its first collection.
             Set<String> before = names(exposition.scrape());
             for (int i = 0; i < WORKERS; i++) {
                 FakeMiner miner = new FakeMiner(frontEnd, "worker." + i, "x");

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class DeliveryTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** A worker's name that would be an order in Discord, in HTML and in the head of an e-mail. */
+    /** A worker name that would be interpreted as markup in Discord and HTML, and as a header in an e-mail. */
     private static final String WORKER = "@everyone **x** [a](http://b.example)\r\nBcc: c@d.example <b>";
 
     private static final Digest FOUND = Digest.of(new Notification(
@@ -188,7 +188,7 @@ class DeliveryTest {
                     .join();
             Delivery delivery = new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url()), greetingMs);
 
-            // a busy machine may miss the greeting
+            // A busy host may miss the greeting timeout.
             await().atMost(Duration.ofMinutes(1))
                     .pollInSameThread()
                     .ignoreExceptions()
@@ -297,7 +297,7 @@ class DeliveryTest {
         }
     }
 
-    /** As simple servers do. They must not hear the same notifications again. */
+    /** Simple servers end a response by closing the connection. They must not receive the same notifications again. */
     @Test
     void aYesMayEndWithItsConnection() throws Exception {
         byte[] answer = "HTTP/1.0 200 OK\r\n\r\n{\"ok\":true}".getBytes(StandardCharsets.US_ASCII);
@@ -331,7 +331,7 @@ class DeliveryTest {
         assertThat(receiver.posts().get(0).body()).endsWith("\ud83d\ude00\u2026");
     }
 
-    /** Exceptions of the HTTP client show URLs and headers, and go into the log. */
+    /** The HTTP client's exceptions contain URLs and headers, and end up in the log. */
     @Test
     void noSecretIsShown() {
         assertThat(NotifyTarget.webhook("https://me:secret@a.example/secret", "")

@@ -98,7 +98,7 @@ class OutboxTest {
         assertThat(open(20).sequence()).isEqualTo(10);
     }
 
-    /** As commit 8b8e9d66 writes it. */
+    /** The file format as written by commit 8b8e9d66. */
     @Test
     void whatAnOlderVersionHasKeptIsStillToBeSent() throws IOException {
         Files.writeString(directory.resolve("notify.json"), """

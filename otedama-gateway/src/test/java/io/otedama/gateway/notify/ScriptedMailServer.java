@@ -15,9 +15,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 
-/** A mail server with the habits of real ones that GreenMail lacks. It never answers QUIT. */
+/** A mail server that imitates behaviour of real servers that GreenMail lacks. It never responds to QUIT. */
 final class ScriptedMailServer implements AutoCloseable {
-    /** Signed by itself. */
+    /** A self-signed certificate. */
     final TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(1));
 
     final List<String> heard = new CopyOnWriteArrayList<>();

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of notifications that a receiver does not take. Real servers; only the time is the test's. */
+/**
+ * Tests what happens to notifications that a receiver does not accept. The servers are real; only the clock is virtual.
+ */
 class TargetQueueTest {
     private static final Answer YES = new Answer(200, Map.of(), "");
 
@@ -43,7 +45,7 @@ class TargetQueueTest {
         queue.close();
     }
 
-    /** A block that was found waits, and behind it an alarm. */
+    /** Opens a queue that holds a block-found notification followed by an alarm. */
     private void open(Form form, String to, String server) {
         target = new NotifyTarget(
                 form, to, form == Form.TELEGRAM ? "1:a" : "", server, "pool@pool.example", List.of(), Duration.ZERO);

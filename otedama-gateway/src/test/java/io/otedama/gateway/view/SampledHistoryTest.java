@@ -25,7 +25,10 @@ class SampledHistoryTest {
         return history.series("a", List.of("a.rig"), range, now);
     }
 
-    /** Ten days at a steady rate, during every second sample of which the worker is away. */
+    /**
+     * Records ten days at a steady rate, with the worker offline in every second sample. Returns the time of the last
+     * sample.
+     */
     private long fill(SampledHistory history) {
         long now = START;
         for (; now < START + 10 * DAY; now += STEP) {

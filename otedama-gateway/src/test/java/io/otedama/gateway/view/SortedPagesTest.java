@@ -80,7 +80,7 @@ class SortedPagesTest {
         List<WorkerSnapshot> all = new ArrayList<>(sorted(WorkerOrder.NAME, 100));
         Page<WorkerView> first = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW);
         WorkerSnapshot next = all.get(10);
-        all.remove(9); // the last one shown has left
+        all.remove(9); // Removes the last worker of the first page.
         all.remove(0);
         all.add(worker(0));
         all.add(worker(9_999));

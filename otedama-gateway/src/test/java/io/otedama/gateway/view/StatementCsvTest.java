@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What miners and operators typed stays text in a spreadsheet, and amounts stay numbers. */
+/** In a spreadsheet, text entered by miners and operators stays text, and amounts stay numbers. */
 class StatementCsvTest {
     private static List<CsvRecord> rows(String text) {
         EntryEvent event = new EntryEvent(5, 1, EntryKind.CORRECTION, "", 0, text);

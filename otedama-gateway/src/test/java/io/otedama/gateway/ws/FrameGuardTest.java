@@ -11,12 +11,12 @@ import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What reaches Vert.x. */
+/** Tests which WebSocket frames reach Vert.x. */
 class FrameGuardTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final EmbeddedChannel channel = new EmbeddedChannel(new FrameGuard(clock));
 
-    /** How many of them got through. */
+    /** Sends PINGs and returns how many passed the guard. */
     private int ping(int times) {
         int before = channel.inboundMessages().size();
         for (int i = 0; i < times && channel.isOpen(); i++) {

@@ -8,7 +8,7 @@ import io.otedama.gateway.view.EventRing;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients that read slowly, without sockets. */
+/** Tests slow WebSocket readers, without real sockets. */
 class LiveClientTest {
     private static final String MINER = "miner:alice";
 
@@ -60,7 +60,7 @@ class LiveClientTest {
         reads(2);
         assertThat(socket.sent.get(0)).isEqualTo("{\"type\":\"lagged\",\"topic\":\"blocks\",\"lost\":1}");
         assertThat(socket.sent.get(1)).contains("\"height\":2,");
-        block(LiveClient.MAX_EVENTS + 2); // must not overtake those that wait
+        block(LiveClient.MAX_EVENTS + 2); // A new event must not overtake the queued ones.
         reads(1_000);
         assertThat(socket.sent).hasSize(LiveClient.MAX_EVENTS + 2);
         assertThat(socket.sent.get(socket.sent.size() - 1)).contains("\"height\":" + (LiveClient.MAX_EVENTS + 2) + ",");

@@ -33,7 +33,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Many clients, without sockets. */
+/** Tests the hub with several clients, without real sockets. */
 class LiveHubTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
     private final RequestPools pools = new RequestPools(1);
@@ -91,7 +91,8 @@ class LiveHubTest {
         String all = "{\"subscribe\":[\"pool\",\"blocks\"]}";
         List<PipeEnd> sockets = List.of(new PipeEnd(), new PipeEnd(), new PipeEnd());
         sockets.forEach(socket -> join(socket, all));
-        for (PipeEnd broken : sockets) { // each has its turn: the order of the hub is not known
+        // Breaks each client in turn, because the hub's iteration order is unspecified.
+        for (PipeEnd broken : sockets) {
             broken.broken = true;
             sockets.forEach(socket -> socket.sent.clear());
             block(1);

@@ -3,7 +3,7 @@ package io.otedama.gateway.ws;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Takes so many messages, then is full; on demand it is as broken as a socket can be. */
+/** A fake socket that accepts a set number of messages and is then full. When marked broken, every call throws. */
 final class PipeEnd implements LiveSocket {
     final List<String> sent = new CopyOnWriteArrayList<>();
     volatile int room = 1_000_000;

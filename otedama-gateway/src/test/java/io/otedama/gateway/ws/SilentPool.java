@@ -10,9 +10,9 @@ import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import java.util.Optional;
 
-/** A pool of which nothing is known, or whose every answer is a failure. */
+/** A stub pool that has no data and throws from its health and snapshot methods. */
 final class SilentPool implements PoolSource {
-    /** With it the pool has not started yet, to those who look; other failures are failures. */
+    /** The exception to throw. Callers treat the default as "not started yet" and any other as a failure. */
     volatile RuntimeException trouble = new IllegalStateException("not started");
 
     volatile int looks;
