@@ -61,7 +61,7 @@ class MoneroMiningIT {
         randomX = MoneroPrograms.randomX();
         daemon = new Monerod(
                 directory, NETWORK_DIFFICULTY, Map.of("SEEDHASH_EPOCH_BLOCKS", "4", "SEEDHASH_EPOCH_LAG", "2"));
-        daemon.generate(1, POOL); // the first block has difficulty 1
+        daemon.generate(1, POOL); // The first block has difficulty 1.
         StratumServer server = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .exemptNetworks(List.of())

@@ -63,7 +63,7 @@ class MoneroSeedChangeIT {
                         .fixedDifficulty(Difficulty.of(1))
                         .frontEnd(server)
                         .build()) {
-            daemon.generate(1, POOL); // the first block has difficulty 1
+            daemon.generate(1, POOL); // The first block has difficulty 1.
             pool.start();
             List<Future<Long>> miners = new ArrayList<>();
             for (int i = 0; i < MINERS; i++) {
@@ -75,9 +75,9 @@ class MoneroSeedChangeIT {
                 while (daemon.height() < LAST_HEIGHT) {
                     int height = daemon.height() + 1;
                     await().atMost(Duration.ofMinutes(2)).until(() -> {
-                        pool.snapshot(); // throws if the ledger stalls
+                        pool.snapshot(); // This throws if the ledger stalls.
                         return accepted.getOrDefault(height, Set.of()).size() == MINERS
-                                || miners.stream().anyMatch(Future::isDone); // its failure is reported below
+                                || miners.stream().anyMatch(Future::isDone); // A miner's failure is reported below.
                     });
                     daemon.generate(1, POOL);
                 }

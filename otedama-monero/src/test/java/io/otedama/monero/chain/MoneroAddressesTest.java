@@ -50,7 +50,7 @@ class MoneroAddressesTest {
                 .hasMessageContainingAll("mainnet", "monero-stagenet");
     }
 
-    /** The wallet would reject every payment that includes it. */
+    /** The wallet would reject every payment that includes such an address. */
     @Test
     void aKeyThatIsNotOnTheCurveIsRejected() {
         byte[] payee = MAINNET.decode(ALICE);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which logins reach the engine, and what the others are told. */
+/** Tests which logins reach the engine and which errors the others get. */
 class XmrigDialogTest {
     private static final String SHORT_ID = "0123456789abcDEF";
     private static final String LONG_ID = SHORT_ID + SHORT_ID + SHORT_ID + SHORT_ID;

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Runs in a JVM of its own, because JNA is initialised only once. */
+/** Runs in a separate JVM, because JNA is initialised only once. */
 class LibRandomXTest {
-    /** The second attempt fails with another error than the first. */
+    /** Tries twice, because the second attempt fails with a different error than the first. */
     public static void main(String[] args) {
         for (int attempt = 0; attempt < 2; attempt++) {
             try {

@@ -111,7 +111,7 @@ public final class MoneroWalletRpc implements AutoCloseable {
             paymentId = parts.path("payment_id").asText();
             plain = parts.path("standard_address").asText();
         }
-        await().ignoreExceptionsInstanceOf(NodeException.class) // the first call after a restart of the daemon fails
+        await().ignoreExceptionsInstanceOf(NodeException.class) // The first call after a daemon restart fails.
                 .until(() -> call("refresh", Map.of()).has("blocks_fetched"));
         long sum = 0;
         for (JsonNode transfer : call("get_transfers", Map.of("in", true)).path("in")) {

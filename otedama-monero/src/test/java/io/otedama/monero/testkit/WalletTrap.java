@@ -65,7 +65,7 @@ public final class WalletTrap implements AutoCloseable {
         return step == null;
     }
 
-    /** While cut, no call reaches the wallet and no response reaches the pool. */
+    /** Sets whether the link is cut. While it is, no call reaches the wallet and no response reaches the pool. */
     public void cut(boolean isCut) {
         cut = isCut;
     }
@@ -82,7 +82,7 @@ public final class WalletTrap implements AutoCloseable {
                 exchange.getResponseBody().write(response);
             }
         } catch (NodeException walletIsDown) {
-            // the pool sees a closed connection
+            // The pool sees a closed connection.
         }
     }
 

@@ -39,8 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Crashes, restored backups and reorganisations with a real daemon and wallet. Every test ends by comparing what the
- * miners' wallet has received with what was owed. A dead pool is one whose journal is copied at that moment.
+ * Tests crashes, restored backups and reorganisations with a real daemon and wallet. Every test ends by comparing what
+ * the miners' wallet has received with what was owed. A pool crash is simulated by copying the journal at that moment.
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class MoneroPaymentFaultsIT {
@@ -162,7 +162,7 @@ class MoneroPaymentFaultsIT {
         wallet.start();
     }
 
-    /** Returns the journal that the dead pool leaves. */
+    /** Simulates a pool crash at the given step and returns the journal that it leaves behind. */
     private InMemoryJournal killPoolAt(Step step) {
         AtomicReference<InMemoryJournal> left = new AtomicReference<>();
         PayingPool dying = pool;
@@ -203,7 +203,7 @@ class MoneroPaymentFaultsIT {
             daemon.start();
             await().atMost(Duration.ofMinutes(2)).until(() -> pool.round().state() == State.IDLE);
             daemon.generate(1, STRANGER);
-            if (step == Step.RELAYED) { // killed this early, the daemon may keep the transaction without mining it
+            if (step == Step.RELAYED) { // A daemon killed this early may keep the transaction without mining it.
                 daemon.call("flush_txpool", Map.of());
                 sendAll();
                 daemon.generate(1, STRANGER);
@@ -326,7 +326,8 @@ class MoneroPaymentFaultsIT {
         assertThatThrownBy(() -> pool.payouts().raise(openPayment().id()).join())
                 .hasMessageContaining("cannot replace");
         daemon.generate(1, STRANGER);
-        wallet.call("refresh", Map.of()); // or it would keep the inputs for a pending transaction, for ten minutes
+        // Otherwise the wallet would reserve the inputs for a pending transaction for ten minutes.
+        wallet.call("refresh", Map.of());
 
         reorganise(85);
         sendAll();

@@ -26,7 +26,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the first share to the miners' own wallet, with real programs. At difficulty 1 every share is a block. */
+/**
+ * End-to-end test from the first share to the miners' own wallet, with real programs. At difficulty 1 every share is a
+ * block.
+ */
 class MoneroPaymentsIT {
     private static final String STRANGER = MoneroSamples.ALICE;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -43,7 +46,7 @@ class MoneroPaymentsIT {
                 MoneroWalletRpc miners = new MoneroWalletRpc(directory.resolve("miners"), daemon)) {
             List<String> addresses = List.of(miners.address(), miners.newIntegratedAddress(), miners.newSubaddress());
             assertOwnsOnlyItsAddress(wallet, daemon);
-            daemon.generate(30, STRANGER); // decoys
+            daemon.generate(30, STRANGER); // These blocks provide decoys.
             try (PayingPool pool = new PayingPool(
                     daemon, wallet.url(), wallet.address(), "pplns:fee=0", FeePayer.OUTPUTS, new InMemoryJournal())) {
                 mineBlock(pool, daemon, randomX, addresses.get(0));

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Payouts that depend on the number of the wallet's outputs, so that each test has its own daemon and wallets. */
+/**
+ * Tests payouts that depend on the number of the wallet's outputs. Each test therefore has its own daemon and wallets.
+ */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class MoneroPayoutProgressIT {
     private static final String STRANGER = MoneroSamples.ALICE;
@@ -112,7 +114,7 @@ class MoneroPayoutProgressIT {
     void followingTheStatusRepairsAPaymentThatAReorganisationHasInvalidated() throws IOException {
         startPool(1, 100);
         long reward = adapter.spendable();
-        daemon.generate(1, wallet.address()); // stays immature
+        daemon.generate(1, wallet.address()); // This reward stays immature.
         String first = owe(XMR);
         pool.round();
         long change = reward - XMR - open().get(0).newest().fee();
@@ -137,7 +139,7 @@ class MoneroPayoutProgressIT {
         String third = owe(XMR);
         pool.round();
         daemon.generate(11, STRANGER);
-        wallet.call("refresh", Map.of()); // so that the round finds the moved output, and locks it again
+        wallet.call("refresh", Map.of()); // Lets the round find the moved output and lock it again.
 
         assertThat(pool.round().reason())
                 .contains("flush_txpool " + payments.get(1).newest().txid());
@@ -147,7 +149,7 @@ class MoneroPayoutProgressIT {
         flush(payments.get(1));
         String afterFlush = pool.round().reason();
         System.out.println("Status after the flush: " + afterFlush);
-        if (afterFlush.contains("--shared-ringdb-dir")) { // only before version 0.18.4.3
+        if (afterFlush.contains("--shared-ringdb-dir")) { // Happens only before version 0.18.4.3.
             assertThatThrownBy(() -> pool.payouts().cancel(payments.get(1).id()).join())
                     .hasMessageContaining("payout raise");
             wallet.restartWithoutRings();

@@ -34,13 +34,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The adapter against scripted responses, which one server gives for both the wallet and the daemon. */
+/** Tests the wallet adapter against scripted responses. One HTTP server acts as both the wallet and the daemon. */
 class MoneroWalletTest {
     private static final AddressFormat ADDRESSES =
             MoneroFamily.REGTEST.addressFormat().orElseThrow();
     private static final Hash256 TXID = Hash256.ofDisplay("ab".repeat(32));
 
-    /** Response bodies by method or endpoint, with single quotes for double ones, and one byte for each character. */
+    /**
+     * Response bodies by method or endpoint. Single quotes stand for double quotes, and each character is sent as one
+     * byte.
+     */
     private final Map<String, String> responses = new ConcurrentHashMap<>();
 
     private HttpServer server;
@@ -110,7 +113,10 @@ class MoneroWalletTest {
                 1_000);
     }
 
-    /** Beside an address, so that a partial list of payees is not taken for the whole. */
+    /**
+     * The invalid destination follows a valid address, to check that a partial list of payees is not treated as
+     * complete.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"monero:%s?tx_amount=1", "donate.example.org", ""})
     void aDestinationThatIsNotAnAddressMakesThePayeesUnknown(String destination) {
@@ -128,7 +134,7 @@ class MoneroWalletTest {
         assertThat(wallet.sentSince(0)).extracting(WalletSend::payeesUnknown).containsExactly(true);
     }
 
-    /** The wallet returns the bytes of a note as they were typed, and has an escape sequence that JSON lacks. */
+    /** The wallet returns the bytes of a note verbatim, and uses an escape sequence that is not valid in JSON. */
     @ParameterizedTest
     @ValueSource(strings = {"caf\u00e9 au lait", "a\\vb"})
     void aNoteThatIsNotValidJsonHidesNothing(String note) {

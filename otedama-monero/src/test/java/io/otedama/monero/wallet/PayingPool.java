@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** A running Monero pool whose payment rounds happen only when the test asks for them. */
+/** A running Monero pool whose payment rounds run only when the test triggers them. */
 final class PayingPool implements AutoCloseable {
     static final long XMR = 1_000_000_000_000L;
 
@@ -36,7 +36,7 @@ final class PayingPool implements AutoCloseable {
         this.journal = journal;
         MoneroFamily family = new MoneroFamily();
         PaymentPolicy defaults = PaymentPolicy.defaults(MoneroFamily.REGTEST);
-        // Regtest's fees are sixty times the main network's
+        // Regtest fees are sixty times those of mainnet.
         PaymentPolicy policy = defaults.withFee(defaults.feeRate(), payer, XMR)
                 .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofHours(1));
         pool = Pool.builder()
@@ -68,7 +68,7 @@ final class PayingPool implements AutoCloseable {
         return payouts().runNow().join();
     }
 
-    /** The journal as a crash or a backup at this moment would leave it. */
+    /** Returns a copy of the journal, as a crash or a backup at this moment would leave it. */
     InMemoryJournal copyOfJournal() {
         InMemoryJournal copy = new InMemoryJournal();
         try (JournalCursor cursor = journal.readFrom(1)) {
@@ -79,7 +79,7 @@ final class PayingPool implements AutoCloseable {
         return copy;
     }
 
-    /** Asks a ledger that is replayed from the journal, as the offline commands do. */
+    /** Runs a query on a ledger that is replayed from the journal, as the offline commands do. */
     <T> T replayed(Function<Accounting, T> question) {
         InMemoryJournal copy = copyOfJournal();
         try (Accounting ledger = new Accounting(copy);
@@ -99,7 +99,7 @@ final class PayingPool implements AutoCloseable {
         });
     }
 
-    /** The sum of all miners' balances. */
+    /** Returns the sum of all miners' balances in the bucket. */
     long total(Bucket bucket) {
         return pool.coins().get(0).balances().getOrDefault(bucket, 0L);
     }
