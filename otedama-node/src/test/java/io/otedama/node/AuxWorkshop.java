@@ -9,9 +9,12 @@ import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.spi.MergedWork;
 
-/** Solves blocks of a merged chain with headers of a parent chain that nobody knows, byte by byte. */
+/**
+ * Solves blocks of a merge-mined chain by assembling the AuxPoW byte by byte, with the header of a made-up parent
+ * chain.
+ */
 final class AuxWorkshop {
-    /** Of the regtest networks. */
+    /** An address that is valid on the regtest networks. */
     static final String ADDRESS = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
     private static final int PARENT_VERSION = 0x20000000;
@@ -20,7 +23,7 @@ final class AuxWorkshop {
 
     static byte[] solve(MergedWork work, ProofOfWork algorithm) {
         String zeros = "00".repeat(Hash256.BYTES);
-        String coinbase = "0100000001" + zeros + "ffffffff2f02c800" // 47 bytes of script
+        String coinbase = "0100000001" + zeros + "ffffffff2f02c800" // The script is 47 bytes long.
                 + "fabe6d6d" + work.hash() + "0100000000000000" + "ffffffff" + "00" + "00000000";
         Hash256 root = Sha256d.of(Hex.decode(coinbase));
         PowHasher hasher = algorithm.newHasher();

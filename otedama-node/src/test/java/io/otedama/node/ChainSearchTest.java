@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which chain a node is found to be on, where block 0 does not tell. */
+/** Tests how a node's chain is identified when the genesis block is ambiguous. */
 class ChainSearchTest {
     private static final Network DOGECOIN = Network.named("dogecoin").orElseThrow();
     private static final String OF_BITCOIN = hash(Network.BITCOIN);
@@ -28,7 +28,7 @@ class ChainSearchTest {
         return Objects.requireNonNull(network.rules().landmark()).hash().toString();
     }
 
-    /** A node of a real chain's height as far as the calls for its blocks go. */
+    /** Returns a {@code getblockhash} handler that simulates a node at the height of a real chain. */
     private static Fault blocks(Network genesis, String hashAtLandmark) {
         return request -> {
             int height = request.path("params").path(0).asInt();
@@ -68,7 +68,9 @@ class ChainSearchTest {
         }
     }
 
-    /** Without the call the first chain that fits would be taken: Namecoin's regtest became Bitcoin's. */
+    /**
+     * Without that RPC the first matching chain would be chosen, so Namecoin's regtest would be mistaken for Bitcoin's.
+     */
     @Test
     void whatIsOpenIsSaidAndNotGuessed() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
@@ -88,7 +90,7 @@ class ChainSearchTest {
         }
     }
 
-    /** Another node has told which chain it is, so this one need not. */
+    /** Another node has identified the chain, so this one does not have to. */
     @Test
     void oneNodeThatTellsIsEnough() {
         try (FakeNode silent = new FakeNode(Network.BITCOIN_REGTEST);
@@ -103,7 +105,7 @@ class ChainSearchTest {
         }
     }
 
-    /** Bitcoin SV has lost both of its twins' blocks, and takes no address of theirs that is its own. */
+    /** Bitcoin SV has neither sibling chain's landmark block and accepts none of their chain-specific addresses. */
     @Test
     void whatIsLeftOfSeveralIsNotTakenUnseen() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN)) {
@@ -124,13 +126,13 @@ class ChainSearchTest {
         }
     }
 
-    /** Journals name the chain by it. */
+    /** Journals identify the chain by this id. */
     @Test
     void bitcoinIsStillKnownByItsBlock0() {
         assertThat(Network.BITCOIN.id()).isEqualTo(Network.BITCOIN.genesis());
     }
 
-    /** They have the genesis and the addresses of Bitcoin and Dogecoin. */
+    /** These chains share their genesis block and address formats with Bitcoin or Dogecoin. */
     @ParameterizedTest
     @ValueSource(strings = {"fractal", "fractal-testnet", "dingocoin"})
     void aTwinIsKnownByItsFirstBlock(String name) {
@@ -154,7 +156,7 @@ class ChainSearchTest {
         }
     }
 
-    /** Signet's blocks need a signature, and eCash's must pay others: no description changes that. */
+    /** Signet blocks need a signature and eCash blocks must pay third parties. No chain definition can change that. */
     @Test
     void nobodyDescribesAChainInVain() {
         try (FakeNode fake = new FakeNode(Network.BITCOIN)) {
@@ -202,7 +204,7 @@ class ChainSearchTest {
         }
     }
 
-    /** Many coins took over the regtest of Bitcoin Core, and an application knows its own. */
+    /** Many coins copied Bitcoin Core's regtest, and the application knows which one it uses. */
     @Test
     void theBuildersChainNeedsNoSecondFact() {
         Network own =
@@ -215,7 +217,7 @@ class ChainSearchTest {
         }
     }
 
-    /** It was described by an application before the pool knew the chain. */
+    /** An application may have defined the chain before the pool had it built in. */
     @Test
     void aKnownChainMayHaveAnotherNameInTheBuilder() {
         Landmark landmark = Objects.requireNonNull(DOGECOIN.rules().landmark());
@@ -228,7 +230,7 @@ class ChainSearchTest {
         }
     }
 
-    /** DigiByte's templates are for one of its algorithms, which the call names. */
+    /** A DigiByte template is for one of its algorithms, which the request must name. */
     @ParameterizedTest
     @ValueSource(strings = {"sha256d", "scrypt"})
     void aChainOfSeveralAlgorithmsIsAskedForOne(String algorithm) {

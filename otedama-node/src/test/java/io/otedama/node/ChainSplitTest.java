@@ -16,7 +16,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes of one block 0 that no longer agree: work stays on the chain with the most work, and health names who is elsewhere. */
+/**
+ * Tests a chain split between nodes with the same genesis block: mining stays on the chain with the most work, and
+ * health reports the nodes on another branch.
+ */
 class ChainSplitTest {
     private static final int COMMON = 10;
 
@@ -58,7 +61,7 @@ class ChainSplitTest {
         });
     }
 
-    /** Both have the same blocks; the second calls the last three invalid and has built one of its own. */
+    /** Gives both nodes the same blocks, then makes the second invalidate the last three and mine one of its own. */
     private void splitThreeBelowTheTip() {
         first.chain().mine(COMMON);
         second.chain().follow(first.chain());
@@ -120,7 +123,7 @@ class ChainSplitTest {
     @Test
     void workBeginsWithTheNodeThatHasTheMostAndTheSplitIsNamed() {
         first.chain().mine(COMMON);
-        second.chain().mine(COMMON + 5); // other blocks from height 1 on
+        second.chain().mine(COMMON + 5); // The chains differ from height 1.
         start(first, second);
 
         assertThat(recorder.last().source()).isEqualTo(second.name());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The adapter for daemons of merged chains, over HTTP, against a chain with their rules. */
+/** Tests the adapter for nodes of merge-mined chains over HTTP, against a regtest chain that enforces their rules. */
 class CoreMergedNodeTest {
     private final RegtestChain chain = merged();
     private RegtestServer first;
@@ -142,7 +142,7 @@ class CoreMergedNodeTest {
                 .isEqualTo(Outcome.ACCEPTED);
     }
 
-    /** The second one would not know the block. */
+    /** The second daemon would not know the block. */
     @Test
     void aBlockGoesToTheDaemonThatMadeItAlsoWhenAnotherGivesTheWork() {
         MergedWork work = node.work(AuxWorkshop.ADDRESS);
@@ -154,7 +154,7 @@ class CoreMergedNodeTest {
         assertThat(chain.tip().hash()).isEqualTo(work.hash());
     }
 
-    /** After a chain split, while the daemon with the most work starts anew. */
+    /** Covers a chain split during which the daemon with the most work restarts. */
     @Test
     void aDaemonThatStandsInOnAnotherBranchDoesNotSayWhatIsInTheChain() {
         try (RegtestChain better = merged();
@@ -177,7 +177,7 @@ class CoreMergedNodeTest {
         }
     }
 
-    /** Without the work behind the tip, any branch would do as well. */
+    /** Without the tip's chain work, every branch would look equally good. */
     @Test
     void aHeaderThatIsNotGivenLetsNoBranchWithLessWorkCount() {
         try (RegtestChain better = merged();
@@ -195,7 +195,7 @@ class CoreMergedNodeTest {
             }
             Hash256 lost = chain.mineBlock(new byte[] {0x51}).hash();
 
-            usual.delayCalls("getblockheader", 1, Duration.ZERO); // that of the old tip is still given
+            usual.delayCalls("getblockheader", 1, Duration.ZERO); // The header of the old tip is still served.
             usual.failCalls("getblockheader", 9, -28, "Loading block index");
             assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(5);
             usual.failCalls("createauxblock", 9, -28, "Loading block index");
@@ -206,7 +206,7 @@ class CoreMergedNodeTest {
         }
     }
 
-    /** Its folder was emptied, or a kill has cost it blocks. */
+    /** The daemon's data directory was wiped, or it lost blocks when it was killed. */
     @Test
     void aDaemonThatComesBackFarBehindGivesNoWorkUntilItHasCaughtUp() {
         int port = first.port();
@@ -254,7 +254,10 @@ class CoreMergedNodeTest {
         }
     }
 
-    /** After a restart nobody remembers which one that was, and the first may be away for long. */
+    /**
+     * After a restart the pool no longer knows which daemon created the block, and the first one may be down for a long
+     * time.
+     */
     @Test
     void aBlockOfAnEarlierStartReachesItsDaemonWhileAnotherIsAway() {
         first.failCalls("createauxblock", 1, -10, "downloading blocks...");
@@ -297,7 +300,7 @@ class CoreMergedNodeTest {
         assertThatThrownBy(() -> node.work(AuxWorkshop.ADDRESS)).isInstanceOf(NodeException.class);
     }
 
-    /** Once it is in the chain the books could not take such a block. */
+    /** The ledger could not record such a block once it was in the chain. */
     @Test
     void aRewardThatNoCoinHasIsRefused() {
         try (FakeNode odd = new FakeNode(Network.LITECOIN_REGTEST);

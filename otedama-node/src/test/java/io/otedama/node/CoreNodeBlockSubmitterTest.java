@@ -94,7 +94,7 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             node.start();
-            fake.fault("getblockhash", fake.hang()); // from now on the watch waits for block 0 each time
+            fake.fault("getblockhash", fake.hang()); // From now on every genesis check of the node monitor blocks.
             int asked = fake.calls("getblockhash");
             await().atMost(TestNodes.SOON).until(() -> fake.calls("getblockhash") > asked);
 

@@ -82,7 +82,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             Hash256 tip = fake.chain().tip();
-            fake.chain().invalidate(1); // header known, confirmations -1, node one block lower
+            fake.chain().invalidate(1); // The header is known with -1 confirmations, and the node is one block lower.
 
             assertThatThrownBy(() -> node.chain().find(tip))
                     .isInstanceOf(NodeException.class)
@@ -98,7 +98,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
             Hash256 ours = good.chain().tip();
             behind.chain().follow(good.chain());
             behind.chain().invalidate(1);
-            behind.chain().mine(1); // another block of that height
+            behind.chain().mine(1); // A different block at the same height.
             good.chain().mine(2);
             TestNodes.Recorder recorder = new TestNodes.Recorder();
             node.templates().subscribe(recorder);

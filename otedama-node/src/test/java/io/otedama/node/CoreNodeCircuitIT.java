@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The circuit breaker of a daemon as the pool sees it; its pauses are so long that only the test's clock ends them. */
+/**
+ * Tests a daemon's circuit breaker as the pool sees it. The open intervals are so long that only advancing the test
+ * clock ends them.
+ */
 class CoreNodeCircuitIT {
     private static final Duration PAUSE = Duration.ofHours(1);
 
@@ -109,7 +112,8 @@ class CoreNodeCircuitIT {
         assertThat(node.submitters().get(0).submit(block, Hash256.ZERO).outcome())
                 .isEqualTo(Outcome.ACCEPTED);
         assertThat(fake.calls("submitblock")).as("each went out").isEqualTo(before + 2);
-        awaitCircuit("closed"); // the verdict showed that it lives: no need to wait for the pause
+        // The response proves that the node is up, so the circuit closes before the open interval ends.
+        awaitCircuit("closed");
     }
 
     @Test

@@ -34,7 +34,7 @@ class CoreNodeCloseTest {
             await().atMost(QUICKLY)
                     .untilAsserted(() -> assertThat(TestNodes.ourThreads()).isEmpty());
             assertThat(node.health().status()).isEqualTo(Status.DOWN);
-            node.close(); // harmless
+            node.close(); // Closing twice is harmless.
         }
     }
 
@@ -52,7 +52,7 @@ class CoreNodeCloseTest {
                 hanging.incrementAndGet();
                 return hang.answer(request);
             });
-            await().atMost(SOON).until(() -> hanging.get() >= 2); // feed and watch
+            await().atMost(SOON).until(() -> hanging.get() >= 2); // The template feed and the node monitor.
 
             long before = System.nanoTime();
             node.close();

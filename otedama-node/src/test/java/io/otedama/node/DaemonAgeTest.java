@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a chain's file knows of daemons, on days that are long past: the calendar changes nothing here. */
+/**
+ * Tests the daemon version deadlines in chain definition files. All dates are in the past, so the results do not depend
+ * on today's date.
+ */
 @SuppressWarnings("removal")
 class DaemonAgeTest {
     private static final Duration WAIT = Duration.ofMinutes(1);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a pool makes of daemons that say more than it understands, or are older than their chain's newest rules. */
+/** Tests how the pool handles daemons that return unknown template fields or predate their chain's newest rules. */
 class DaemonJudgementTest {
     private static CoreNode started(FakeNode fake, Recorder recorder) {
         CoreNode node = TestNodes.builder(fake).build();
@@ -22,7 +22,7 @@ class DaemonJudgementTest {
         return node;
     }
 
-    /** A newer daemon names one more harmless field: nobody stops because of it. */
+    /** A harmless field added by a newer daemon must not stop mining. */
     @Test
     void aFieldThatNobodyKnowsKeepsNoMinerFromWorkThatTheDaemonTakes() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {
@@ -41,7 +41,7 @@ class DaemonJudgementTest {
         }
     }
 
-    /** As a template that wants others to be paid, under a name of its own. */
+    /** Simulates a template that requires payments to third parties in an unknown field. */
     @Test
     void workWhoseBlocksTheDaemonRefusesReachesNoMiner() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {
@@ -60,7 +60,7 @@ class DaemonJudgementTest {
         }
     }
 
-    /** Some judge no proposals, and a slow one does not answer in time. */
+    /** Some daemons do not support proposals, and a slow one may time out. */
     @Test
     void whoDoesNotJudgeHasNotRefused() {
         try (FakeNode fake = new FakeNode(Network.LITECOIN_REGTEST)) {

@@ -25,7 +25,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A scripted daemon demands outputs as real ones do, and reads them in the block that the pool proposes. */
+/**
+ * A fake daemon requires coinbase outputs as real ones do, and the tests check them in the block that the pool
+ * proposes.
+ */
 @SuppressWarnings("removal")
 class DemandedOutputsTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -36,7 +39,7 @@ class DemandedOutputsTest {
 
     private static final Network DASH = Network.named("dash").orElseThrow();
 
-    /** What a coinbase pays, by script; and what stands behind its lock time. */
+    /** A coinbase's outputs by script, and the payload that follows its lock time. */
     private record Coinbase(int version, Map<String, Long> outputs, String payload) {
         static Coinbase ofBlock(byte[] block) {
             ByteBuffer in =
@@ -80,7 +83,7 @@ class DemandedOutputsTest {
         return json;
     }
 
-    /** Proposes a block of the template, as {@code check} does. */
+    /** Proposes a block built from the template, as {@code check} does, and returns its coinbase. */
     private static Coinbase proposed(Network network, ObjectNode json) {
         AtomicReference<String> shown = new AtomicReference<>("");
         try (FakeNode fake = new FakeNode(network);
@@ -137,7 +140,7 @@ class DemandedOutputsTest {
         assertThat(proposed(ECASH, json).outputs().values()).containsExactly(VALUE);
     }
 
-    /** Values of a template in Dash's documentation of getblocktemplate. */
+    /** The values come from the example in Dash's getblocktemplate documentation. */
     @Test
     void dashPaysAMasternodeAndASuperblockAndHasAPayload() {
         String payload =
@@ -184,7 +187,7 @@ class DemandedOutputsTest {
         assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("invalid payee");
     }
 
-    /** Nodes leave a block aside that comes earlier than its work allows. */
+    /** Nodes park a block that arrives earlier than its proof of work allows. */
     @Test
     void aBlockWaitsUntilItsWorkIsEnoughForTheMoment() {
         byte[] block = new byte[BlockHeader.BYTES + 1];

@@ -12,19 +12,21 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Work on a new block while the node still builds its first template for it. */
+/** Tests coinbase-only work on a new tip while the node is still building its first template for it. */
 class EmptyBlockTest {
     private static final Network REGTEST = TestNodes.withEmptyBlocks(Network.BITCOIN_REGTEST);
     private static final long MEDIAN = 1_700_000_000;
 
-    /** As Bitcoin Core writes it for a block of nothing but a coinbase. */
+    /** The witness commitment that Bitcoin Core writes for a coinbase-only block. */
     private static final String COMMITMENT =
             "6a24aa21a9ede2f61c3f71d1defd3fa999dfa36953755c690689799962b48bebd836974e8cf9";
 
     private final Recorder recorder = new Recorder();
     private final CountDownLatch built = new CountDownLatch(1);
 
-    /** Builds templates as before until it is told, then none before {@link #built}. */
+    /**
+     * Returns a fake node at this height. It builds templates normally until the test makes it wait for {@link #built}.
+     */
     private static FakeNode node(Network network, int height) {
         FakeNode fake = new FakeNode(network);
         fake.chain().mine(height - fake.chain().height());
@@ -55,7 +57,7 @@ class EmptyBlockTest {
             assertThat(empty.previousBlock()).isEqualTo(fake.chain().tip());
             assertThat(empty.transactions()).isEmpty();
             assertThat(empty.minTime()).isEqualTo(MEDIAN + 1);
-            assertThat(empty.coinbaseValue()).isEqualTo(2_500_000_000L); // after one halving, no fees
+            assertThat(empty.coinbaseValue()).isEqualTo(2_500_000_000L); // The subsidy after one halving, without fees.
             assertThat(Hex.encode(empty.witnessCommitment())).isEqualTo(COMMITMENT);
 
             fake.chain().addFee(77);
@@ -70,7 +72,7 @@ class EmptyBlockTest {
     void whereDifficultyOrRulesMayChangeTheNodeMustTellThem() {
         try (FakeNode fake = node(Network.BITCOIN_REGTEST, 286);
                 CoreNode node = TestNodes.builder(fake).network(REGTEST).build()) {
-            begin(fake, node); // the next block has height 288, a multiple of 144
+            begin(fake, node); // The next block has height 288, a multiple of 144.
             await().atMost(SOON).until(() -> fake.calls("getmininginfo") == 1);
             built.countDown();
             await().atMost(SOON).until(() -> recorder.lastHeight() == 288);

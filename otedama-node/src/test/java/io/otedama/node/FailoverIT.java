@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Rules 10 and 31: nodes fail in every way, the work goes on or comes back by itself, and health says what is wrong. */
+/** Rules 10 and 31: however nodes fail, work continues or resumes automatically, and health reports the problem. */
 class FailoverIT {
     private final Recorder recorder = new Recorder();
     private final ManualClock clock = new ManualClock();
@@ -59,7 +59,10 @@ class FailoverIT {
                                 .equals(fake.chain().tip()));
     }
 
-    /** The watch forgives a node only what it did before it was away. */
+    /**
+     * Waits until the monitor has seen the first node down, because it discards only the failures from before an
+     * outage.
+     */
     private void awaitFirstIsMissed() {
         await().atMost(SOON).until(() -> node.health().parts().get(0).status() == Status.DOWN);
     }
@@ -120,7 +123,8 @@ class FailoverIT {
             awaitWorkFrom(second);
             int asked = first.calls("getblocktemplate");
 
-            clock.advance(Duration.ofSeconds(10)); // nothing keeps it from being asked again but its bad record
+            // Only its earlier failures could keep the node from being queried again.
+            clock.advance(Duration.ofSeconds(10));
             assertThat(node.health().detail()).contains("not from the preferred node " + first.name(), "HTTP 403");
             assertThat(node.health().parts().get(0).detail()).contains("HTTP 403");
 
@@ -175,8 +179,9 @@ class FailoverIT {
     @Test
     void rule10_theNextNodeOnAnotherBranchIsFollowedOnlyWhenItIsHigher() {
         FakeChain branch = new FakeChain(Network.BITCOIN_REGTEST);
-        second.chain().follow(branch); // as high, other blocks, but it knows ours: a reorganisation it vouches for
-        second.chain().forget(1); // lower, and our tip is one it left behind
+        // Same height and different blocks, but it knows ours, so it can confirm the reorg.
+        second.chain().follow(branch);
+        second.chain().forget(1); // Now it is lower, and our tip is on a branch that it abandoned.
         second.chain().forkStatus("valid-headers");
         first.stop();
 
@@ -194,7 +199,7 @@ class FailoverIT {
         Hash256 lost = first.chain().tip();
         await().atMost(SOON)
                 .until(() -> recorder.last().template().previousBlock().equals(lost));
-        second.chain().mine(1); // as high, and it never heard of the other
+        second.chain().mine(1); // Same height, but it has never seen the other tip.
         first.stop();
         awaitHealth(Status.DEGRADED, "offers an outdated template");
         assertThat(recorder.last().template().previousBlock()).isEqualTo(lost);

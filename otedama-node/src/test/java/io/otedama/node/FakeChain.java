@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The chain of a {@link FakeNode}: hashes by height, blocks left behind, a fee that stands for the mempool. */
+/**
+ * The chain of a {@link FakeNode}: block hashes by height, stale blocks, and a fee total that represents the mempool.
+ */
 public final class FakeChain {
     private static final AtomicLong UNIQUE = new AtomicLong();
-    /** In the past, so that the calendar never overtakes it. */
+    /** A time in the past, so that tests do not depend on today's date. */
     static final long TIME = 1_700_000_000L;
 
     private static final long LONG_POLL_MS = 30_000;
@@ -63,7 +65,7 @@ public final class FakeChain {
         notifyAll();
     }
 
-    /** Takes over the other node's best chain; what differs is left behind. */
+    /** Adopts the other node's best chain. Blocks that differ become stale. */
     public synchronized void follow(FakeChain other) {
         List<Hash256> theirs;
         synchronized (other) {
@@ -79,7 +81,7 @@ public final class FakeChain {
         notifyAll();
     }
 
-    /** Drops blocks from the tip; the node still knows them and says they are not in the best chain. */
+    /** Removes blocks from the tip. The node still knows them and reports that they are not in the best chain. */
     public synchronized void invalidate(int blocks) {
         for (int i = 0; i < blocks; i++) {
             leftBehind.put(tip(), height());
@@ -96,14 +98,17 @@ public final class FakeChain {
         notifyAll();
     }
 
-    /** Builds on the newest of those that were dropped again, and on all before it. */
+    /** Restores the stale blocks to the best chain, like {@code reconsiderblock}. */
     public synchronized void reconsider() {
         leftBehind.entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(block -> best.add(block.getKey()));
         leftBehind.clear();
         notifyAll();
     }
 
-    /** What {@code getchaintips} says of left-behind blocks: {@code headers-only} while a node catches up. */
+    /**
+     * Sets the status that {@code getchaintips} reports for stale blocks, such as {@code headers-only} while a node
+     * catches up.
+     */
     public synchronized void forkStatus(String status) {
         forkStatus = status;
     }
@@ -112,43 +117,43 @@ public final class FakeChain {
         initialDownload = value;
     }
 
-    /** Blocks that it has heard of and lacks. */
+    /** Sets the number of headers for which the node has no block yet. */
     public synchronized void headersAhead(int blocks) {
         headersAhead = blocks;
     }
 
-    /** What headers say from now on, seconds since 1970; 0 at first. */
+    /** Sets the time that headers report, in epoch seconds; initially 0. */
     public void tipTime(long seconds) {
         tipTime = seconds;
     }
 
-    /** From now on headers also say this, seconds since 1970, and which block is before them. */
+    /** Makes headers also report this median time, in epoch seconds, and their previous block. */
     public void medianTime(long seconds) {
         medianTime = seconds;
     }
 
-    /** A field that templates have beside the usual ones. */
+    /** Adds an extra field to templates. */
     public synchronized void say(String field, Object value) {
         further.put(field, value);
     }
 
-    /** What is answered to proposed blocks, empty when they are good. */
+    /** Sets the response to block proposals; empty to accept them. */
     public synchronized void judgeProposals(String word) {
         verdict = word;
     }
 
-    /** What {@code getnetworkinfo} says of the daemon. */
+    /** Sets the version that {@code getnetworkinfo} reports. */
     public void version(String name) {
         version = name;
     }
 
-    /** A transaction arrives: the template changes, the tip does not. */
+    /** Simulates a new transaction: the template changes, but the tip does not. */
     public synchronized void addFee(long units) {
         fees += units;
         notifyAll();
     }
 
-    /** What {@code getblockchaininfo} says while blocks are missing and the node warns, twice. */
+    /** Returns a {@code getblockchaininfo} result with headers ahead of the blocks and the warning listed twice. */
     synchronized Map<String, Object> infoWith(int headersAhead, String warning) {
         return Map.of(
                 "bestblockhash", tip().toString(),
@@ -205,7 +210,10 @@ public final class FakeChain {
         return best.get(height).toString();
     }
 
-    /** Ends in three quarters of the time: a busy machine wakes threads late, and whoever asked counts on the whole. */
+    /**
+     * Returns after at most three quarters of the timeout, because a busy host wakes threads late and the caller relies
+     * on the full timeout.
+     */
     private Map<String, Object> awaitNewBlock(long timeoutMs) throws InterruptedException {
         Hash256 known = tip();
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs) * 3 / 4;

@@ -23,8 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A coin daemon made of a real HTTP server on the loopback and a scripted chain. Every fault a real node ever showed can
- * be injected per method, or for all with {@code "*"}.
+ * A fake coin daemon: a real HTTP server on loopback with a scripted chain. Faults seen on real nodes can be injected
+ * per method, or for all methods with {@code "*"}.
  */
 public final class FakeNode implements AutoCloseable {
     public static final String USER = "pool";
@@ -53,7 +53,7 @@ public final class FakeNode implements AutoCloseable {
     private HttpServer server;
     private volatile String password = PASSWORD;
 
-    /** Answers instead of the node. */
+    /** Responds in place of the node. */
     @FunctionalInterface
     public interface Fault {
         Reply answer(JsonNode request) throws InterruptedException;
@@ -62,7 +62,7 @@ public final class FakeNode implements AutoCloseable {
     /** HTTP status and body. */
     public record Reply(int status, String body) {}
 
-    /** An error that becomes a JSON-RPC error. */
+    /** An exception that is sent as a JSON-RPC error. */
     static final class RpcError extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -116,7 +116,7 @@ public final class FakeNode implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    /** The password that opens the node from now on. */
+    /** Sets the password that the node accepts. */
     public void password(String value) {
         password = value;
     }
@@ -129,23 +129,23 @@ public final class FakeNode implements AutoCloseable {
         faults.clear();
     }
 
-    /** How often the method was called. */
+    /** Returns how often the method was called. */
     public int calls(String method) {
         return counts.computeIfAbsent(method, m -> new AtomicInteger()).get();
     }
 
-    /** Calls that were worked on at the same time, at most, blocks apart. */
+    /** Returns the highest number of concurrent calls, excluding {@code submitblock}. */
     public int mostCallsAtOnce() {
         return mostUnderWay.get();
     }
 
-    /** The process dies. */
+    /** Simulates the death of the process. */
     public void stop() {
         server.stop(0);
         away.take(port);
     }
 
-    /** The process is back, at the same address. */
+    /** Simulates a restart of the process at the same address. */
     public void restart() {
         away.release();
         server = listen(port);
@@ -161,12 +161,12 @@ public final class FakeNode implements AutoCloseable {
         };
     }
 
-    /** Reads the call and closes the connection. */
+    /** Returns a fault that reads the request and closes the connection. */
     public static Fault hangUp() {
         return request -> new Reply(NO_ANSWER, "");
     }
 
-    /** Never answers until the node is closed. */
+    /** Returns a fault that does not respond until the node is closed. */
     public Fault hang() {
         return request -> {
             released.await();
@@ -214,12 +214,12 @@ public final class FakeNode implements AutoCloseable {
         }
     }
 
-    /** What it says when nothing is wrong. */
+    /** Returns the normal response, without any fault. */
     public Reply answer(JsonNode request) throws InterruptedException {
         return reply(request, 200, chain.call(request.path("method").asText(), request.path("params")), null);
     }
 
-    /** The JSON envelope of an answer. */
+    /** Builds the JSON-RPC envelope of a response. */
     public static Reply reply(JsonNode request, int status, Object result, Object error) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("result", result);

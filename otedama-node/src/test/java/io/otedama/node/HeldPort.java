@@ -6,17 +6,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** The port of a server that is away: connections are refused, and nobody else gets it before the server is back. */
+/**
+ * Reserves the port of a stopped server, so that connections are refused and no other process takes it before the
+ * server restarts.
+ */
 final class HeldPort {
     private Socket socket = new Socket();
 
     void take(int port) {
         release();
         try {
-            socket.setReuseAddress(true); // the server's last connections may not be over yet
+            socket.setReuseAddress(true); // The server's last connections may still be closing.
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         } catch (IOException e) {
-            release(); // somebody was quicker: the server will say so when it comes back
+            release(); // Another process took the port; the server will report that when it restarts.
         }
     }
 

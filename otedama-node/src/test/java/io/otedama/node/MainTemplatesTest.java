@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A whole pool makes work of what daemons of main networks answer; {@code main/README.md} says where that is from. */
+/** Runs a whole pool on the templates that mainnet daemons return. {@code main/README.md} lists their sources. */
 @SuppressWarnings("removal")
 class MainTemplatesTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -61,7 +61,7 @@ class MainTemplatesTest {
     private ObjectNode answer;
     private Pool pool;
 
-    /** Those of the jar: other tests make chains of their own known to the process. */
+    /** Returns only the coins bundled in the jar, because other tests register their own chains in this JVM. */
     static Stream<String> coins() {
         return Network.known().stream()
                 .filter(chain -> !chain.test())
@@ -85,7 +85,7 @@ class MainTemplatesTest {
                 request -> FakeNode.reply(request, 200, request.at("/params/0").has("data") ? null : answer, null));
     }
 
-    /** As far as chains are told apart by it. */
+    /** Returns a block hash that is accurate only at the heights that identify a chain. */
     private String blockAt(int height) {
         Landmark landmark = network.rules().landmark();
         if (height == 0) {
@@ -187,7 +187,10 @@ class MainTemplatesTest {
                 .containsExactly(2_500_000_000L, 625_000_000L, 625_000_000L, 312_500_000L);
     }
 
-    /** Bitcoin ABC works the winner out when it is asked with the id of a long poll, and answers at once when that is old. */
+    /**
+     * Bitcoin ABC computes the staking winner when the request has a long poll id, and responds immediately if that id
+     * is outdated.
+     */
     @Test
     void ecashGivesNoWorkBeforeItsStakerIsKnown() throws IOException {
         daemonOf("ecash");
@@ -211,7 +214,7 @@ class MainTemplatesTest {
                         .asText());
     }
 
-    /** What both daemons put into a template unless told otherwise: 16 MB. Bitcoin Cash goes the same way, without the funds. */
+    /** Both daemons build 16 MB templates by default. Bitcoin Cash takes the same code path, without the funds. */
     @Test
     void aFullBlockOfEcashReachesJobArchiveAndDaemon() throws Exception {
         daemonOf("ecash");
@@ -251,7 +254,7 @@ class MainTemplatesTest {
         }
     }
 
-    /** Returns their bytes. */
+    /** Adds transactions to the template and returns their total size in bytes. */
     private int fill(int count) {
         ArrayNode transactions = answer.putArray("transactions");
         ByteBuffer bytes = ByteBuffer.allocate(200);

@@ -4,7 +4,7 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A clock that runs, and that a test can push forward. */
+/** A real-time clock that a test can also advance. */
 final class ManualClock implements PoolClock {
     private final AtomicLong aheadNs = new AtomicLong();
 

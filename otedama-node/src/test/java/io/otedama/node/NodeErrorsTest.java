@@ -17,7 +17,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Too little memory for a moment, or a class that is missing, ends no thread: nobody would start it again. */
+/**
+ * An {@code Error}, such as a brief lack of memory or a missing class, must not end a thread, because nothing would
+ * restart it.
+ */
 class NodeErrorsTest {
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
 

@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
 /**
- * A daemon has four threads for calls, and goes on with a call whose caller has gone. The fake one does, too: what it began
- * counts until it ends.
+ * A daemon has four RPC threads and keeps processing a call after its caller has disconnected. The fake does the same:
+ * a call counts as active until it finishes.
  */
 class QuietChainTest {
     private static final int THREADS_LESS_ONE = 3;

@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Rule 10, freshness: what is new work and what is not. Failover has a test of its own. */
+/** Rule 10, freshness: which templates count as new work. Failover is tested separately. */
 class Rule10FreshnessIT {
     private static final Duration A_WHILE = Duration.ofMillis(400);
 
@@ -94,7 +94,7 @@ class Rule10FreshnessIT {
     @Test
     void rule10_aRestartedNodeThatConnectsItsBlocksAgainIsNotAReorg() {
         start(TestNodes.builder(first));
-        first.chain().forkStatus("valid-fork"); // validated before the restart
+        first.chain().forkStatus("valid-fork"); // The blocks were validated before the restart.
         first.chain().invalidate(2);
 
         await().atMost(SOON).until(() -> node.health().detail().contains("offers an outdated template"));
@@ -108,7 +108,7 @@ class Rule10FreshnessIT {
         Hash256 tip = first.chain().tip();
         first.fault(
                 "getchaintips",
-                request -> { // by the time of this answer it is where we are
+                request -> { // By the time of this response the node has caught up.
                     first.chain().reconsider();
                     return FakeNode.reply(
                             request, 200, first.chain().call("getchaintips", request.path("params")), null);
@@ -126,7 +126,7 @@ class Rule10FreshnessIT {
     @Test
     void rule10_aTipReplacedAtTheSameHeightIsAReorg() {
         start(TestNodes.builder(first));
-        FakeChain other = new FakeChain(Network.BITCOIN_REGTEST); // same height, other blocks
+        FakeChain other = new FakeChain(Network.BITCOIN_REGTEST); // Same height, different blocks.
         first.chain().follow(other);
 
         awaitTip(other.tip());
@@ -172,7 +172,7 @@ class Rule10FreshnessIT {
         long templateTime = FakeChain.TIME + first.chain().height();
         first.chain().tipTime(templateTime + 60 - Duration.ofMinutes(20).toSeconds());
         start(TestNodes.builder(first));
-        first.chain().addFee(1_000); // so that the next template differs; nobody tells of it
+        first.chain().addFee(1_000); // Change the next template without any notification.
         nothingNewForAWhile();
 
         clock.advance(Duration.ofSeconds(62));
@@ -207,7 +207,7 @@ class Rule10FreshnessIT {
     void rule10_aStuckNodeIsLeftForOneThatIsHigher() {
         startWithBothOnOneChain();
         second.chain().mine(1);
-        nothingNewForAWhile(); // not at once: the first node may hear of it in a moment
+        nothingNewForAWhile(); // No immediate failover, because the first node may receive the block in a moment.
 
         clock.advance(TestNodes.FAST.stuckAfter().plusSeconds(1));
 
@@ -250,7 +250,7 @@ class Rule10FreshnessIT {
     @Test
     void rule10_aNodeOnAnotherChainIsNeverMixedIn() {
         try (FakeNode late = new FakeNode(Network.LITECOIN_REGTEST)) {
-            late.stop(); // away at start, so that nobody can tell its chain yet
+            late.stop(); // The node is down at startup, so its chain cannot be identified yet.
             late.chain().mine(100);
             start(TestNodes.builder(first, late));
             late.restart();
@@ -269,7 +269,7 @@ class Rule10FreshnessIT {
         FakeChain foreign = new FakeChain(Network.LITECOIN_REGTEST);
         foreign.mine(100);
         start(TestNodes.builder(first));
-        first.chain().follow(foreign); // block 0 and all
+        first.chain().follow(foreign); // Even the genesis block is replaced.
 
         await().atMost(SOON).until(() -> node.health().detail().contains("litecoin-regtest"));
 

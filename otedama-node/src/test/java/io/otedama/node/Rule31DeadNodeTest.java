@@ -26,11 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rule 31: the only node dies under a whole pool and comes back. */
+/** Rule 31: the only node of a running pool dies and later returns. */
 class Rule31DeadNodeTest {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String USER = "pool";
-    private static final int BITS = 0x1f07ffff; // a block in 8,192 hashes, a share in 430
+    private static final int BITS = 0x1f07ffff; // One hash in 8,192 is a block, and one in 430 is a share.
     private static final Difficulty EASY = Difficulty.of("0.0000001");
     private static final ShareTarget SHARE = ShareTarget.of(EASY, 1);
 
@@ -92,13 +92,13 @@ class Rule31DeadNodeTest {
         daemon.close();
         away.take(port);
 
-        // says so
+        // Health reports the outage.
         await().atMost(SOON).until(() -> node().status() != Status.UP);
         await().atMost(SOON).until(() -> "open".equals(daemonHealth().facts().get("circuit")));
         await().atMost(SOON).until(() -> daemonHealth().status() == Status.DOWN);
         assertThat(daemonHealth().facts().get("lastError")).contains("refused").doesNotContain(FakeNode.PASSWORD);
 
-        // keeps what it promised: shares on the last job count, a block is kept
+        // Shares on the last job are still credited, and a found block is saved.
         ShareSubmission share = miner.solve(job, 1, SHARE.target(), job.networkTarget());
         assertThat(miner.submit(share)).isEqualTo(ShareVerdict.ACCEPTED);
         ShareSubmission block = miner.solve(job, 2, job.networkTarget(), null);
@@ -109,7 +109,7 @@ class Rule31DeadNodeTest {
         await().atMost(SOON).until(() -> Files.exists(saved));
         assertThat(chain.height()).isZero();
 
-        // resumes: the block goes out, and there is work on it
+        // After recovery the block is submitted, and new work builds on it.
         away.release();
         daemon = RegtestServer.start(chain, USER, FakeNode.PASSWORD, port);
         awaitBlockInChain(hash);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Rule 32: no secret in a log, in toString, in an exception. */
+/** Rule 32: no secret appears in a log, in {@code toString} or in an exception. */
 class Rule32SecretsIT {
     private static final String SECRET = FakeNode.PASSWORD;
     private static final String ENCODED =

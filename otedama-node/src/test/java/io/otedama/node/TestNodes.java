@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class TestNodes {
     static final Duration SOON = Duration.ofMinutes(5);
 
-    /** Fast where tests wait, long where they push the clock instead. */
+    /** Short intervals where tests really wait, and long ones where they advance the clock instead. */
     static final NodeTiming FAST = new NodeTiming(
             Duration.ofMillis(20),
             Duration.ofMillis(20),
@@ -31,7 +31,7 @@ final class TestNodes {
 
     private TestNodes() {}
 
-    /** As {@link #FAST}, but nothing is found by looking every now and then. */
+    /** Returns {@link #FAST} with polling so slow that it never detects anything during a test. */
     static NodeTiming slowPolling() {
         return new NodeTiming(
                 Duration.ofMinutes(5),
@@ -47,8 +47,8 @@ final class TestNodes {
     }
 
     /**
-     * A regtest where miners begin on new blocks without transactions. On the usual one they would find a block before there are
-     * some, and no payment would ever be confirmed.
+     * Returns a regtest network with coinbase-only jobs on new tips. They are off on the normal regtest, where miners
+     * would find every block before a full template arrived and no payment would ever confirm.
      */
     static Network withEmptyBlocks(Network regtest) {
         ChainRules rules = RecordCopy.with(regtest.rules(), Map.of("retargetBlocks", 144));
@@ -63,7 +63,7 @@ final class TestNodes {
         return builder;
     }
 
-    /** Names of our threads that are alive. */
+    /** Returns the names of the node adapter's live threads. */
     static List<String> ourThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
@@ -72,7 +72,7 @@ final class TestNodes {
                 .toList();
     }
 
-    /** Keeps every update. */
+    /** Records every template update. */
     static final class Recorder implements TemplateListener {
         final List<TemplateUpdate> updates = new CopyOnWriteArrayList<>();
 
@@ -94,7 +94,7 @@ final class TestNodes {
         }
     }
 
-    /** {@link #FAST} with other limits. */
+    /** Returns {@link #FAST} with other RPC and circuit breaker limits. */
     static NodeTiming fastWith(RpcLimits rpc, CircuitLimits circuit) {
         return new NodeTiming(
                 FAST.poll(),

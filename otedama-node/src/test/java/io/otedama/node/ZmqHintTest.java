@@ -16,7 +16,7 @@ import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
-/** Rule 10: a ZMQ notification brings the new template though nobody polls and the long poll is dead. */
+/** Rule 10: a ZMQ notification triggers a new template even when neither polling nor the long poll works. */
 class ZmqHintTest {
     @Test
     void rule10_zmqNoticesABlockWithoutPollingAndALostOneByItsGap() {
@@ -42,13 +42,17 @@ class ZmqHintTest {
 
                 Hash256 old = fake.chain().tip();
                 fake.chain().mine(2);
-                publish(publisher, old, 3); // the hash is no news, the gap is
+                // The hash is already known; only the sequence gap reveals the missed block.
+                publish(publisher, old, 3);
                 await().atMost(SOON).until(() -> recorder.lastHeight() == 7);
             }
         }
     }
 
-    /** Miners go on to a new block by the word of any node; the preferred one gives the transactions once it has the block. */
+    /**
+     * Miners switch to a new block as soon as any node has it. The preferred node supplies the transactions once it has
+     * the block too.
+     */
     @Test
     void aNodeThatHasABlockBeforeThePreferredOneGivesTheFirstWorkOnIt() {
         try (ZContext context = new ZContext(1);

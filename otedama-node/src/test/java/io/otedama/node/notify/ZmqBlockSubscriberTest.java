@@ -42,7 +42,7 @@ class ZmqBlockSubscriberTest {
         assertThat(errors).isEmpty();
     }
 
-    /** An XPUB socket receives a message for each subscription: nothing can be lost after it. */
+    /** Waits for the subscription message that an XPUB socket receives; after it no published message can be lost. */
     private void startAndAwaitSubscription() {
         subscriber.start();
         awaitSubscription();
@@ -132,7 +132,7 @@ class ZmqBlockSubscriberTest {
         try (ZMQ.Socket six = context.createSocket(SocketType.XPUB)) {
             six.setIPv6(true);
             if (!bindsTo(six, "tcp://[::1]:*")) {
-                six.bind("tcp://127.0.0.1:*"); // on a machine without IPv6
+                six.bind("tcp://127.0.0.1:*"); // Fall back to IPv4 on a host without IPv6.
             }
             String addressOfSix = six.getLastEndpoint();
             List<Throwable> told = new CopyOnWriteArrayList<>();
@@ -179,7 +179,7 @@ class ZmqBlockSubscriberTest {
         }
     }
 
-    /** Many machines know localhost by addresses of both versions. */
+    /** On many hosts localhost resolves to both an IPv4 and an IPv6 address. */
     @ParameterizedTest
     @CsvSource({"tcp://localhost:28332, false", "tcp://127.0.0.1:28332, false", "tcp://[::1]:28332, true"})
     void version6IsForAddressesThatHaveNoOther(String where, boolean expected) {

@@ -119,7 +119,7 @@ class CallCircuitTest {
         circuit.pass(Kind.USUAL, this::answer);
         open();
         advance(CircuitLimits.DEFAULT.openFirst().plusMillis(1));
-        circuit.pass(Kind.USUAL, this::answer); // short again
+        circuit.pass(Kind.USUAL, this::answer); // The open interval is back at its initial length.
     }
 
     @Test

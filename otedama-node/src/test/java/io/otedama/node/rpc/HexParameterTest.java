@@ -11,7 +11,7 @@ import org.apache.hc.core5.http.HttpEntity;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written piece by piece is what would have been written at once. */
+/** A streamed request body equals the body that would have been written in one piece. */
 class HexParameterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, RpcMessage.PIECE - 1, RpcMessage.PIECE, RpcMessage.PIECE + 1, 3 * RpcMessage.PIECE + 7})
@@ -23,7 +23,7 @@ class HexParameterTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         AtomicInteger sentBefore = new AtomicInteger();
         HttpEntity body = RpcMessage.hexRequest(7, "submitblock", bytes, () -> sentBefore.set(out.size()));
-        for (int again = 0; again < 2; again++) { // a call that got no answer is sent once more
+        for (int again = 0; again < 2; again++) { // A call that gets no response is sent once more.
             out.reset();
             body.writeTo(out);
             assertThat(out.toString(StandardCharsets.US_ASCII))

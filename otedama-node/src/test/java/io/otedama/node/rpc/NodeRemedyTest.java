@@ -15,7 +15,7 @@ import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever finds that a daemon cannot be used says what to do about it. */
+/** Every error about an unusable daemon comes with a remedy. */
 class NodeRemedyTest {
     @Test
     void aTransientErrorNamesTheMethodOnce() {

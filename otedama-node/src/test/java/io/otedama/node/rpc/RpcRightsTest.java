@@ -9,7 +9,7 @@ import io.otedama.node.FakeNode;
 import org.junit.jupiter.api.Test;
 
 class RpcRightsTest {
-    /** Of a request, by default of nginx. */
+    /** The default request size limit of nginx. */
     private static final int LIMIT = 1 << 20;
 
     @Test

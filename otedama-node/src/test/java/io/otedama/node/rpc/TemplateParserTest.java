@@ -98,7 +98,7 @@ class TemplateParserTest {
         assertThat(parsed.template().witnessCommitment()).isNull();
     }
 
-    /** As Bitcoin Cash Node does. */
+    /** Bitcoin Cash Node sends such templates. */
     @Test
     void withoutSegwitALimitIsInBytes() {
         ObjectNode json = sample("bitcoin");
@@ -109,7 +109,7 @@ class TemplateParserTest {
         assertThat(parse(json).template().weightLimit()).isEqualTo(128_000_000);
     }
 
-    /** As relatives of Dash do before their masternodes are paid. */
+    /** Dash forks send such templates before masternode payments begin. */
     @Test
     void whereNobodyElseMustBePaidNothingIsDemanded() {
         ObjectNode json = sample("bitcoin");
@@ -119,7 +119,7 @@ class TemplateParserTest {
         assertThat(parse(json).template().height()).isEqualTo(451);
     }
 
-    /** Newer daemons may say more: nobody knows yet whether a block must obey it. */
+    /** Newer daemons may add fields, and the pool cannot know whether a block must obey them. */
     @Test
     void whatIsNotKnownToBeHarmlessIsNamed() {
         ObjectNode json = sample("litecoin");
@@ -131,7 +131,7 @@ class TemplateParserTest {
         assertThat(parse(json).unknownFields()).containsExactly("devfund", "treasury");
     }
 
-    /** As DigiByte's file says of its oracles. */
+    /** DigiByte's chain file defines such an output and rule for its oracles. */
     @Test
     void outputsAndRulesOfTheChainsFileAreObeyed() {
         ObjectNode json = sample("bitcoin").put("default_oracle_commitment", "6abf0301");

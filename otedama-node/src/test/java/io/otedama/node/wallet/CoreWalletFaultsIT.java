@@ -35,11 +35,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What breaks between us and the daemon, call by call. */
+/** Tests failures between the wallet client and the daemon, call by call. */
 class CoreWalletFaultsIT {
     private static final String SEND = "sendrawtransaction";
 
-    /** The client itself repeats a call once when the connection breaks before the answer. */
+    /** The client itself retries a call once if the connection breaks before the response. */
     private static final int TWICE = 2;
 
     private static final int ANY_TIMES = 100;
@@ -113,7 +113,7 @@ class CoreWalletFaultsIT {
             assertThat(e.reason()).isEqualTo(Reason.UNREACHABLE);
         }
         await().atMost(Duration.ofMinutes(5))
-                .until(() -> state(prepared).status() == Status.IN_MEMPOOL); // it was only slow
+                .until(() -> state(prepared).status() == Status.IN_MEMPOOL); // The daemon was only slow.
         assertThat(send(prepared).isSuccess()).isTrue();
     }
 
@@ -155,7 +155,7 @@ class CoreWalletFaultsIT {
         assertThat(send(wallet().prepare(plan())).isSuccess()).isTrue();
     }
 
-    /** A repeated call would be told "already locked", which reads as if another program had been first. */
+    /** A retried call would fail with "already locked", as if another program had locked the UTXO first. */
     @Test
     void aLockWhoseResponseIsLostIsReleased() {
         daemon.server().dropAnswers("lockunspent", 1);
@@ -284,7 +284,7 @@ class CoreWalletFaultsIT {
         assertThat(estimated.fee()).isEqualTo(2 * fallback.fee());
     }
 
-    /** As with blocksonly=1 since Bitcoin Core 22. */
+    /** This happens with blocksonly=1 since Bitcoin Core 22. */
     @Test
     void aNodeThatMakesNoEstimateMeansTheFallbackRate() {
         PreparedTransaction fallback = wallet().prepare(plan());
@@ -292,7 +292,7 @@ class CoreWalletFaultsIT {
         assertThat(wallet().prepare(plan()).fee()).isEqualTo(fallback.fee());
     }
 
-    /** Whoever set rpcwhitelist for an older version left these out. */
+    /** An rpcwhitelist written for an older version lacks these methods. */
     @Test
     void aPaymentNeedsNoMethodThatOnlyRaisingNeeds() {
         daemon.server().forbid(Set.of("getmempoolinfo", "getnetworkinfo", "getrawchangeaddress", "validateaddress"));
@@ -353,7 +353,7 @@ class CoreWalletFaultsIT {
         assertThat(state(prepared).confirmations()).isEqualTo(1);
     }
 
-    /** Blocks whose heights are one byte in the coinbase. */
+    /** These blocks encode their height as one byte in the coinbase. */
     @Test
     void coinsThatAReorganisationHasTakenAreGoneAsDeepAsTheirBlocks() {
         long all = wallet().spendable();
@@ -367,7 +367,8 @@ class CoreWalletFaultsIT {
         assertThat(state(prepared).status()).isEqualTo(Status.CONFLICTED);
         assertThat(state(prepared).confirmations()).isEqualTo(daemon.chain().height() - first + 1);
 
-        String without = "{\"vin\":[{\"coinbase\":\"062f503253482f\"}]}"; // as before BIP 34
+        // A coinbase without a height, as before BIP 34.
+        String without = "{\"vin\":[{\"coinbase\":\"062f503253482f\"}]}";
         daemon.server().fakeAnswers("decoderawtransaction", ANY_TIMES, without);
         assertThat(state(prepared).confirmations())
                 .as("nobody knows how deep: nothing may be paid instead")

@@ -28,7 +28,10 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Transactions in several versions, what others sent out of the same wallet, and two programs on one wallet. */
+/**
+ * Tests fee-bumped versions of a transaction, transactions that others sent from the same wallet, and two programs
+ * sharing one wallet.
+ */
 class CoreWalletVersionsIT {
     private static final long MAX_FEE = 1_000_000;
 

@@ -4,7 +4,7 @@ import io.otedama.spi.WalletContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same promises with a wallet that is locked whenever nobody signs. */
+/** Runs the wallet contract against an encrypted wallet that is unlocked only for signing. */
 class EncryptedCoreWalletTest extends WalletContract {
     @TempDir
     private Path directory;

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is killed between the lock and the payment leaves coins locked in a daemon that lives on. */
+/** A process that is killed between locking and paying leaves UTXOs locked in a daemon that keeps running. */
 class LockNotesTest {
     @TempDir
     private Path directory;
@@ -44,7 +44,7 @@ class LockNotesTest {
         }
     }
 
-    /** Two payers that have met give their coins back, and the one that rests less takes the greatest. */
+    /** Two colliding payers both release their UTXOs, and the one that retries first takes the largest. */
     @Test
     void aCoinThatWasGivenBackMayBeAnothersNow() throws Exception {
         try (RegtestDaemon daemon = new RegtestDaemon(directory.resolve("chain"), "");
@@ -59,7 +59,7 @@ class LockNotesTest {
         }
     }
 
-    /** The cause is how the payout service distinguishes this failure from one of the daemon. */
+    /** The payout service uses the cause to distinguish this from a daemon failure. */
     @Test
     void aFileThatCannotBeWrittenIsAFileSystemFailure() {
         assertThatThrownBy(() -> new LockNotes(directory).write(List.of()))

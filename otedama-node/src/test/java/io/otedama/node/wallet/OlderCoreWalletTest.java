@@ -4,7 +4,7 @@ import io.otedama.spi.WalletContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A wallet of the kind that merged coins have keeps the same promises. */
+/** Runs the wallet contract against the legacy kind of wallet that merge-mined coins have. */
 class OlderCoreWalletTest extends WalletContract {
     @TempDir
     private Path directory;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where daemons that descend from Bitcoin Core 0.14 are different: fees, small outputs, locks, missing calls. */
+/** Tests where daemons derived from Bitcoin Core 0.14 differ: fees, small outputs, locks and missing RPC methods. */
 class OlderWalletRulesTest {
     private static final long LEAST = 1_000_000;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PaymentTransactionTest {
-    /** A payment of Litecoin Core on regtest: two witness inputs, three outputs. */
+    /** A payment signed by Litecoin Core on regtest, with two witness inputs and three outputs. */
     private static final String LITECOIN =
             "0200000000010201b05c30e34024abbb484a7dbdeceb0b35ced4229ccaabfa9fce74694a88e3f4"
                     + "0000000000ffffffff01b43c89b53710581a573927d3a4e4706931a0d598c55b016ef52f81d886753f0000000000ffffffff0380d1"

@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A daemon whose chain lives in a directory, and a wallet adapter on it. */
+/** A regtest daemon whose chain is stored in a directory, with a wallet adapter connected to it. */
 final class RegtestDaemon implements WalletContract.Fixture {
     static final String PASSPHRASE = "correct horse";
 
@@ -37,16 +37,12 @@ final class RegtestDaemon implements WalletContract.Fixture {
     private RegtestServer server;
     private CoreWallet wallet;
 
-    /**
-     * @param passphrase empty: not encrypted
-     */
+    /** @param passphrase the wallet passphrase; empty for an unencrypted wallet */
     RegtestDaemon(Path directory, String passphrase) {
         this(directory, passphrase, false);
     }
 
-    /**
-     * @param replaces whether it takes a dearer transaction in place of one that waits
-     */
+    /** @param replaces whether the node accepts a higher-fee replacement for a mempool transaction (RBF) */
     RegtestDaemon(Path directory, String passphrase, boolean replaces) {
         this(directory, passphrase, replaces, Network.BITCOIN_REGTEST);
     }
@@ -60,7 +56,7 @@ final class RegtestDaemon implements WalletContract.Fixture {
         chain.mineBlocks(6);
     }
 
-    /** Dogecoin's, whose wallet is of an older kind. */
+    /** Returns a Dogecoin daemon, whose wallet is of the legacy kind. */
     static RegtestDaemon older(Path directory, String passphrase) {
         return new RegtestDaemon(
                 directory, passphrase, true, Network.named("dogecoin-regtest").orElseThrow());

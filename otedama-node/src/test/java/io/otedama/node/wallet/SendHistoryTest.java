@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A wallet with so much history that it comes in pages. */
+/** Tests a wallet whose history is long enough to be read in pages. */
 class SendHistoryTest {
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
     private static final Map<String, Object> RECEIVED = Map.of("category", "receive", "time", 9);
@@ -61,7 +61,7 @@ class SendHistoryTest {
                 9);
     }
 
-    /** As the daemon: a page counts from the newest entry, and has the oldest first. */
+    /** Pages like the daemon: the offset counts from the newest entry, and each page lists the oldest first. */
     private static Reply page(JsonNode request, List<Map<String, Object>> newestFirst) {
         int skip = Math.min(request.path("params").path(2).asInt(), newestFirst.size());
         int end = Math.min(skip + request.path("params").path(1).asInt(), newestFirst.size());
@@ -85,7 +85,10 @@ class SendHistoryTest {
         assertThat(sends.get(0).outputs()).hasSize(2);
     }
 
-    /** The wallet keeps the mark of its own bumpfee, even if the replacement is dropped and the original relayed again. */
+    /**
+     * The wallet keeps the replaced-by marker from its own bumpfee, even if the replacement is dropped and the original
+     * is relayed again.
+     */
     @Test
     void aReplacedTransactionCountsOnlyWhileItIsInTheMempool() {
         Map<String, Object> entry = new HashMap<>(sent(0));
@@ -99,7 +102,7 @@ class SendHistoryTest {
         assertThat(history.sentSince(0)).isEmpty();
     }
 
-    /** Litecoin Core tells none for outputs that leave its extension block. */
+    /** Litecoin Core reports no vout for outputs that leave its extension block. */
     @Test
     void outputsWithoutAPlaceAllCount() {
         Map<String, Object> entry = new HashMap<>(sent(0));
@@ -116,7 +119,10 @@ class SendHistoryTest {
         assertThat(history.sentSince(0)).hasSize(1);
     }
 
-    /** Dogecoin Core does not tell heights: a thousand payments must not take a thousand calls before each new one. */
+    /**
+     * Dogecoin Core does not report heights, and a thousand past payments must not cost a thousand calls before each
+     * new one.
+     */
     @Test
     void theHeightOfABlockIsAskedForOnce() {
         Map<String, Object> entry = new HashMap<>(sent(0));
@@ -129,7 +135,7 @@ class SendHistoryTest {
         assertThat(node.calls("getblockheader")).isEqualTo(1);
     }
 
-    /** A wallet that has earned for years and sent nothing is read once. */
+    /** A wallet that has received for years and sent nothing is read in full only once. */
     @Test
     void whatItReceivedTellsHowFarItWasRead() {
         Map<String, Object> earned = new HashMap<>(RECEIVED);

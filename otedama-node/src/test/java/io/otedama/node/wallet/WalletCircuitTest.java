@@ -24,14 +24,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The circuit breaker of the wallet: whole tasks go through or are certain not to have been sent. */
+/** Tests the wallet's circuit breaker: an operation either runs as a whole or is guaranteed not to have been sent. */
 class WalletCircuitTest {
     private static final int OPENS_AT = CircuitLimits.DEFAULT.minimumCalls();
 
-    /** After one good task: one more failure opens. */
+    /** After one successful operation and this many failures, one more failure opens the circuit. */
     private static final int ALMOST = OPENS_AT - 2;
 
-    /** The client repeats a call once when the connection breaks before the answer. */
+    /** The client retries a call once if the connection breaks before the response. */
     private static final int TWICE = 2;
 
     @TempDir
@@ -95,7 +95,7 @@ class WalletCircuitTest {
         PreparedTransaction prepared = wallet.prepare(plan());
         fail(ALMOST);
         daemon.server().dropAnswers("sendrawtransaction", TWICE);
-        daemon.server().dropCalls("gettransaction", TWICE); // asked by the id, without an answer either
+        daemon.server().dropCalls("gettransaction", TWICE); // The follow-up lookup by txid gets no response either.
 
         assertThat(failure(() -> wallet.broadcast(prepared.raw(), prepared.txid())))
                 .as("it may have arrived, and it has")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The fee that a payment offers, and the limits on it. */
+/** Tests the fee that a payment offers and the limits on it. */
 class WalletFeesTest {
     @TempDir
     private Path directory;

@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A wallet whose daemon does not have all blocks yet: it syncs for the first time, or builds its index anew. */
+/** Tests a wallet whose daemon does not have all blocks yet, during initial sync or a reindex. */
 class YoungDaemonTest {
     private static final Hash256 PAYMENT = Hash256.ofDisplay("ab".repeat(32));
     private static final TxOutPoint COIN = new TxOutPoint(Hash256.ofDisplay("cd".repeat(32)), 1);
@@ -93,7 +93,7 @@ class YoungDaemonTest {
         node.fault(method, request -> FakeNode.reply(request, 200, result, null));
     }
 
-    /** Of the transaction that paid the coin; the payment has none. */
+    /** Sets the confirmations of the transaction that funded the UTXO; the payment itself has none. */
     private void confirmations(int ofPayer) {
         node.fault("gettransaction", request -> {
             boolean isPayer =
