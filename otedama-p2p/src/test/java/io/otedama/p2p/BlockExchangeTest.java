@@ -32,7 +32,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a pool does with what members send; links and nodes are scripted, time is virtual. */
+/** Tests how a pool handles block messages from peer pools, with scripted links and nodes and virtual time. */
 class BlockExchangeTest {
     private static final int EASY_BITS = 0x207fffff;
 
@@ -121,7 +121,7 @@ class BlockExchangeTest {
         do {
             header = new BlockHeader(4, previous, MerkleTree.root(leaves), 5, EASY_BITS, nonce++);
         } while (!header.target().isMetBy(header.hash()));
-        with.shown().add(header.hash(), header); // as members do with each tip
+        with.shown().add(header.hash(), header); // Peers send the header of each new tip in the same way.
         return new FoundBlock(height, header.hash(), header.toBytes(), coinbase, false, transactions, new byte[0]);
     }
 
@@ -180,7 +180,7 @@ class BlockExchangeTest {
         exchange.onCompact(sender, CompactBlock.of(second));
         nowNs += TimeUnit.SECONDS.toNanos(5);
         exchange.tick();
-        sender.last(AskForTransactions.class); // over a slow line they are still on their way
+        sender.last(AskForTransactions.class); // On a slow link the transactions may still be in transit.
         nowNs += BlockExchange.PATIENCE_NS;
         exchange.tick();
         assertThat(sender.last(AskForBlock.class).hash()).isEqualTo(second.hash());
@@ -309,7 +309,7 @@ class BlockExchangeTest {
         assertThat(members)
                 .filteredOn(member -> member.sent.contains(new AskForBlock(block.hash())))
                 .hasSize(2);
-        nowNs += TimeUnit.MINUTES.toNanos(2); // neither answers
+        nowNs += TimeUnit.MINUTES.toNanos(2); // Neither peer responds.
         exchange.tick();
         exchange.tick();
         assertThat(members)
@@ -370,7 +370,7 @@ class BlockExchangeTest {
         exchange.onAskForBlock(sender, new AskForBlock(block.hash()));
         assertThat(sender.last(WholeBlock.class).rawBlock()).isEmpty();
         exchange.onClosed(sender);
-        exchange.onOpen(sender); // a new link is no new budget
+        exchange.onOpen(sender); // Reconnecting does not reset the budget.
         exchange.onAskForTransactions(sender, first);
         assertThat(sender.last(Transactions.class).transactions()).isEmpty();
         exchange.onAskForTransactions(third, first);

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Two pools, one far behind the other; their nodes are scripted, time is virtual. */
+/** Tests two pools, one far behind the other, with scripted nodes and virtual time. */
 class CatchupTest {
     private static final int EASY_BITS = 0x207fffff;
     private static final int BLOCKS = 400;
@@ -39,7 +39,7 @@ class CatchupTest {
     private UnaryOperator<LinkMessage> onTheWay = message -> message;
     private long nowNs;
 
-    /** One end, and its node. */
+    /** One pool and its node. */
     private final class Pool {
         private final ScriptedNodes nodes = new ScriptedNodes();
         private final Map<Hash256, byte[]> blocks = nodes.chain;
@@ -47,7 +47,7 @@ class CatchupTest {
                 new BlockExchange(nodes.context(Network.BITCOIN_REGTEST, mail::add, () -> nowNs), true);
     }
 
-    /** What is sent to a pool. */
+    /** A link that delivers messages to a pool. */
     private final class Wire implements Link {
         private final PeerKey key;
         private final Pool to;
@@ -102,7 +102,7 @@ class CatchupTest {
         }
     }
 
-    /** The one behind has the first blocks, and hears of the last. */
+    /** Links the pools. The lagging pool has only the first blocks and is notified of the other's tip. */
     private void linkWith(int known) {
         mineBlocks();
         chain.subList(0, known).forEach(block -> behind.blocks.put(block, ahead.blocks.get(block)));
@@ -119,7 +119,7 @@ class CatchupTest {
         behind.exchange.onMessage(toAhead, new Tip(BLOCKS, chain.get(BLOCKS - 1)));
     }
 
-    /** Until the one behind has all blocks. */
+    /** Advances time until the lagging pool has all blocks. */
     private void awaitAll() {
         for (int second = 0; second < 300 && !behind.blocks.containsKey(chain.get(BLOCKS - 1)); second++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
@@ -143,7 +143,7 @@ class CatchupTest {
     @Test
     void eachMissingBlockTravelsOnce() {
         linkWith(50);
-        awaitAll(); // so many blocks at once, then some each second
+        awaitAll(); // Blocks are served in an initial burst, then at a limited rate.
         assertThat(behind.blocks.keySet()).containsAll(chain);
         assertThat(given()).isEqualTo(BLOCKS - 50);
     }
@@ -156,7 +156,7 @@ class CatchupTest {
         linkWith(390);
         awaitAll();
         assertThat(behind.blocks).hasSize(390);
-        assertThat(toAhead.sent).hasSizeLessThan(12); // asked less and less often
+        assertThat(toAhead.sent).hasSizeLessThan(12); // Requests back off.
         assertThat(toAhead.closed).isEmpty();
     }
 

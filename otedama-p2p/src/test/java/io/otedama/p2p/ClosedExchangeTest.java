@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A member of a pool without relay gets an answer at once, and never a block. */
+/** A pool with relay disabled responds to its peers at once, but never sends a block. */
 class ClosedExchangeTest {
     private static final Hash256 BLOCK = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
 
@@ -48,7 +48,7 @@ class ClosedExchangeTest {
         }
     };
 
-    /** They have every block. */
+    /** Nodes that have every block. */
     private final ScriptedNodes nodes = new ScriptedNodes() {
         @Override
         public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<Answer> then) {

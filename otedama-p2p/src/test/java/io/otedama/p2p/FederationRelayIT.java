@@ -20,7 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three pools on loopback, of which one relays nothing: the others' blocks pass it by, and its own stay with it. */
+/**
+ * Three pools on loopback, one of which has relay disabled: it neither accepts the others' blocks nor sends its own.
+ */
 class FederationRelayIT {
     private static final Duration GENEROUS = Duration.ofMinutes(2);
 
@@ -79,7 +81,7 @@ class FederationRelayIT {
         return site;
     }
 
-    /** The first one of the chain; {@code salt} tells it from others. */
+    /** Returns a block at height 1; {@code salt} makes it unique. */
     private static FoundBlock block(int salt) {
         byte[] coinbase = new byte[120];
         coinbase[60] = (byte) salt;
@@ -109,7 +111,7 @@ class FederationRelayIT {
         FoundBlock kept = block(1);
         closed.federation.onFound(kept);
         closed.buildOn(1, kept.hash());
-        hub.awaitMember(closed, FederationRelayIT::isAhead); // what it sent before has come too
+        hub.awaitMember(closed, FederationRelayIT::isAhead); // Any earlier message from that pool has arrived too.
 
         FoundBlock told = block(2);
         open.federation.onFound(told);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Real links on loopback. */
+/** Tests peer discovery over real links on loopback. */
 class MemberFinderIT {
     private static final int POOLS = SeededRandom.rounds(8, 20);
     private static final Duration GENEROUS = Duration.ofMinutes(10);
@@ -32,7 +32,7 @@ class MemberFinderIT {
     private final List<Pool> pools = new ArrayList<>();
     private volatile ToIntFunction<PeerKey> side = key -> 0;
 
-    /** What a federation has to find others, without blocks. */
+    /** The peer discovery parts of a federation, without block relay. */
     private final class Pool implements LinkListener {
         private final TlsIdentity identity;
         private final WorkQueue work = new WorkQueue(Federation.MAX_WAITING);
@@ -53,7 +53,7 @@ class MemberFinderIT {
                     Objects.requireNonNull(links.address()).getPort());
         }
 
-        /** As a cut line: nothing has been said yet. */
+        /** Simulates a partition by closing the link before any message is sent. */
         @Override
         public void onOpen(Link link) {
             if (side.applyAsInt(link.member()) != side.applyAsInt(identity.key())) {
@@ -111,13 +111,14 @@ class MemberFinderIT {
 
         List<TlsIdentity> lost = new ArrayList<>();
         for (int i = 0; i < POOLS / 4; i++) {
-            Pool pool = pools.get(3 * i); // the first one too, whose address was all that the others had
+            // This includes the first pool, whose address was the only one that the others knew.
+            Pool pool = pools.get(3 * i);
             lost.add(pool.identity);
             pool.close();
         }
         allAreLinked();
         Member known = pools.get(pools.size() / 2).at();
-        lost.forEach(identity -> join(identity, all, known)); // at other ports than before
+        lost.forEach(identity -> join(identity, all, known)); // They return on different ports.
         allAreLinked();
 
         side = key -> all.stream().map(TlsIdentity::key).toList().indexOf(key) % 2;
@@ -130,7 +131,10 @@ class MemberFinderIT {
         allAreLinked();
     }
 
-    /** A and D list each other, but know no address. A asks B, which is no member of D's and names C; C knows where D is. */
+    /**
+     * A and D list each other as peers, but without addresses. A queries B, which is not a peer of D and refers it to
+     * C; C knows D's address.
+     */
     @Test
     void aMemberIsFoundThroughPoolsThatAreNoMembers() {
         List<TlsIdentity> all = Stream.generate(TlsIdentity::create).limit(4).toList();

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What a pool tells its members of itself; nothing is sent anywhere. */
+/** Tests what a pool announces about itself to its peers, without a network. */
 class MemberMessagesTest {
     private static final String DOOR = "stratum+tcp://pool-a.example:3333";
 
@@ -103,7 +103,7 @@ class MemberMessagesTest {
         submission.onOpen(link);
         submission.tick();
         assertThat(offered).hasSize(1);
-        long ahead = offered.get(0).number() + 3_000_000; // by a clock that was wrong
+        long ahead = offered.get(0).number() + 3_000_000; // This number came from a clock that was ahead.
         ServiceOffer early = new ServiceOffer(ahead, ahead, scope, true, 0, 0, "solo", List.of(DOOR));
         submission.onMessage(link, new News(identity.sign(SignedRecord.SERVICE, early.toBody())));
         submission.tick();

@@ -30,7 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A block that a daemon of Pepecoin has taken, between pools that mine Pepecoin along. */
+/** Relays a block that a real Pepecoin daemon accepted between pools that merge-mine Pepecoin. */
 class MergedExchangeTest {
     private static final Network PEPECOIN = Network.named("pepecoin-regtest").orElseThrow();
     private static final Vectors BLOCK = Vectors.of("merged_block.txt");
@@ -42,7 +42,7 @@ class MergedExchangeTest {
     private final MergedExchange finder = new MergedExchange(finders, PEPECOIN, work);
     private final MergedExchange member = new MergedExchange(members, PEPECOIN, work);
 
-    /** Has what it is given. */
+    /** A fake daemon that stores every submitted block. */
     private static final class Daemon implements MergedNode, BlockSubmitter {
         private final Map<Hash256, byte[]> blocks = new ConcurrentHashMap<>();
 
@@ -94,7 +94,7 @@ class MergedExchangeTest {
         public void close() {}
     }
 
-    /** What is said goes to a pool, or to nobody. */
+    /** A link that records the messages sent, without delivering them. */
     private class Line implements Link {
         final List<LinkMessage> said = new CopyOnWriteArrayList<>();
         private final boolean readsMerged;

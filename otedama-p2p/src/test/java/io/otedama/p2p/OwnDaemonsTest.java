@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class OwnDaemonsTest {
     private final FakeNode well = new FakeNode(FakeNode.EASY_BITS);
 
-    /** The first of two daemons does not answer. */
+    /** A node with two daemons, the first of which hangs. */
     private class HalfHanging implements CoinNode, BlockSubmitter {
         private final CountDownLatch end = new CountDownLatch(1);
 
@@ -59,7 +59,7 @@ class OwnDaemonsTest {
             return new ChainView() {
                 @Override
                 public BlockPosition find(Hash256 blockHash) {
-                    submit(new byte[0], blockHash); // hangs too
+                    submit(new byte[0], blockHash); // Lookups hang too.
                     return well.find(blockHash);
                 }
 
@@ -202,7 +202,7 @@ class OwnDaemonsTest {
         try (OwnDaemons submission = OwnDaemons.of(new HalfHanging())) {
             BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
             for (int question = 0; question < 1 + OwnDaemons.MAX_FETCHES; question++) {
-                submission.fetch(Hash256.ZERO, answers::add); // the first hangs
+                submission.fetch(Hash256.ZERO, answers::add); // The first fetch hangs.
             }
             assertThat(answers).isEmpty();
 
@@ -222,7 +222,7 @@ class OwnDaemonsTest {
         };
         try (OwnDaemons submission = OwnDaemons.of(node)) {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-            submission.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // hangs
+            submission.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // This submission hangs.
             byte[] large = new byte[(int) (OwnDaemons.MAX_WAITING_BYTES / 8)];
             for (int block = 0; block < 20; block++) {
                 submission.submit(large, Hash256.ZERO, Hash256.ZERO, answers::add);

@@ -16,11 +16,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Nodes in memory, which answer at once. A block on one that they lack is not taken. */
+/** In-memory nodes that respond immediately. They do not accept a block whose parent they lack. */
 class ScriptedNodes implements OwnNodes {
     final Map<Hash256, byte[]> chain = new HashMap<>();
 
-    /** Of these they have the header alone. */
+    /** The blocks of which the nodes have only the header. */
     final Set<Hash256> headers = new HashSet<>();
 
     final List<Hash256> submitted = new ArrayList<>();
@@ -28,7 +28,7 @@ class ScriptedNodes implements OwnNodes {
     SubmitResult verdict = SubmitResult.ACCEPTED;
     BigInteger workAbove = BigInteger.ZERO;
 
-    /** With these nodes; nobody hears of forks. */
+    /** Returns a fetch context for these nodes, with a tip watch that nobody observes. */
     FetchContext context(Network network, Executor own, LongSupplier clock) {
         return context(network, own, clock, new TipWatch(clock, true, true));
     }

@@ -30,11 +30,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Two pools that were apart for long, on a chain whose difficulty follows quickly. Their nodes build on the branch with the most work;
- * time is virtual.
+ * Two pools after a long partition, on a chain whose difficulty adjusts quickly. Their nodes follow the branch with the
+ * most work; time is virtual.
  */
 class SplitChainTest {
-    /** One of two hashes is a block, one of sixteen, one of 128. */
+    /** Targets at which one hash in 2, in 16 and in 128 is a block. */
     private static final int EASY_BITS = 0x207fffff;
 
     private static final int USUAL_BITS = 0x200fffff;
@@ -46,7 +46,7 @@ class SplitChainTest {
     private final Pool right = new Pool("0b");
     private long nowNs;
 
-    /** A daemon with all branches that it has heard of. */
+    /** A daemon that keeps every branch that it has received. */
     private static final class Branches extends ScriptedNodes {
         private final Map<Hash256, BigInteger> sums = new HashMap<>(Map.of(ORIGIN, BigInteger.ZERO));
         private final ArrayDeque<Hash256> best = new ArrayDeque<>();
@@ -114,7 +114,7 @@ class SplitChainTest {
             wire = new Wire(new PeerKey(digits.repeat(32)), this);
         }
 
-        /** As the node gives work on its newest block. */
+        /** Publishes a template if the tip has changed, as a node does. */
         private void follow(int nextBits) {
             List<Hash256> best = nodes.best();
             if (!told.equals(nodes.tip)) {
@@ -165,7 +165,7 @@ class SplitChainTest {
         }
     }
 
-    /** What is sent to a pool. */
+    /** A link that delivers messages to a pool. */
     private final class Wire implements Link {
         private final PeerKey key;
         private final Pool to;
@@ -227,7 +227,10 @@ class SplitChainTest {
         right.nodes.tip = left.nodes.tip;
     }
 
-    /** The left pool was alone, so its blocks became easy. Work decides, whichever branch has more blocks. */
+    /**
+     * The left pool mined alone, so its difficulty dropped. Total work decides, regardless of which branch has more
+     * blocks.
+     */
     @ParameterizedTest
     @CsvSource({"20, 45, 21", "60, 45, 31", "5, 9, 21"})
     void theBranchWithTheMostWorkWinsOnBothSides(int easy, int hard, int common) {
@@ -249,7 +252,7 @@ class SplitChainTest {
                 .isEmpty();
     }
 
-    /** Somebody has told the node so, or it has rules of its own. */
+    /** The node's operator has invalidated the other branch, or the node has different consensus rules. */
     @ParameterizedTest
     @CsvSource({"10", "230"})
     void aSplitThatANodeWantsIsNamedByBoth(int blocks) {
@@ -274,7 +277,7 @@ class SplitChainTest {
         assertThat(left.nodes.tip).isEqualTo(right.nodes.tip);
     }
 
-    /** A long branch from long ago costs next to nothing, and the daemon would keep its blocks for good. */
+    /** A long fork from an old block costs almost nothing to mine, and the daemon would store its blocks forever. */
     @Test
     void cheapBlocksAreNeitherFetchedNorBelieved() {
         common(100);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Headers that members send to show that their tips are true; the nodes are scripted, time is virtual. */
+/** Tests the headers that peers send to prove their tips, with scripted nodes and virtual time. */
 class TipProofsTest {
     private static final int EASY_BITS = 0x207fffff;
     private static final PeerKey OTHER = new PeerKey("0a".repeat(32));
@@ -64,7 +64,7 @@ class TipProofsTest {
         return new TipProofs(new Nodes().context(network, Runnable::run, () -> nowNs, watch));
     }
 
-    /** With as many blocks behind the last one; branches of different times differ. */
+    /** Returns the chain extended by the given number of blocks. Different times give different branches. */
     private static List<BlockHeader> grow(List<BlockHeader> chain, int blocks, int time, boolean worked) {
         List<BlockHeader> longer = new ArrayList<>(chain);
         for (int i = 0; i < blocks; i++) {
@@ -161,7 +161,7 @@ class TipProofsTest {
         assertThat(watch.standing(OTHER)).isEqualTo("it claims to be at block 54, without proof");
         alarm();
         assertThat(watch.difference(OTHER).orElseThrow()).contains("claims, without proof, that it builds on block 54");
-        proofs.onProof(link, proof(longer, 52)); // leads to block 51, which we do not know
+        proofs.onProof(link, proof(longer, 52)); // This proof starts from block 51, which this pool does not have.
         assertThat(watch.proven(OTHER)).isEmpty();
         alarm();
         assertThat(alarms).isEmpty();
@@ -199,7 +199,7 @@ class TipProofsTest {
         assertThat(watch.proven(OTHER)).isEmpty();
     }
 
-    /** It may be of another algorithm, or in the header of another chain. */
+    /** The proof of work may use another algorithm, or be in the header of a parent chain. */
     @ParameterizedTest
     @ValueSource(strings = {"digibyte-regtest", "dogecoin-regtest"})
     void whereWorkCannotBeSeenInAHeaderItsLackIsNoFraud(String chain) {

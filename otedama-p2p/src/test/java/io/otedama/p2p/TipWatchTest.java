@@ -30,7 +30,7 @@ class TipWatchTest {
         watch.onOwnTip(tip(100, 0));
         watch.onTip(OTHER, tip(102, 0));
         pass(60);
-        assertThat(watch.difference(OTHER)).isEmpty(); // two blocks in a row come often
+        assertThat(watch.difference(OTHER)).isEmpty(); // Two blocks in quick succession are common.
         watch.onTip(OTHER, tip(103, 0));
         assertThat(watch.difference(OTHER)).isEmpty();
         pass(TipWatch.LASTS_MIN);
@@ -61,7 +61,8 @@ class TipWatchTest {
     void aForkThatOneOfTheTwoHasLeftIsNoSplit() {
         watch.onOwnTip(tip(5, 1));
         watch.onTip(OTHER, tip(5, 0));
-        for (int height = 6; height <= 8; height++) { // on the member's block 5, of which our node never told
+        // These build on the peer's block 5, which our node never reported as its tip.
+        for (int height = 6; height <= 8; height++) {
             watch.onOwnTip(tip(height, 0));
             watch.onTip(OTHER, tip(height, 0));
             pass(60);
@@ -83,7 +84,7 @@ class TipWatchTest {
         }
         pass(TipWatch.LASTS_MIN);
         assertThat(watch.difference(OTHER).orElseThrow()).contains("split at or before block 5");
-        watch.onOwnTip(tip(5, 1)); // our node has changed over
+        watch.onOwnTip(tip(5, 1)); // Our node has switched to the peer's branch.
         watch.onOwnTip(tip(6, 1));
         watch.onOwnTip(tip(7, 1));
         assertThat(watch.difference(OTHER)).isEmpty();

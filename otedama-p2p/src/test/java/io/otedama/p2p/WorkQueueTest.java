@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The thread is busy until a test lets it go on. */
+/** The queue's thread is blocked until a test releases it. */
 class WorkQueueTest {
     private static final int BOUND = 10;
 

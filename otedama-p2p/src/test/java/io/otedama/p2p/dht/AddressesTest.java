@@ -16,7 +16,10 @@ class AddressesTest {
     private final Set<PeerKey> members = new HashSet<>(Set.of(other.key()));
     private final Addresses addresses = new Addresses(TlsIdentity.create(), () -> NOW_MS, () -> 0, 0, members);
 
-    /** The addresses are those for documentation, and nobody is called. */
+    /**
+     * Receives a signed address from the other pool. The hosts are reserved for documentation, and no connection is
+     * made.
+     */
     private SignedRecord says(long number, String host) {
         SignedRecord record = AddressRecord.sign(other, number, NOW_MS + AddressRecord.LIFE_MS, host, 3340);
         var unused = addresses.heard(other.key(), record);

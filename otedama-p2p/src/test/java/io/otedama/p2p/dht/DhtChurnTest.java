@@ -8,13 +8,15 @@ import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import org.junit.jupiter.api.Test;
 
-/** Hours in which pools come and go; a day of them with the profile {@code long-runs}. */
+/** Simulates hours in which pools join and leave; a whole day with the {@code long-runs} profile. */
 class DhtChurnTest {
     private static final int POOLS = 40;
     private static final int HOURS = SeededRandom.rounds(4, 24);
     private static final long HOUR_MS = 3_600_000;
 
-    /** Every other minute one pool goes for good and a new one comes: all have changed a few times by the end. */
+    /**
+     * Every two minutes one pool leaves permanently and a new one joins, so all are replaced a few times by the end.
+     */
     @Test
     void comingAndGoingLeavesNothingBehind() {
         Simulation.of(world -> {

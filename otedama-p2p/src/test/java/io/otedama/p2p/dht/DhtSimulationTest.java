@@ -22,7 +22,7 @@ class DhtSimulationTest {
         return pools;
     }
 
-    /** One world for all, as to join takes longest. */
+    /** All scenarios share one simulation, because joining takes the most time. */
     @Test
     void everyPoolIsFoundByItsKey() {
         Simulation.of(world -> {

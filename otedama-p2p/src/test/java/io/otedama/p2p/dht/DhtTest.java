@@ -65,7 +65,7 @@ class DhtTest {
             world.run(MINUTE_MS);
             moves.move();
             members.forEach(member -> table.onClosed(member.key()));
-            table.onOpen(members.get(0)); // the others only dial, and do not know where
+            table.onOpen(members.get(0)); // The other pools only dial out, and do not know the new address.
             world.run(MINUTE_MS);
             LookupResult finding = find(world, pools, pools.running().get(15), moves);
             assertThat(finding.contact()).isEqualTo(moves.contact());
@@ -96,7 +96,7 @@ class DhtTest {
         });
     }
 
-    /** After two days all records have expired, and are good for a try. */
+    /** After two days all records have expired, but they are still worth trying. */
     @Test
     void aRestartFindsTheOthersWithoutItsMembers() {
         Simulation.of(world -> {
@@ -112,7 +112,10 @@ class DhtTest {
         });
     }
 
-    /** What a pool names to others after another one has said this of itself, in a question and in an answer. */
+    /**
+     * Returns the records that a pool passes on after another pool has sent it the given record, both in a request and
+     * in a response.
+     */
     private static List<SignedRecord> namedAfter(Simulation world, SimulatedPool teller, SignedRecord told) {
         Neighbours pools = new Neighbours(world);
         SimulatedPool pool = pools.join();

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Pools that work together against everybody else. Each says nothing, names others of them as the nearest, or names keys that nobody
- * has, nearer to what is asked for than any real pool, with signatures that are none.
+ * Colluding hostile pools. Each one either never responds, returns other colluders as the nearest pools, or returns
+ * made-up keys with invalid signatures that are closer to the target than any real pool.
  */
 final class Liar {
     private static final int FORGED_KEYS = 20_000;
@@ -36,7 +36,7 @@ final class Liar {
         }
     }
 
-    /** An honest pool changes sides, with the place that it has in the others' tables. */
+    /** Makes an honest pool hostile. It keeps its place in the other pools' routing tables. */
     void turn(SimulatedPool pool, long calendarMs) {
         SignedRecord own = AddressRecord.sign(
                 pool,

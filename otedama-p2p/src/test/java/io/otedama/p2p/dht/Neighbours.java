@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Honest pools with a hash table each, in a simulated world. */
+/** Simulated honest pools, each with its own DHT node. */
 final class Neighbours {
-    /** The simulated day begins in 2026. */
+    /** The start of simulated time, in 2026. */
     static final long EPOCH_MS = 1_780_000_000_000L;
 
     private final Simulation world;
@@ -26,7 +26,7 @@ final class Neighbours {
         this.world = world;
     }
 
-    /** One more, which knows one that is there already. */
+    /** Adds a pool that knows one of the running pools. */
     SimulatedPool join() {
         SimulatedPool pool = world.pool();
         start(pool, running.isEmpty() ? null : any());
@@ -54,7 +54,7 @@ final class Neighbours {
         tables.remove(pool);
     }
 
-    /** So many change sides. */
+    /** Makes the given number of pools hostile. */
     void turn(Liar liar, int pools) {
         for (int i = 0; i < pools; i++) {
             SimulatedPool pool = any();
@@ -75,7 +75,7 @@ final class Neighbours {
         return Objects.requireNonNull(tables.get(pool));
     }
 
-    /** Lets pools look for others, some at a time, and says how it went. */
+    /** Runs overlapping lookups between random pools and returns their statistics. */
     Tally search(int searches) {
         Tally tally = new Tally();
         for (int i = 0; i < searches; i++) {
@@ -90,7 +90,7 @@ final class Neighbours {
         return tally;
     }
 
-    /** Of many searches. */
+    /** Statistics over many lookups. */
     static final class Tally {
         private int begun;
         private int ended;

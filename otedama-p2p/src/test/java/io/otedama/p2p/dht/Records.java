@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.otedama.p2p.wire.SignedRecord;
 
-/** Records that nobody has signed. */
+/** Creates records with invalid signatures. */
 final class Records {
     private Records() {}
 

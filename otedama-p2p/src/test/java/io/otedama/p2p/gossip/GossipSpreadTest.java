@@ -29,11 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How far news gets among many pools of which each is linked with a few: messages are lost, and some pools are hostile. */
+/**
+ * Measures how far a message spreads among many pools that each have only a few links, with message loss and some
+ * hostile pools.
+ */
 class GossipSpreadTest {
     private static final int POOLS = Integer.getInteger("sim.pools", 1_000);
 
-    /** That each pool dials; with those that dial it, it has twice as many. */
+    /** The number of peers that each pool dials. With incoming links, it has twice as many. */
     private static final int DIALLED = 20;
 
     private static final int CONTENTS = 5;
@@ -43,9 +46,9 @@ class GossipSpreadTest {
     private enum Manner {
         HONEST,
         SILENT,
-        /** Announces everything that it hears of, and what does not exist, and gives nothing. */
+        /** Announces every ID that it sees, and made-up ones, but never delivers the content. */
         LIAR,
-        /** Answers whatever it hears with records that nobody has signed. */
+        /** Responds to every message with records that have invalid signatures. */
         RUBBISH
     }
 
@@ -89,7 +92,7 @@ class GossipSpreadTest {
                 gossip.spread(id, news, from);
             } else {
                 gossip.drop(id);
-                gossip.leave(from); // as a pool that closes the link
+                gossip.leave(from); // A real pool would close the link.
             }
         }
 

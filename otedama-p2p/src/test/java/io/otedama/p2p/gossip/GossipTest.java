@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** One pool's part; the others only listen. */
+/** Tests the gossip protocol of one pool; its peers only listen. */
 class GossipTest {
     private static final long MINUTE_MS = 60_000;
 
-    /** A pool among some that write down what it sends. */
+    /** One pool with peers that record what it sends. */
     private static final class Rig {
         private final Simulation world;
         private final Gossip gossip;
@@ -98,7 +98,8 @@ class GossipTest {
             rig.gossip.join(new Contact(rig.others.get(0), "", 0));
             rig.world.run(500);
             assertThat(rig.sent(Have.class)).containsExactly(new Have(List.of(id(1))));
-            for (int i = 0; i < 10; i++) { // messages can be lost, so it may ask again, but not for ever
+            // Messages can be lost, so a peer may repeat its request, but only a limited number of times.
+            for (int i = 0; i < 10; i++) {
                 rig.gossip.onMessage(rig.others.get(0), new Want(List.of(id(1), id(2))));
             }
             rig.world.run(500);

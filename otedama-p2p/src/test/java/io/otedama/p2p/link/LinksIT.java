@@ -51,7 +51,7 @@ class LinksIT {
 
     private final List<Links> all = new ArrayList<>();
 
-    /** One end, and what it hears. */
+    /** One pool's end of a link, which records what it receives. */
     private final class End implements LinkListener {
         private final TlsIdentity identity;
         private final BlockingQueue<LinkMessage> heard = new LinkedBlockingQueue<>(100);
@@ -147,7 +147,7 @@ class LinksIT {
         }
     }
 
-    /** Half a megabit a second is enough for a block of two megabytes, in 32 seconds. */
+    /** At half a megabit per second, a two-megabyte block takes 32 seconds. */
     @Test
     void aMemberThatSendsALargeBlockSlowlyIsNotSilent() {
         List<Object> events = new ArrayList<>();
@@ -199,7 +199,7 @@ class LinksIT {
         }
     }
 
-    /** All that a client has to say may come in one piece with the end of its handshake. */
+    /** A client may send all its messages in the same packet as the end of its handshake. */
     @Test
     void nothingIsHeardOfAStrangerThatDoesNotWaitForAnAnswer() throws Exception {
         End pool = new End();
@@ -279,7 +279,7 @@ class LinksIT {
                         .contains("its key " + other.key() + " is not in federation.members"));
     }
 
-    /** It ends the connection at once, says something else, or waits. */
+    /** The service closes the connection at once, responds in another protocol, or stays silent. */
     @ParameterizedTest
     @ValueSource(strings = {"", "SSH-2.0-OpenSSH_9.2\r\n"})
     void anotherServiceIsNoPool(String greeting) throws IOException {
@@ -289,7 +289,7 @@ class LinksIT {
                     try (Socket caller = service.accept()) {
                         caller.getOutputStream().write(greeting.getBytes(StandardCharsets.US_ASCII));
                     } catch (IOException e) {
-                        return; // the test is over
+                        return; // The test has finished.
                     }
                 }
             });

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A real TLS connection without a network: what goes out is counted in records. */
+/** Counts the TLS records that a real TLS connection sends, without a network. */
 class SharedFlushTest {
     private static final int HEADER_BYTES = 5;
 
@@ -42,7 +42,7 @@ class SharedFlushTest {
         to.finishAndReleaseAll();
     }
 
-    /** What has gone out so far, in TLS records. */
+    /** Transfers the pending output and returns the number of TLS records in it. */
     private static int move(EmbeddedChannel sender, EmbeddedChannel receiver) {
         int records = 0;
         for (ByteBuf bytes = sender.readOutbound(); bytes != null; bytes = sender.readOutbound()) {
@@ -55,7 +55,8 @@ class SharedFlushTest {
     }
 
     private void write(LinkMessage message) {
-        var unused = from.pipeline().writeAndFlush(message); // the channel's own method ends the turn
+        // Writes to the pipeline, because the channel's own method would also run the pending tasks.
+        var unused = from.pipeline().writeAndFlush(message);
     }
 
     private int heard() {
@@ -97,7 +98,7 @@ class SharedFlushTest {
     @Test
     void aFoundBlockDoesNotWaitForTheEndOfAReadAndAnAnswerNoLonger() {
         to.writeOutbound(new Ping(1));
-        var unused = from.writeOneInbound(to.readOutbound()); // the read has not ended
+        var unused = from.writeOneInbound(to.readOutbound()); // The read is not complete yet.
         from.<ByteBuf>readInbound().release();
 
         write(new Ping(2));

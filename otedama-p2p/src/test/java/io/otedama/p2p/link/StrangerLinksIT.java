@@ -36,7 +36,7 @@ class StrangerLinksIT {
 
     private final List<Links> all = new ArrayList<>();
 
-    /** Answers each question; what it hears as an answer is kept. */
+    /** A pool that responds to every lookup request and records the responses that it receives. */
     private final class Pool {
         private final TlsIdentity identity = TlsIdentity.create();
         private final BlockingQueue<LookupMessage> answers = new LinkedBlockingQueue<>(1_000);
@@ -72,7 +72,8 @@ class StrangerLinksIT {
 
     @Test
     void strangersAskAndAreAnsweredOnTheSameChain() throws InterruptedException {
-        Network cash = Network.named("bitcoin-cash-regtest").orElseThrow(); // has the block 0 of another chain
+        // This network shares its genesis block with another chain.
+        Network cash = Network.named("bitcoin-cash-regtest").orElseThrow();
         Pool pool = new Pool(cash);
         Pool other = new Pool(Network.BITCOIN);
         other.ask(pool, 1);
@@ -85,7 +86,7 @@ class StrangerLinksIT {
         assertThat(other.answers).isEmpty();
     }
 
-    /** One lists the other and not the other way round: the one is refused as a member, and the other may ask. */
+    /** Only one pool lists the other. It is rejected as a peer, but the other pool can still query it. */
     @Test
     void whoListsAPoolThatDoesNotListItIsNoMember() throws InterruptedException {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);

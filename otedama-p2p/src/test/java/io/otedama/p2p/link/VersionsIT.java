@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A pool of today linked with one that speaks bytes written down here, of the first version or of the second. */
+/** Links a current pool with a fake peer that speaks protocol version 1 or 2 from bytes hard-coded here. */
 class VersionsIT {
     private static final int HELLO = 0;
     private static final int WHOLE_BLOCK = 6;
@@ -86,7 +86,7 @@ class VersionsIT {
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    /** The other pool: greets, and keeps the frames that it hears, but for signs of life. */
+    /** The fake peer. Sends a greeting and records the frames that it receives, except pings. */
     private final class Other extends ChannelInitializer<Channel> {
         private final TlsIdentity key = TlsIdentity.create();
         private final BlockingQueue<ByteBuf> frames = new LinkedBlockingQueue<>();

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** From what a pool says of itself to what others' miners see. */
+/** Follows a pool's service offer from its creation to what other pools show their miners. */
 class OfferBookTest {
     private static final Hash256 SCOPE = ServiceOffer.scope(Network.BITCOIN_REGTEST.genesis(), "test");
     private static final String DOOR = "stratum+tcp://pool-b.example:3333";
@@ -114,7 +114,7 @@ class OfferBookTest {
         book.judge(Objects.requireNonNull(thirds.next()));
         assertThat(book.pools().get(0).loadPercent()).isEqualTo(25);
         pool.takes = false;
-        doors = List.of(); // its ports are closed, but will be the same
+        doors = List.of(); // Its ports are closed, but their addresses stay the same.
         book.judge(next());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, false);
         assertThat(book.pools().get(1).addresses()).containsExactly(DOOR);

@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.jspecify.annotations.Nullable;
 
-/** One pool: what its protocol sees of the world, its key and its address. */
+/** One simulated pool: its key, its address and the context in which its protocol runs. */
 public final class SimulatedPool implements ProtocolContext, Signer {
-    /** Where every pool listens. */
+    /** The port on which every simulated pool listens. */
     public static final int PORT = 3340;
 
     private final Simulation world;
@@ -22,7 +22,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     private final PeerKey key;
     private final RandomGenerator random;
     private Contact contact;
-    private int life; // of tasks planned in an earlier one nothing is left
+    private int life; // Changes on each start and stop, which cancels the tasks scheduled earlier.
     private @Nullable BiConsumer<Contact, LinkMessage> protocol;
 
     SimulatedPool(Simulation world, byte[] seed, String host, RandomGenerator random) {
@@ -33,13 +33,13 @@ public final class SimulatedPool implements ProtocolContext, Signer {
         this.contact = new Contact(key, host, PORT);
     }
 
-    /** Begins a life; the protocol hears what is sent to this pool. */
+    /** Starts the pool. The handler receives the messages that are sent to it. */
     public void start(BiConsumer<Contact, LinkMessage> messages) {
         life++;
         protocol = messages;
     }
 
-    /** Ends it: nothing that was planned happens any more, and what others send is lost. */
+    /** Stops the pool. Its scheduled tasks are cancelled, and messages sent to it are lost. */
     public void stop() {
         life++;
         protocol = null;
@@ -49,12 +49,12 @@ public final class SimulatedPool implements ProtocolContext, Signer {
         return protocol != null;
     }
 
-    /** Where it listens now. */
+    /** Returns the address on which the pool currently listens. */
     public Contact contact() {
         return contact;
     }
 
-    /** Another address from now on; the old one does not answer. */
+    /** Moves the pool to a new address; the old one no longer responds. */
     public void move() {
         contact = new Contact(key, world.freeHost(), PORT);
     }

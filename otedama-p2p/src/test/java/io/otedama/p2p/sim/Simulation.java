@@ -18,14 +18,15 @@ import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * Virtual time and a network between pools. One thread; nothing happens but in {@link #run} and {@link #runUntil}.
+ * Virtual time and a simulated network between pools. Single-threaded: events run only inside {@link #run} and
+ * {@link #runUntil}.
  *
- * <p>A message arrives when a running pool has the key that it is sent to, at that address or, with port 0, anywhere; when both are on
- * the same side of a partition; and when it is not lost. The receiver sees the sender's key and host but port 0, as it sees an incoming
- * link, and can answer to that.
+ * <p>A message is delivered if a running pool has the destination key and address (port 0 matches any address), both
+ * pools are on the same side of any partition, and the message is not lost. The receiver sees the sender's key and host
+ * with port 0, as for an incoming link, and can respond to that contact.
  */
 public final class Simulation {
-    /** Chooses another course than the one of each build. */
+    /** The system property that overrides the default seed. */
     private static final String SEED = "sim.seed";
 
     private record Event(long atMs, long number, Runnable task) implements Comparable<Event> {
@@ -55,7 +56,7 @@ public final class Simulation {
         this.random = new Random(seed);
     }
 
-    /** Lives through a test; when it fails, the message has the seed that repeats it. */
+    /** Runs a test in a new simulation. If it fails, the message includes the seed that reproduces it. */
     public static void of(Consumer<Simulation> test) {
         Simulation world = new Simulation(Long.getLong(SEED, 1));
         try {
@@ -68,7 +69,7 @@ public final class Simulation {
         }
     }
 
-    /** A pool with a key and an address of its own, which does nothing before {@link SimulatedPool#start}. */
+    /** Creates a pool with its own key and address. It is inactive until {@link SimulatedPool#start}. */
     public SimulatedPool pool() {
         return pool(freeHost());
     }
@@ -82,44 +83,47 @@ public final class Simulation {
         return pool;
     }
 
-    /** All that were made, in order. */
+    /** Returns all pools in order of creation. */
     public List<SimulatedPool> pools() {
         return inOrder;
     }
 
-    /** Somewhere in the public internet; these addresses exist in this class only. */
+    /** Returns a random public IPv4 address, which is used only inside the simulation. */
     String freeHost() {
         return (11 + random.nextInt(80)) + "." + random.nextInt(256) + "." + random.nextInt(256) + "."
                 + (1 + random.nextInt(254));
     }
 
-    /** Of each message, evenly between the two. Default: 10 to 150. */
+    /** Sets the range of the uniformly distributed message latency. The default is 10 to 150 ms. */
     public void latency(int leastMs, int mostMs) {
         leastLatencyMs = leastMs;
         mostLatencyMs = mostMs;
     }
 
-    /** Share of messages that never arrive, 0 to 1. */
+    /** Sets the fraction of messages that are lost, from 0 to 1. */
     public void loss(double share) {
         loss = share;
     }
 
-    /** From now on only pools of the same number hear each other; {@code pool -> 0} heals it. */
+    /**
+     * Partitions the network, so that only pools mapped to the same number can communicate. {@code pool -> 0} heals the
+     * partition.
+     */
     public void partition(ToIntFunction<SimulatedPool> sides) {
         side = sides;
     }
 
-    /** Counts the bytes of messages too, which costs time. */
+    /** Enables counting of message bytes, which slows the simulation down. */
     public void measure() {
         measured = true;
     }
 
-    /** Sent so far, lost ones included. */
+    /** Returns the number of messages sent so far, including lost ones. */
     public long messages() {
         return messages;
     }
 
-    /** Sent since {@link #measure}, lengths of frames included. */
+    /** Returns the bytes sent since {@link #measure}, including the frames' length prefixes. */
     public long bytes() {
         return bytes;
     }
@@ -128,25 +132,25 @@ public final class Simulation {
         return nowMs;
     }
 
-    /** For what a test chooses; pools have their own. */
+    /** Returns the random generator for the test's own choices; each pool has a separate one. */
     public RandomGenerator random() {
         return random;
     }
 
-    /** Something that the test does later. */
+    /** Schedules a task in virtual time. */
     public void after(long delayMs, Runnable task) {
         events.add(new Event(nowMs + Math.max(delayMs, 0), number++, task));
     }
 
-    /** Lets time pass. */
+    /** Advances virtual time, running the events that fall due. */
     public void run(long ms) {
         runUntil(() -> false, ms);
     }
 
     /**
-     * Lets time pass until something is so, looked at after each event.
+     * Advances virtual time until the condition holds; it is checked after each event.
      *
-     * @return false when it has not come to it
+     * @return false if the time ran out first
      */
     public boolean runUntil(BooleanSupplier condition, long mostMs) {
         long end = nowMs + mostMs;

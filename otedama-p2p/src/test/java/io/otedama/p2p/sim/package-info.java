@@ -1,5 +1,6 @@
 /**
- * Many pools in one thread and in virtual time: the real protocol classes run here as they run behind real links.
+ * Simulates many pools in one thread and in virtual time. The real protocol classes run here just as they do over
+ * real links.
  *
  * <pre>
  *   Simulation       clock, events, latency, loss, partition; the same seed gives the same course

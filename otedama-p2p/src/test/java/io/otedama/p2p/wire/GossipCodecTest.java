@@ -69,7 +69,7 @@ class GossipCodecTest {
         byte[] body = OFFER.toBody();
         assertThat(ServiceOffer.of(body)).isEqualTo(OFFER);
         int first = new String(body, StandardCharsets.ISO_8859_1).indexOf("stratum+tcp");
-        body[first + 7] = '9'; // stratum9tcp://
+        body[first + 7] = '9'; // The scheme is now stratum9tcp://.
         assertThat(ServiceOffer.of(body).addresses())
                 .isEqualTo(OFFER.addresses().subList(1, 2));
     }

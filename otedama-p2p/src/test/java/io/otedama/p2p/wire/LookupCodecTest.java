@@ -70,7 +70,7 @@ class LookupCodecTest {
         assertThatThrownBy(() -> MessageCodec.read(bytes)).isInstanceOf(CorruptedFrameException.class);
     }
 
-    /** Messages with some bytes changed or cut off, and their records' signatures too. */
+    /** Corrupts or truncates messages, and also verifies the signatures of the decoded records. */
     @Test
     void noBytesDoHarm() {
         long seed = SeededRandom.seedFor(LookupCodecTest.class);

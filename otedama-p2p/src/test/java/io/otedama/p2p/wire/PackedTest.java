@@ -25,7 +25,7 @@ class PackedTest {
     private static final Hash256 HASH = Hash256.ofDisplay("0123456789abcdef".repeat(4));
     private static final Random CONTENT = new Random(1);
 
-    /** Half of it is chance, as in transactions. */
+    /** Returns block data that is partly random, as real transactions are. */
     private static byte[] block(int bytes, int chance) {
         byte[] block = new byte[bytes];
         for (int at = 0; at < bytes; at++) {
@@ -49,7 +49,7 @@ class PackedTest {
                 new WholeBlock(HASH, new byte[0]),
                 new WholeBlock(HASH, block(Packed.MIN_BYTES - 1, 32)),
                 new WholeBlock(HASH, block(100_000, 64)),
-                new WholeBlock(HASH, new byte[100_000]), // unpacks to more than eight times as much
+                new WholeBlock(HASH, new byte[100_000]), // This one would expand by more than a factor of eight.
                 new AskForTransactions(HASH, new int[] {1, 2, 3}),
                 new Transactions(HASH, List.of(new Transactions.Raw(HASH, block(10_000, 32)))),
                 new CompactBlock(1, new byte[80], true, block(10_000, 32), new byte[0], new byte[0]),
@@ -76,7 +76,7 @@ class PackedTest {
         assertThat(read.sizeBytes()).isEqualTo(message.sizeBytes());
     }
 
-    /** 32 MB of the smallest transactions, as eCash and Bitcoin Cash allow. */
+    /** A 32 MB block of minimum-size transactions, as eCash and Bitcoin Cash allow. */
     @Test
     void theShortFormOfTheFullestBlockIsRead() {
         byte[] shortIds = new byte[492_000 * ShortIds.BYTES];
@@ -92,7 +92,7 @@ class PackedTest {
         assertThat(Packed.unpack(frame)).isSameAs(frame);
     }
 
-    /** Pools that are no members are not unpacked for. */
+    /** Messages from pools that are not peers are never decompressed. */
     @Test
     void aPackedMessageIsSkippedLikeAnUnknownOneUnlessItIsUnpacked() {
         assertThat(MessageCodec.read(bytes(Packed.of(whatPays().get(0))))).isNull();
@@ -132,7 +132,7 @@ class PackedTest {
         assertRefused(good.type(), 0, new byte[0], "does not expand");
     }
 
-    /** Messages with some bytes changed, cut off or added. */
+    /** Corrupts, truncates or extends messages. */
     @Test
     void noBytesDoHarm() {
         long seed = SeededRandom.seedFor(PackedTest.class);
