@@ -38,7 +38,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** Six things go wrong at once, each for real. Wherever the operator looks, each has the same cause and the same remedy. */
+/**
+ * Injects six real failures at once. Every place where the operator looks must show the same cause and remedy for each.
+ */
 @EnabledOnOs(OS.LINUX)
 class BadEveningIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -97,7 +99,7 @@ class BadEveningIT {
 
             refuses.answer(400);
             miner.start();
-            await().until(() -> !refuses.posts().isEmpty()); // of a block
+            await().until(() -> !refuses.posts().isEmpty()); // Wait until a block notification has been attempted.
             disk.fill(a, fact("disk", "freeBytes"));
             b.kill();
             stop(database);
@@ -108,7 +110,7 @@ class BadEveningIT {
 
             eventually(() -> assertIsToldEverywhere(DISK_HANGS, page, hears));
             eventually(this::assertNoneHidesAnotherOrIsToldTwice);
-            disk.goOn(); // after a minute the machine would give up its lead
+            disk.goOn(); // After a minute of stalled writes, the node would give up leadership.
             for (String cause : LASTING) {
                 eventually(() -> assertIsToldEverywhere(cause, page, hears));
             }
@@ -118,7 +120,7 @@ class BadEveningIT {
         }
     }
 
-    /** Visitors read only the effect of a problem; cause and remedy are for the operator. */
+    /** Signs in as the operator: visitors see only a problem's effect, not its cause and remedy. */
     private static void signIn(BrowserTab page, PoolProcess pool) {
         Matcher key = Pattern.compile("otk_\\S+").matcher(String.valueOf(pool.err()));
         assertThat(key.find()).as("the first admin key was printed").isTrue();
@@ -196,7 +198,7 @@ class BadEveningIT {
         return news;
     }
 
-    /** Summaries of the shipped rules about troubles whose condition holds now. */
+    /** Returns the summaries of the shipped health-issue alert rules whose condition currently holds. */
     private List<String> alerts() throws Exception {
         Map<String, Object> file = new Yaml().load(Files.readString(Path.of("../examples/monitoring/alerts.yaml")));
         List<String> summaries = new ArrayList<>();
@@ -256,7 +258,7 @@ class BadEveningIT {
                 """.formatted(http, database.getPort(), first.url(), second.url(), members));
     }
 
-    /** Without a vote, so that the leader stays the leader. */
+    /** Returns the settings of a non-voting follower, so that the leader keeps its role when the follower fails. */
     private String follower(RegtestServer node) throws IOException {
         return settings("b", node, "http: off\nreplica: { name: b, votes: false, members: [" + members + "] }\n");
     }

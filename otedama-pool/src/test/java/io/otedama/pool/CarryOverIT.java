@@ -39,7 +39,10 @@ import org.bitcoinj.base.SegwitAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Miners whose firmware takes small coinbases, too many for one: later coinbases pay those who did not fit. */
+/**
+ * The miners' firmware accepts only small coinbases, and there are too many payees for one. Later coinbases pay those
+ * who were left out.
+ */
 class CarryOverIT {
     private static final Duration WAIT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
@@ -116,7 +119,8 @@ class CarryOverIT {
             }
             try (Pool pool = pool(node, "solo:fee=4000")) {
                 pool.start();
-                for (int i = 0; i < 8; i++) { // three can pay it, but a coinbase does not wait long for a busy disk
+                // Three blocks suffice to repay the debt, but coinbase construction does not wait long for a busy disk.
+                for (int i = 0; i < 8; i++) {
                     mine(pool, finder);
                 }
                 settle(pool);
@@ -156,7 +160,7 @@ class CarryOverIT {
         }
     }
 
-    /** A coinbase that paid the earlier work would burn what it had no room for. */
+    /** Otherwise a coinbase that pays for the earlier work would burn whatever does not fit. */
     @Test
     void soloNeedsThePoolAddressWhileAnEarlierSchemeHasUnpaidWork() throws Exception {
         try (RegtestServer node = RegtestServer.start(chain)) {
@@ -189,7 +193,7 @@ class CarryOverIT {
     }
 
     private void mine(Pool pool, String account) throws Exception {
-        int next = chain.height() + 1; // the miner must not begin with work on an older tip
+        int next = chain.height() + 1; // The miner must not start on a job for an older tip.
         await().atMost(WAIT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
@@ -240,7 +244,7 @@ class CarryOverIT {
         assertThat(carried).as("debts that coinbases paid").isGreaterThan(earnedByPool / 20);
     }
 
-    /** What a coinbase pays to an account that is an address. */
+    /** Returns what a block's coinbase pays to an account, or 0 if the account is not a miner's address. */
     private long onChain(BlockBook.Entry block, String account) throws Exception {
         if (!MINERS.contains(account)) {
             return 0;

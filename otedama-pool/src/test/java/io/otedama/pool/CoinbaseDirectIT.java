@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Coinbases that pay many outputs, mined over TCP by clients of every size class: the embedded chain takes each block, and
- * each coinbase is as large as its miner's firmware can take, not larger.
+ * Clients of every size class mine coinbases with many outputs over TCP. The embedded chain must accept each block, and
+ * each coinbase must fill, but not exceed, the size that the miner's firmware supports.
  */
 class CoinbaseDirectIT {
     private static final String POOL = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
@@ -45,10 +45,10 @@ class CoinbaseDirectIT {
     private static final int BLOCKS_EACH = 3;
     private static final int LARGEST_OUTPUT_BYTES = 43;
 
-    /** Room for the longest script of an owner and the longest count of outputs, which not every coinbase needs. */
+    /** Space reserved for the longest owner script and the longest output count, which not every coinbase uses. */
     private static final int SLACK_BYTES = 24;
 
-    /** More payees of every kind of script than any client has room for. */
+    /** A split with more payees, of every script type, than fit into any client's coinbase. */
     private record ManyPayees(boolean perOwner) implements CoinbaseSplitSource {
         private static final List<String> KINDS =
                 List.of("0014%040x", "76a914%040x88ac", "a914%040x87", "5120%064x", "0020%064x");
@@ -84,7 +84,7 @@ class CoinbaseDirectIT {
                 for (String agent : AGENTS) {
                     mine(stratum.localAddress().getPort(), agent);
                     blocks += BLOCKS_EACH;
-                    int next = blocks + 1; // the next miner must not begin with work on an older tip
+                    int next = blocks + 1; // The next miner must not start on a job for an older tip.
                     await().atMost(Duration.ofMinutes(5))
                             .until(() -> Objects.requireNonNull(pool.snapshot().job())
                                             .height()
@@ -108,7 +108,8 @@ class CoinbaseDirectIT {
         int largest = clientClass.maxCoinbaseBytes();
         RegtestTransaction coinbase = block.coinbase();
         assertThat(coinbase.baseBytes()).isLessThanOrEqualTo(largest);
-        if (clientClass != ClientClass.STANDARD) { // there the signature operations of a block end it earlier
+        // For the standard class, the block's sigop limit is reached before the size limit.
+        if (clientClass != ClientClass.STANDARD) {
             assertThat(coinbase.baseBytes()).isGreaterThan(largest - LARGEST_OUTPUT_BYTES - SLACK_BYTES);
         }
         List<String> scripts = coinbase.outputs().stream()

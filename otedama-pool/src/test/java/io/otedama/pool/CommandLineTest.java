@@ -59,7 +59,7 @@ class CommandLineTest {
         assertThat(run.err()).isEmpty();
     }
 
-    /** Picocli puts the value of a variable in the place of its name, and "null" when it is not set. */
+    /** Picocli replaces a variable reference with its value, or with "null" if it is not set. */
     @Test
     void noHelpShowsAVariableOfTheEnvironment() {
         List<CommandLine> commands =

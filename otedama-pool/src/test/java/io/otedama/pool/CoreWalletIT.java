@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The wallet contract with Litecoin Core itself; each test has a wallet of its own in one daemon. */
+/** Runs the wallet contract against a real Litecoin Core. Each test gets its own wallet in a shared daemon. */
 @Timeout(300)
 class CoreWalletIT extends WalletContract {
     @TempDir
@@ -92,7 +92,7 @@ class CoreWalletIT extends WalletContract {
         }
     }
 
-    /** The daemon calls the outputs of both versions unsafe, because either may confirm. */
+    /** The daemon marks the outputs of both versions as unsafe, because either may confirm. */
     @Test
     void fundsIncludeTheChangeOfAPaymentThatTheWalletHasBumped() {
         try (LitecoinWallet own = new LitecoinWallet(chain, "bumped", 1_002)) {

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Stands between a pool and its daemon, and does something at one call: before it is passed on, or after. */
+/** A proxy between a pool and its daemon that interrupts one RPC call, before or after forwarding it. */
 final class CuttingProxy implements AutoCloseable {
     private final HttpServer http;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -26,7 +26,7 @@ final class CuttingProxy implements AutoCloseable {
         this.daemon = daemon;
         this.http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         http.createContext("/", this::handle);
-        http.setExecutor(threads); // some calls wait for a block
+        http.setExecutor(threads); // Some calls block until a new block arrives.
         http.start();
     }
 
@@ -35,9 +35,9 @@ final class CuttingProxy implements AutoCloseable {
     }
 
     /**
-     * At the next call of a method the action is done and the caller gets no answer.
+     * Runs the action at the next call of the given RPC method, and sends the caller no response.
      *
-     * @param processed whether the daemon works on the call first
+     * @param processed whether the daemon processes the call first
      */
     void cut(String rpcMethod, boolean processed, Runnable whatHappens) {
         passOn = processed;

@@ -29,15 +29,15 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * A miner declares the work of its own node with all transactions. Its node then hears of no block: what is found reaches the
- * chain through the pool alone.
+ * A miner declares jobs from its own node, with all transactions. Blocks are not submitted to that node, so they reach
+ * the chain only through the pool.
  */
 class DeclaredJobIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final int KNOWN = 4;
     private static final int MORE = 3;
 
-    /** Both know the same transactions at first. */
+    /** Creates a chain. The pool's and the miner's chains start with the same transactions. */
     private static RegtestChain chain() {
         return RegtestChain.builder()
                 .transactionsPerBlock(KNOWN)
@@ -86,7 +86,7 @@ class DeclaredJobIT {
         }
     }
 
-    /** Knows its first block and works on the next. */
+    /** Returns whether the pool has recorded its first block and is working on the next height. */
     private static boolean hasMovedOn(Pool pool) {
         PoolSnapshot now = pool.snapshot();
         return now.blocks().size() == 1 && Objects.requireNonNull(now.job()).height() == 2;
@@ -124,7 +124,7 @@ class DeclaredJobIT {
         return chain.blockAt(height).orElseThrow();
     }
 
-    /** The next block, with the transactions of the one before. */
+    /** Returns a template for the next block that repeats the previous block's transactions. */
     private static BlockTemplate spentAgain(BlockTemplate spent, BlockTemplate next) {
         return BlockTemplate.builder()
                 .previousBlock(next.previousBlock())

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A pool with a journal on disk and a payout scheme, on the embedded chain: books and chain must tell the same. */
+/**
+ * Runs a pool with an on-disk journal and a payout scheme on the embedded chain. The ledger must agree with the chain.
+ */
 class DurablePoolIT {
     private static final Duration WAIT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
@@ -82,7 +84,7 @@ class DurablePoolIT {
     }
 
     private void mine(Pool pool, String account, int blocks) throws Exception {
-        int next = chain.height() + 1; // the miner must not begin with work on an older tip
+        int next = chain.height() + 1; // The miner must not start on a job for an older tip.
         await().atMost(WAIT)
                 .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         try (StepMiner miner = new StepMiner(
@@ -91,10 +93,10 @@ class DurablePoolIT {
         }
         mined += blocks;
         assertThat(chain.awaitHeight(next - 1 + blocks, WAIT))
-                .isTrue(); // the answer to a share does not wait for the node
+                .isTrue(); // The share response is sent before the node has accepted the block.
     }
 
-    /** Every block that was mined is known to the pool, the last one too, as what the chain says of it. */
+    /** Waits until the pool has recorded every mined block with the status that it has on the chain. */
     private void awaitSettled(Pool pool) {
         await().atMost(WAIT).until(() -> {
             List<BlockBook.Entry> blocks = pool.snapshot().blocks();
@@ -120,7 +122,7 @@ class DurablePoolIT {
         }
     }
 
-    /** What the coinbases of our blocks pay to a script. */
+    /** Returns the total that the coinbases of the pool's blocks pay to an address. */
     private long onChain(Pool pool, String address) throws Exception {
         byte[] script = Address.parse(address, NETWORK).script();
         long sum = 0;
@@ -179,7 +181,7 @@ class DurablePoolIT {
                 for (String miner : List.of(ALICE, BOB)) {
                     Balance balance = books.balance(miner).orElseThrow();
                     assertThat(balance.paid()).isPositive();
-                    // everything but what was owed when the window was young
+                    // Everything is paid except what was owed while the window was still filling.
                     assertThat(onChain(again, miner)).isGreaterThan(0).isLessThanOrEqualTo(all(balance));
                 }
             }

@@ -26,15 +26,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The first afternoon with a test network: two CPU miners for which every second hash is a block, and a real daemon that takes
- * as many as it can. Two more chains are mined along. {@code -Dotedama.easychain.seconds=60} makes a measurement of it.
+ * Simulates a low-difficulty test network: every second hash of two CPU miners is a block, and a real daemon accepts as
+ * many as it can. Two more chains are merge-mined. Use {@code -Dotedama.easychain.seconds=60} to run it as a
+ * measurement.
  */
 @Timeout(900)
 class EasyLitecoinIT {
     private static final int SECONDS = Integer.getInteger("otedama.easychain.seconds", 2);
     private static final int BLOCKS_PER_SECOND = 3;
 
-    /** What is kept of blocks that are done, and those that the last second brought. */
+    /** Allows for the retained files of settled blocks, plus the blocks found in the last second. */
     private static final int MAX_FILES = 150;
 
     private static final String WALLET = "w";
@@ -80,7 +81,10 @@ class EasyLitecoinIT {
         }
     }
 
-    /** Until the time is over, the chain has grown enough and each merged one as well, however slow the machine is. */
+    /**
+     * Mines until the time is up and both the parent chain and every merged chain have grown enough, however slow the
+     * host is.
+     */
     private long mine(LitecoinRegtest chain, MergedChildren children, int port, long beganNs) {
         try (TestMiner first = new TestMiner(port, new ScryptProofOfWork());
                 TestMiner second = new TestMiner(port, new ScryptProofOfWork())) {
@@ -100,7 +104,7 @@ class EasyLitecoinIT {
         }
     }
 
-    /** Without it the daemon gives no more work. */
+    /** Without a peg-in, the daemon returns no template at MWEB activation. */
     private void pegInBeforeMweb(LitecoinRegtest chain, int height) {
         if (!peggedIn && height == LitecoinRegtest.MWEB_HEIGHT - 1) {
             chain.pegIn(0, WALLET);

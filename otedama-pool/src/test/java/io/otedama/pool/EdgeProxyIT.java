@@ -32,7 +32,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Stratum V1 machines behind the edge proxy, at a real pool. */
+/** Tests Stratum V1 miners that connect to a real pool through the edge proxy. */
 @Timeout(300)
 class EdgeProxyIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
@@ -42,7 +42,7 @@ class EdgeProxyIT {
     private final RegtestChain chain =
             RegtestChain.builder().bits(0x1f00ffff).transactionsPerBlock(3).build();
 
-    /** One life of the pool. */
+    /** One run of the pool, from start to close. */
     private final class Life implements AutoCloseable {
         private final StratumServer stratum;
         private final Pool pool;
@@ -108,7 +108,7 @@ class EdgeProxyIT {
     @Test
     void aMachineKeepsItsConnectionWhenThePoolStartsAgain() throws Exception {
         try (RegtestServer node = RegtestServer.start(chain)) {
-            int poolPort = FreePort.find(); // nobody takes it between the two
+            int poolPort = FreePort.find(); // Reserves a port that nothing else takes between the two runs.
             Life first = new Life(node, poolPort);
             try (EdgeProxy proxy = proxy(authority.publicKey(), poolPort);
                     TestMiner miner = new TestMiner(proxy.localAddress().getPort(), new Sha256dProofOfWork())) {
@@ -170,7 +170,7 @@ class EdgeProxyIT {
                 + "\",\"00000000\",\"" + nonce + "\"]}";
     }
 
-    /** A machine reduced to lines. */
+    /** A minimal line-based Stratum V1 miner. */
     private static final class Machine implements AutoCloseable {
         private final Socket socket;
         private final BufferedReader in;

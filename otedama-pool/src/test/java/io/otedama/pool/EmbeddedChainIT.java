@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two hundred sha256d blocks with mempool transactions, a thousand with the profile {@code long-runs}, mined over TCP: each is
- * taken by the embedded chain over JSON-RPC, by bitcoinj, and by our own look at the witness commitment.
+ * Mines 200 sha256d blocks with mempool transactions over TCP (1,000 with the {@code long-runs} profile). Each must be
+ * accepted by the embedded chain over JSON-RPC, by bitcoinj, and by this test's check of the witness commitment.
  */
 class EmbeddedChainIT {
     private static final int BLOCKS = SeededRandom.rounds(200, 1_000);
@@ -68,7 +68,7 @@ class EmbeddedChainIT {
                 }
                 await().atMost(Duration.ofMinutes(5)).until(() -> settled(pool.snapshot()));
                 assertThat(pool.snapshot().earned()).isEqualTo(earned(chain));
-                // every block was saved beside its submission, and is settled; the newest are kept
+                // Every block was saved to disk on submission and is now settled. Only the newest files are kept.
                 await().until(() -> archived(".block") == 0);
                 assertThat(archived(".block.done")).isPositive();
             }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What an embedder is shown first, and what it is told to leave alone. */
+/** Checks the types that the manual recommends to embedders, and that they expose no internal types. */
 class EmbeddersTypesTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final Pattern LISTED = Pattern.compile("<h2>To (.*)</h2>|<li>\\{@link [a-z0-9.]+(\\w+)}");

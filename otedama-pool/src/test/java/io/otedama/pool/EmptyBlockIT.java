@@ -21,12 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real daemon that has a new block and gives no template for the next one: miners have work all the same, and their block counts. */
+/**
+ * When a real daemon has a new tip but returns no template, miners still get a job, and a block found on it is
+ * accepted.
+ */
 @Timeout(600)
 class EmptyBlockIT {
     private static final String WALLET = "w";
 
-    /** With the promise of Bitcoin's main network that difficulty and rules stay for a number of blocks: regtests make none. */
+    /**
+     * Regtest with a retarget interval. Like Bitcoin mainnet, it guarantees that difficulty and rules stay the same for
+     * a number of blocks, which plain regtest does not.
+     */
     private static final Network REGTEST = RecordCopy.with(
             Network.LITECOIN_REGTEST,
             Map.of("rules", RecordCopy.with(Network.LITECOIN_REGTEST.rules(), Map.of("retargetBlocks", 144))));
@@ -58,7 +64,8 @@ class EmptyBlockIT {
                 refuseTemplates(proxy);
                 String tip = chain.mine(0, WALLET, 1).get(0);
                 StepMiner.awaitWorkOn(pool, Hash256.ofDisplay(tip));
-                chain.node(0).callWallet(WALLET, "sendtoaddress", address, 1); // a template would have it
+                // A template would include this transaction.
+                chain.node(0).callWallet(WALLET, "sendtoaddress", address, 1);
                 try (StepMiner miner = new StepMiner(stratum.localAddress().getPort(), new ScryptProofOfWork())) {
                     miner.mine(1);
                     String found = miner.found().get(0).toString();

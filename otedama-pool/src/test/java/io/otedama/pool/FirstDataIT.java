@@ -47,10 +47,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data directories that released versions have written: every later one opens them, agrees and goes on. */
+/**
+ * Every later version must open data directories written by released versions, compute the same ledger, and resume from
+ * them.
+ */
 @Timeout(300)
 class FirstDataIT extends ReleasedDirectories {
-    /** 12 was given up before it was released. */
+    /** The released record types. Type 12 was dropped before release. */
     private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17);
 
     @ParameterizedTest
@@ -84,7 +87,7 @@ class FirstDataIT extends ReleasedDirectories {
         assertThat(found).extracting(RecordType::code).containsExactlyInAnyOrderElementsOf(TYPES);
     }
 
-    /** A file that nobody reads any more would be lost knowledge; one that the manual forgot, a puzzle. */
+    /** A file that is no longer read would mean lost data, and an undocumented one would puzzle operators. */
     @ParameterizedTest
     @ValueSource(strings = {WALLET, COINBASE, MERGED, FEDERATION + "/pool-1", ARCHIVE, GROUP + "/a"})
     void theManualSaysWhatEachFileIs(String name) throws IOException {
@@ -112,14 +115,14 @@ class FirstDataIT extends ReleasedDirectories {
                 .anyMatch(line -> line.startsWith("203.0.113.7 ") && line.contains("garbage"));
     }
 
-    /** What was closed becomes an archive that has every byte, since an earlier version began the journal. */
+    /** Archives the closed segments. The archive keeps every byte, because an earlier version started the journal. */
     private static void archive(Path data) throws IOException {
         Path directory = DataDirectory.JOURNAL.in(data);
         List<String> before = records(directory);
         try (FileJournal journal = FileJournal.open(
                 directory, JournalConfig.defaults().withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES))) {
             ByteBuffer bytes = ByteBuffer.allocate(TargetRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-            journal.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff)); // begins another segment
+            journal.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff)); // Starts a new segment.
             journal.flush();
             journal.archiveBefore(journal.durableSequence());
             await().atMost(WAIT)
@@ -154,7 +157,7 @@ class FirstDataIT extends ReleasedDirectories {
         assertThat(balances(data)).isEqualTo(balances(expected(name).get(1)));
     }
 
-    /** As backup and restore make it of a directory; the files that have no place there are made again. */
+    /** Backs up the directory and returns the restored copy. Files that are not part of a backup are recreated. */
     private Path backedUp(Path data) {
         String backup = directory.resolve("backups").toString();
         Path restored = directory.resolve("restored");
@@ -166,13 +169,13 @@ class FirstDataIT extends ReleasedDirectories {
         return restored;
     }
 
-    /** The backup before an upgrade has nothing that an older version would refuse. */
+    /** A backup taken before an upgrade contains nothing that an older version would reject. */
     @ParameterizedTest
     @ValueSource(strings = {WALLET, COINBASE, MERGED})
     void theWayBackIsTheBackup(String name) throws IOException {
         Path data = unpack(name);
         Path restored = backedUp(data);
-        Files.delete(DataDirectory.JOURNAL.in(restored).resolve("RESTORED")); // older versions ignore it
+        Files.delete(DataDirectory.JOURNAL.in(restored).resolve("RESTORED")); // Older versions ignore this file.
         try (Stream<Path> files = Files.walk(restored)) {
             assertThat(files.filter(Files::isRegularFile)).hasSizeGreaterThan(3).allSatisfy(file -> {
                 byte[] copy = Files.readAllBytes(file);
@@ -204,7 +207,7 @@ class FirstDataIT extends ReleasedDirectories {
         assertThatTheBooksGoOn(WALLET, data);
     }
 
-    /** From the backup of an archive. */
+    /** Starts from the backup of an archived journal. */
     @Test
     void theBooksOfAMergedCoinAreEqualAndGoOn() throws IOException {
         Path old = unpack(MERGED);
@@ -289,7 +292,7 @@ class FirstDataIT extends ReleasedDirectories {
                         .toArray(String[]::new));
     }
 
-    /** The operator's key of then still opens, and a block reaches the books. */
+    /** Checks that the old admin key still works and that a new block reaches the ledger. */
     private static void goOn(Path data, int stratum, int http) throws Exception {
         assertThat(asOperator(http, "GET", "bans", "").statusCode()).isEqualTo(200);
         String correction = "{\"from\":\"pool:fee\",\"to\":\"" + ALICE + "\",\"reason\":\"a present\"}";

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Archives, backups and the files of a group, as a released version has written them; and no way back to it. */
+/** Tests archives, backups and cluster files written by a released version, and that a downgrade is rejected. */
 @Timeout(300)
 class FirstFormatsIT extends ReleasedDirectories {
     @ParameterizedTest
@@ -59,7 +59,7 @@ class FirstFormatsIT extends ReleasedDirectories {
                 .isEqualTo(balances(expected(ARCHIVE).get(2)));
     }
 
-    /** Each released version reads the header of every segment first, and refuses a format above 2. */
+    /** Every released version first reads the header of each segment, and rejects a format version above 2. */
     @ParameterizedTest
     @ValueSource(strings = {WALLET, MERGED, ARCHIVE})
     void theFirstNewRecordIsInASegmentThatOlderVersionsRefuse(String name) throws IOException {
@@ -69,7 +69,8 @@ class FirstFormatsIT extends ReleasedDirectories {
             long first = writer.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff));
             writer.flush();
 
-            Path segment = journal.resolve("%020d.seg".formatted(first)); // as a kill would leave it
+            // Reads the segment while it is still open, as a kill would leave it.
+            Path segment = journal.resolve("%020d.seg".formatted(first));
             assertThat(ByteBuffer.wrap(Files.readAllBytes(segment))
                             .order(ByteOrder.LITTLE_ENDIAN)
                             .getInt(8))
@@ -111,7 +112,8 @@ class FirstFormatsIT extends ReleasedDirectories {
         Path data = unpack(KILLED);
         Map<String, List<Long>> merged = balances(expected(KILLED).get(2));
         assertThat(balances(data, "--coin", "NMC")).isEqualTo(merged);
-        assertThatStatementsAddUp(data); // the old store has no lines, so the command falls back to the journal
+        // The old store has no statement lines, so the command falls back to the journal.
+        assertThatStatementsAddUp(data);
 
         String command = "demo --merged --blocks 1 --listen 127.0.0.1:0 --http off --payout pps:fee=200 --data";
         CommandRun demo = CommandRun.of(Stream.concat(Stream.of(command.split(" ")), Stream.of(data.toString()))
@@ -149,7 +151,7 @@ class FirstFormatsIT extends ReleasedDirectories {
         }
     }
 
-    /** As that version would have told it to a leader with other terms. */
+    /** Appends the block as that version would have reported it to a leader with a different payout scheme. */
     @Test
     void aBlockThatWasSharedByTheWrongMomentIsNamed() throws IOException {
         Path data = unpack(GROUP).resolve("b");
@@ -173,7 +175,10 @@ class FirstFormatsIT extends ReleasedDirectories {
                 .isEqualTo(late.toString());
     }
 
-    /** The machine that is left goes on alone, as the manual says. The round of its last block: six shares of Alice, two of Bob. */
+    /**
+     * The surviving node continues alone, as the manual describes. The round of its last block has six shares from
+     * Alice and two from Bob.
+     */
     @Test
     void theBlockAndTheNewsThatALeaderHasLeftAreTakenUp() throws Exception {
         Path group = unpack(GROUP);
@@ -212,7 +217,7 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThat(ledger("verify", data).out()).singleElement().asString().startsWith("ledger: equal");
     }
 
-    /** The news know their receiver by the hash of its address, which has a free port now. */
+    /** The notification file identifies its receiver by the hash of its URL, which now has a different port. */
     private static void readdress(Path news, String url) throws IOException {
         Files.writeString(news, Files.readString(news).replace("9e3fb04c", Integer.toHexString(url.hashCode())));
     }

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A pool behind two Otedama processes and a pool of other authors, {@code para}, all on one real Bitcoin daemon. Each
- * upstream is killed with {@code SIGKILL} while it is in use. Run it with {@code -Pforeign-pool-test}.
+ * A pool whose upstreams are two Otedama processes and a third-party pool, {@code para}, all on one real Bitcoin
+ * daemon. Each upstream is killed with {@code SIGKILL} while it is in use. Run it with {@code -Pforeign-pool-test}.
  *
  * <p>At the lowest difficulty an upstream accepts nearly any header, so each also gets a block: the daemon's new tip
  * proves that the upstream rebuilt the very header and coinbase that the miner hashed.

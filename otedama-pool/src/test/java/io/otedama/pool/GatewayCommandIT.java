@@ -35,12 +35,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool with its store on a PostgreSQL server, gateways that know nothing else of it, and a browser before them. */
+/**
+ * Tests a pool with its store on PostgreSQL, standalone gateways that know the pool only through that store, and a
+ * browser that uses them.
+ */
 class GatewayCommandIT {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    /** With {@code -Dkills=N}, so many times the pool and one of its gateways die by SIGKILL. */
+    /** With {@code -Dkills=N}, the pool and one of its gateways are killed with SIGKILL N times. */
     private static final int KILLS = Integer.getInteger("kills", 0);
 
     private static final String[] USERS = {
@@ -61,7 +64,9 @@ class GatewayCommandIT {
     @TempDir
     Path profile;
 
-    /** In this process unless they shall be killed often: what a browser sees of a kill is the same. */
+    /**
+     * Runs the command in this process unless real kills are requested; to a browser, a stop looks the same as a kill.
+     */
     private static RunningCommand start(List<String> command) {
         String[] args = command.toArray(String[]::new);
         return KILLS == 0 ? CommandThread.start(args) : PoolProcess.start(PoolMain.class, args);
@@ -98,7 +103,7 @@ class GatewayCommandIT {
         return URI.create(http(command)).getPort();
     }
 
-    /** Goes on by itself, and keeps no message of what has passed. */
+    /** Checks that the page has recovered by itself and shows no stale notices. */
     private static void checkPage(BrowserTab page, int blocks) {
         assertThat(page.value("document.querySelector('#live').textContent")).isEqualTo("Live");
         assertThat(page.value("document.querySelector('[data-tile=blocks]').textContent"))
@@ -117,7 +122,7 @@ class GatewayCommandIT {
         return JSON.readTree(answer.body());
     }
 
-    /** Without the moment at which each process heard of them. */
+    /** Returns the blocks without {@code foundAt}, which is the time at which each process received them. */
     private List<String> blocks(String url) throws IOException, InterruptedException {
         List<String> blocks = new ArrayList<>();
         for (JsonNode block : ask(url + "/api/v1/blocks").path("items")) {
@@ -174,7 +179,7 @@ class GatewayCommandIT {
         }
     }
 
-    /** With what Grafana puts in the place of its own words. */
+    /** Returns the manual's SQL queries with Grafana's macros expanded. */
     private static String[] questionsOfTheManual() {
         return SourceTree.ofRepository().pages().stream()
                 .filter(page -> page.path().endsWith("storage.md"))

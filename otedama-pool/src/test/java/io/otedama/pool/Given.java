@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a snippet of the manual may use without saying where it comes from; see {@link SnippetsTest}. A snippet that declares a
- * variable of the same name has its own.
+ * The variables that a snippet in the manual may use without declaring them; see {@link SnippetsTest}. A snippet's own
+ * variable of the same name takes precedence.
  */
 public abstract class Given {
     protected final Logger log = LoggerFactory.getLogger("pool");
 
     protected Otedama otedama;
 
-    /** A pool that runs. */
+    /** A running pool. */
     protected Pool pool;
 
     protected CoreNode node;

@@ -27,9 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a pool of 1,000 machines needs after a day, a month and a year: room, and time for a start and for each command, every one in a process
- * of its own. Prints the rows of a table. Not part of the build: {@code ./mvnw -B -Pgrowth-test verify -pl examples -am}; {@code
- * -Dgrowth.days=1,30} for other ages, {@code -Dgrowth.directory=DIR} for the disk, which needs 50 GB for a year.
+ * Measures a pool of 1,000 miners after a day, a month and a year: disk space, startup time and the time of each
+ * command, each in its own process. Prints the rows of a table. Not part of the build: {@code ./mvnw -B -Pgrowth-test
+ * verify -pl examples -am}; {@code -Dgrowth.days=1,30} for other ages, {@code -Dgrowth.directory=DIR} for the disk,
+ * which needs 50 GB for a year.
  */
 class GrowthMeasurement {
     private static final int MACHINES = Integer.getInteger("growth.machines", 1_000);
@@ -38,7 +39,7 @@ class GrowthMeasurement {
             .mapToInt(Integer::parseInt)
             .toArray();
 
-    /** {@code ledger verify} reads everything: longer ones are left out. */
+    /** {@code ledger verify} reads the whole journal, so it is skipped for more days than this. */
     private static final int MOST_VERIFIED = Integer.getInteger("growth.verified", 30);
 
     private static final long LOOK_MS = 10;
@@ -125,7 +126,7 @@ class GrowthMeasurement {
         run.end(name);
     }
 
-    /** The pool's program in a process of its own. */
+    /** One run of the pool's command line in a separate process. */
     private static final class Run {
         private final long begin = System.nanoTime();
         private final Path output = Files.createTempFile("growth", ".out");
@@ -138,7 +139,10 @@ class GrowthMeasurement {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-cp",
                     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                            .filter(part -> !part.endsWith("test-classes")) // the pool logs as its users see it
+                            .filter(
+                                    part -> !part.endsWith(
+                                            "test-classes")) // Omits the test logging configuration, so that the pool
+                                                             // logs as it does for users.
                             .collect(Collectors.joining(File.pathSeparator)),
                     PoolMain.class.getName()));
             line.addAll(Arrays.asList(words));
@@ -162,7 +166,7 @@ class GrowthMeasurement {
             report(what + ", s of a processor", processor.toMillis() / 1e3);
         }
 
-        /** What it has used so far, where the system tells. */
+        /** Samples CPU time and peak memory, where the operating system reports them. */
         private void look() {
             processor = process.info().totalCpuDuration().orElse(processor);
             try {
@@ -172,7 +176,7 @@ class GrowthMeasurement {
                     }
                 }
             } catch (IOException e) {
-                return; // it has ended, or this system does not tell
+                return; // The process has exited, or this system has no /proc.
             }
         }
 
@@ -201,7 +205,7 @@ class GrowthMeasurement {
         }
     }
 
-    /** Archives never change: a second name is enough. */
+    /** Copies a directory tree. Archives never change, so they are hard-linked. */
     private static void link(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {

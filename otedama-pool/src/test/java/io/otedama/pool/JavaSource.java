@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A Java file as text: enough understanding of it to find its methods, no more. */
+/** The text of a Java file, with just enough parsing to find its methods. */
 final class JavaSource {
     /** Comments, text blocks, strings and characters, in the order in which they must be tried. */
     private static final Pattern NOT_CODE = Pattern.compile(
@@ -38,7 +38,7 @@ final class JavaSource {
     private final Path path;
     private final String text;
 
-    /** Empty until somebody asks. */
+    /** Computed lazily; empty until first use. */
     private String code = "";
 
     JavaSource(Path path, String text) {
@@ -54,17 +54,16 @@ final class JavaSource {
         }
     }
 
-    /** Relative to the repository. */
+    /** Returns the path relative to the repository. */
     Path path() {
         return path;
     }
 
-    /** The whole file. */
     String text() {
         return text;
     }
 
-    /** File name without {@code .java}. */
+    /** Returns the file name without {@code .java}. */
     String name() {
         return path.getFileName().toString().replaceFirst("\\.java$", "");
     }
@@ -73,7 +72,7 @@ final class JavaSource {
         return (int) text.lines().count();
     }
 
-    /** The text with everything that is not code blanked out, same length, same lines. */
+    /** Returns the text with comments and literals blanked out, keeping its length and line breaks. */
     String code() {
         if (code.isEmpty()) {
             StringBuilder blanked = new StringBuilder(text);
@@ -91,7 +90,9 @@ final class JavaSource {
         }
     }
 
-    /** Methods of all its types; those of anonymous classes belong to the method around them. */
+    /**
+     * Returns the methods of all types in the file. Those of anonymous classes count as part of the enclosing method.
+     */
     List<Method> methods() {
         List<Method> methods = new ArrayList<>();
         Deque<Block> open = new ArrayDeque<>();
@@ -117,7 +118,7 @@ final class JavaSource {
         return methods;
     }
 
-    /** What a brace opens, judged by the text since the last statement or brace. */
+    /** Classifies the block that a brace opens, from the text since the previous statement or brace. */
     private static Block opened(String rawHeader, Block around, int line) {
         Block plain = new Block("", "", line);
         if (around != null && !around.isType()) {
@@ -143,6 +144,6 @@ final class JavaSource {
         if (constructor || method || initialiser) {
             return new Block("", initialiser ? "<init>" : name, line);
         }
-        return new Block(owner, "", line); // the body of an enum constant
+        return new Block(owner, "", line); // This is the body of an enum constant.
     }
 }

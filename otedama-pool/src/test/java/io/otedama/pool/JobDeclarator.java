@@ -26,9 +26,12 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A miner's job declarator in full-template mode: its work is what a template says, paid to the pool. Blocking, one thread. */
+/**
+ * A miner's job declarator in full-template mode. It declares a template's transactions with a coinbase that pays the
+ * pool. Blocking and single-threaded.
+ */
 final class JobDeclarator implements AutoCloseable {
-    /** Of the pool and of the miner together. */
+    /** The combined extranonce size of the pool and the miner. */
     static final int EXTRANONCE_BYTES = 20;
 
     private static final int PROTOCOL = 1;
@@ -48,7 +51,7 @@ final class JobDeclarator implements AutoCloseable {
         leave = peer.expect(AllocateMiningJobTokenSuccess.class);
     }
 
-    /** Declares what this template says; the next frame answers. */
+    /** Declares a job for this template. The next frame is the pool's response. */
     JobDeclarator declares(BlockTemplate next, long requestId) throws IOException {
         template = next;
         byte[] suffix = join(join(new byte[] {-1, -1, -1, -1}, outputs()), join(new byte[] {1, 32}, new byte[36]));
@@ -60,7 +63,7 @@ final class JobDeclarator implements AutoCloseable {
         return this;
     }
 
-    /** The pool's node lacks these; sends them. */
+    /** Expects the pool's request for transactions that its node lacks, sends them, and returns their positions. */
     List<Integer> isAskedForTransactions() throws IOException {
         ProvideMissingTransactions question = peer.expect(ProvideMissingTransactions.class);
         List<Integer> missing =
@@ -77,12 +80,12 @@ final class JobDeclarator implements AutoCloseable {
         return peer;
     }
 
-    /** The token to mine with. */
+    /** Expects the declaration to succeed, and returns the mining job token. */
     byte[] isGranted() throws IOException {
         return peer.expect(DeclareMiningJobSuccess.class).newMiningJobToken();
     }
 
-    /** The declared job, as a mining connection asks for it. */
+    /** Returns the declared job in the form in which a mining connection requests it. */
     CustomWork work() {
         return new CustomWork(
                 VERSION,
@@ -97,7 +100,7 @@ final class JobDeclarator implements AutoCloseable {
                 branch());
     }
 
-    /** Solves the declared job and tells the pool's declarator only. */
+    /** Solves the declared job and sends the solution only over the job declaration connection. */
     Hash256 pushesASolution() throws IOException {
         byte[] extranonce = new byte[EXTRANONCE_BYTES];
         extranonce[0] = 7;
@@ -135,7 +138,7 @@ final class JobDeclarator implements AutoCloseable {
         return V2CustomCoinbase.prefix(push(), EXTRANONCE_BYTES);
     }
 
-    /** All to the pool, and the commitment. */
+    /** Returns the coinbase outputs: the whole reward to the pool, and the witness commitment. */
     private byte[] outputs() {
         byte[] pool = leave.coinbaseTxOutputs();
         pool[0] = 2;

@@ -26,11 +26,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What must hold after every kill. */
+/** The invariants that must hold after every kill. */
 final class KillChecks {
     private KillChecks() {}
 
-    /** Every acknowledged header is credited, none twice, and the books add up. */
+    /** Checks that every acknowledged share is credited exactly once, and returns the replayed ledger. */
     static OfflineLedger journal(Path data, Set<Hash256> acknowledged) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             ShareAudit shares = ShareAudit.of(journal, acknowledged);
@@ -40,14 +40,14 @@ final class KillChecks {
         }
     }
 
-    /** The last record of a pool that does not run. */
+    /** Returns the sequence number of a stopped pool's last record. */
     static long lastRecord(Path data) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return journal.lastSequence();
         }
     }
 
-    /** Transactions that the wallet has sent to others, and that the journal does not have. */
+    /** Returns the wallet's outgoing transactions that are missing from the journal. */
     static Set<Hash256> forgotten(RegtestServer node, Path data) {
         try (CoreWallet wallet = KillPoolProcess.wallet(node);
                 JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
@@ -63,7 +63,7 @@ final class KillChecks {
         }
     }
 
-    /** Those that are in the chain. */
+    /** Returns those of the transactions that are in the chain. */
     static Set<Hash256> mined(RegtestChain chain, Set<Hash256> transactions) {
         return IntStream.rangeClosed(1, chain.height())
                 .mapToObj(height -> chain.blockAt(height).orElseThrow())
@@ -74,9 +74,9 @@ final class KillChecks {
     }
 
     /**
-     * Nobody is paid anew before the books know what a restored directory had forgotten.
+     * Checks that no new payment is made before the ledger has recorded the payments that a restored directory lacked.
      *
-     * @param sequence last record of that directory
+     * @param sequence the last record of that directory
      */
     static void bookedFirst(Path data, long sequence, Set<Hash256> forgotten) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
@@ -99,7 +99,7 @@ final class KillChecks {
         }
     }
 
-    /** What confirmed payments have cost the pool, base units: it left the books for the chain. */
+    /** Returns the fees of confirmed payments in base units, which have left the ledger. */
     static long paymentFees(Path data) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
@@ -120,7 +120,7 @@ final class KillChecks {
         }
     }
 
-    /** All that anybody has of blocks in the chain. */
+    /** Returns the sum of all balances that come from blocks in the chain. */
     static long sum(OfflineLedger books) {
         return books.balances().stream()
                 .filter(b -> !b.account().equals("chain"))
@@ -128,7 +128,10 @@ final class KillChecks {
                 .sum();
     }
 
-    /** What the chain has paid is marked paid or under way; what is marked paid, the chain has paid. */
+    /**
+     * Checks that every on-chain payment is recorded as paid or pending, and that everything recorded as paid is on the
+     * chain.
+     */
     static void paidOnce(OfflineLedger books, RegtestChain chain, String account) {
         assertThat(PaymentAudit.unbooked(books, chain, account))
                 .as("on chain beyond %s", books.balance(account))

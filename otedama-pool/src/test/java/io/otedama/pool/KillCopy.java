@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A copy of a pool's directory, with the chain, which is the daemon's, or without it. The pool must not run. */
+/** A copy of a pool's data directory, with or without the daemon's chain. The pool must be stopped. */
 final class KillCopy {
     private final Path data;
     private final Path copy;
@@ -31,9 +31,7 @@ final class KillCopy {
         return restored;
     }
 
-    /**
-     * @param shares acknowledged so far
-     */
+    /** @param shares the shares acknowledged so far */
     void take(Set<Hash256> shares) throws IOException {
         acknowledged = Set.copyOf(shares);
         clear(copy);
@@ -41,9 +39,9 @@ final class KillCopy {
     }
 
     /**
-     * Puts the copy in place of the directory.
+     * Replaces the directory with the copy.
      *
-     * @param shares what the copy does not know is taken out
+     * @param shares the acknowledged shares; those newer than the copy are removed from this set
      */
     void restore(Set<Hash256> shares) throws IOException {
         shares.retainAll(acknowledged);
@@ -70,7 +68,7 @@ final class KillCopy {
         }
     }
 
-    /** What is below it, directories first. */
+    /** Lists the directory's contents recursively, parents first. */
     private List<Path> files(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return List.of();

@@ -18,28 +18,32 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What other nodes have of the chain while the pool's daemon was put back to an earlier moment, and how it gets that again. */
+/**
+ * Simulates the other nodes of the network, which keep the chain while the pool's daemon is rolled back, and lets the
+ * daemon catch up.
+ */
 final class KillNetwork {
-    /** Said once the daemon has every block again. */
+    /** Printed once the daemon has caught up. */
     static final String WHOLE = "has every block";
 
     private static final long BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
-    /** More than are asked for meanwhile. */
+    /** More responses than are requested during the download. */
     private static final int MANY = 900;
 
     private KillNetwork() {}
 
-    /** In the directory that a pool has, as other nodes' chain. */
+    /** Returns the directory of the other nodes' chain, next to the pool's data directory. */
     static Path directory(Path data) {
         return data.resolveSibling("network");
     }
 
     /**
-     * Keeps the chain of a pool's directory as that of other nodes. What waits there gets into a block.
+     * Saves the pool's chain as that of the other nodes, mines its pending transactions, and restores the pool from a
+     * copy.
      *
-     * @param machine an earlier copy, which takes the place of the pool's directory
-     * @return payments that are not in the journal of that copy
+     * @param machine an earlier copy, which replaces the pool's directory
+     * @return the payments that are missing from that copy's journal
      */
     static Set<Hash256> goOn(Path data, KillCopy machine, Set<Hash256> acknowledged) throws IOException {
         Files.createDirectories(directory(data));
@@ -54,7 +58,7 @@ final class KillNetwork {
         }
     }
 
-    /** The daemon has every block again. */
+    /** Deletes the other nodes' chain once the daemon has caught up. */
     static void forget(Path data) throws IOException {
         try (Stream<Path> files = Files.walk(directory(data))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -63,21 +67,21 @@ final class KillNetwork {
         }
     }
 
-    /** Gives a wallet that was put back the addresses that it had: those of a real one are made in advance. */
+    /** Regenerates the addresses that a restored wallet had. A real wallet generates them in advance. */
     private static void makeAddresses(Path data, String address) throws IOException {
         try (RegtestChain chain = KillPoolProcess.chain(data);
                 RegtestServer node = RegtestServer.start(chain)) {
             LitecoinRpc rpc = KillPoolProcess.rpc(node);
             while (!rpc.call("getnewaddress").asText().equals(address)) {
-                // one more
+                // Keep generating addresses.
             }
         }
     }
 
     /**
-     * The daemon says that it has headers of blocks that it lacks, and gets block after block.
+     * Makes the daemon report headers ahead of its blocks, and feeds it the missing blocks one by one.
      *
-     * @return done when it has all; it says so a moment later
+     * @return completes when the daemon has all blocks; it reports this a moment later
      */
     static CompletableFuture<Void> follow(Path data, RegtestServer node) throws IOException {
         if (!Files.exists(directory(data))) {

@@ -27,17 +27,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What happens at random moments while the pool pays. Somebody raises fees, through the pool and behind its back, pays by hand and takes
- * payments back; blocks below payments are orphaned. What the pool's messages ask for is done. One thread.
+ * Simulates random operator actions while the pool pays: fee bumps through the pool and directly in the wallet, manual
+ * payments, double-spends of pending payments, and reorganisations below payments. It also follows the instructions in
+ * the pool's messages. Single-threaded.
  */
 final class KillOperator {
-    /** Said once the books know every payment again. */
+    /** Printed once the ledger has recorded every payment again. */
     static final String EXPLAINED = "explained";
 
-    /** Said when the pool has paid while its daemon lacked blocks. */
+    /** Printed if the pool paid while its daemon was missing blocks. */
     static final String TOO_EARLY = "paid too early";
 
-    /** Said before a payment is made by hand. */
+    /** Printed before a manual payment. */
     static final String BY_HAND = "by hand";
 
     private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -57,9 +58,9 @@ final class KillOperator {
     private PayoutPlan known = new PayoutPlan(List.of(), List.of());
 
     /**
-     * @param tool the same daemon's wallet, for what the pool does not know of
-     * @param rpc of that daemon
-     * @param mayPayByHand whether the pool's wallet sees what is sent
+     * @param tool the same daemon's wallet, for transactions made without the pool's knowledge
+     * @param rpc the RPC client of that daemon
+     * @param mayPayByHand whether the pool's wallet sees manual payments
      */
     KillOperator(
             PayoutRun payouts, KillTrap trap, Wallet tool, LitecoinRpc rpc, RegtestChain chain, boolean mayPayByHand) {
@@ -71,9 +72,7 @@ final class KillOperator {
         this.mayPayByHand = mayPayByHand;
     }
 
-    /**
-     * @param download done when the daemon has every block
-     */
+    /** @param download completes when the daemon has every block */
     void workUntilKilled(CompletableFuture<Void> download) {
         while (true) {
             LockSupport.parkNanos((long) (random.nextDouble() * MAX_PAUSE_NS));
@@ -100,11 +99,11 @@ final class KillOperator {
                 case 10 -> payByHand();
                 case 11 -> reorganise(1 + random.nextInt(KillPoolProcess.MATURITY));
                 default -> {
-                    // nothing happens most of the time
+                    // Do nothing in the remaining cases.
                 }
             }
         } catch (PoolException | LitecoinRpc.RpcFailure e) {
-            // it is in a block already, or was raised before
+            // The payment is already confirmed or was already replaced.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -117,9 +116,9 @@ final class KillOperator {
     }
 
     /**
-     * Does what the pool's message asks for, as far as that is possible yet.
+     * Follows the instruction in the pool's status message, if that is possible yet.
      *
-     * @return whether payments were booked, all that the books did not know
+     * @return whether all payments missing from the ledger were recorded
      */
     static boolean decide(PayoutRun payouts) {
         String reason = payouts.status().reason();
@@ -131,7 +130,10 @@ final class KillOperator {
         return reason.contains("book") && book(payouts);
     }
 
-    /** False while one cannot be booked yet that the books do not know; why is said, for whoever looks for a fault. */
+    /**
+     * Records the wallet's unknown payments in the ledger. Returns false while one cannot be recorded yet, and prints
+     * the reason for debugging.
+     */
     static boolean book(PayoutRun payouts) {
         return payouts.bookSends(List.of())
                 .handle((status, refused) -> {
@@ -143,12 +145,12 @@ final class KillOperator {
                 .join();
     }
 
-    /** What cannot be done at this moment is refused with the reason; that is as good. */
+    /** Returns whether the action succeeded. A rejection is also a valid outcome. */
     private static boolean attempt(CompletableFuture<PayoutStatus> order) {
         return order.handle((status, refused) -> refused == null).join();
     }
 
-    /** As {@code bumpfee} of the daemon. */
+    /** Bumps the fee as the daemon's {@code bumpfee} would. */
     private void bump(PreparedTransaction payment) {
         if (payment == null) {
             return;
@@ -161,7 +163,7 @@ final class KillOperator {
         return new TransactionPlan(outputs, FeeRate.fixed(1_000), FeePayer.WALLET, MAX_FEE);
     }
 
-    /** Spends the coins of a payment that waits for a block on himself. */
+    /** Double-spends the inputs of an unconfirmed payment back to the operator's wallet. */
     private void takeBack(PreparedTransaction payment) throws IOException {
         if (payment == null) {
             return;
@@ -178,10 +180,10 @@ final class KillOperator {
         rpc.call("sendrawtransaction", signed);
     }
 
-    /** Pays one of those whom the pool would pay next. */
+    /** Manually pays one of the miners that the pool would pay next. */
     private void payByHand() {
         if (!mayPayByHand || !isExplained || payouts.status().state() != State.IDLE) {
-            return; // he would pay twice himself
+            return; // Otherwise the operator would cause a double payment.
         }
         payouts.hold("paid by hand");
         try {

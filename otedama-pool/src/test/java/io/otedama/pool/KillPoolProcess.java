@@ -31,23 +31,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Pool, chain and payments in one process, to be killed. Arguments: the directory, the terms of payout, the wallet (0, 1 or
- * {@code all}), by how many hours the pool's clock is ahead, then the point to stop at and which time, or {@code settle}, which mines empty blocks until nobody is owed
- * anything.
+ * Runs the pool, chain and payments in one process that the test kills. The arguments are the directory, the payout
+ * scheme, the wallet (0, 1 or {@code all}), the hours by which the pool's clock is ahead, and then either the kill
+ * point and the hit on which to stop, or {@code settle}, which mines empty blocks until all balances are paid.
  */
 final class KillPoolProcess {
     static final Network NETWORK = Network.BITCOIN_REGTEST;
     static final int MATURITY = 3;
     static final long THRESHOLD = 100_000;
 
-    /** One hash in 4,096, about every tenth share: a short life finds blocks, too. */
+    /** One hash in 4,096, or about every tenth share, is a block, so even a short run finds some. */
     private static final int BITS = 0x1f0fffff;
 
     private static final long PAUSE_NS = 50_000_000;
     private static final PaymentPolicy POLICY = PaymentPolicy.defaults()
             .withThreshold(THRESHOLD)
             .withSchedule(Duration.ZERO, Duration.ofMillis(20))
-            .withConfirmations(MATURITY + 1); // no reorganisation is that deep
+            .withConfirmations(MATURITY + 1); // No reorganisation in this test is that deep.
 
     private KillPoolProcess() {}
 
@@ -133,7 +133,7 @@ final class KillPoolProcess {
                 .build();
     }
 
-    /** Blocks of nobody, one after the other, so that what is immature becomes owed and what is owed is paid for good. */
+    /** Mines blocks that pay no miner until all immature balances have matured and all payments are final. */
     private static void settle(RegtestChain chain, Pool pool) {
         PayoutRun payouts = pool.payouts().orElseThrow();
         boolean settled = false;
@@ -148,7 +148,7 @@ final class KillPoolProcess {
         }
     }
 
-    /** A block that nobody has seen in the chain for long enough is only found. */
+    /** Returns whether the block's status is final. A block that was never seen in the chain may remain FOUND. */
     private static boolean isFinal(RegtestChain chain, BlockBook.Entry block) {
         boolean inChain = chain.blockAt(block.height())
                 .filter(there -> there.hash().equals(block.hash()))

@@ -33,7 +33,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** One data directory, the lives of a {@link KillPoolProcess} in it, and what must hold after each. One thread. */
+/**
+ * Runs a {@link KillPoolProcess} repeatedly on one data directory, and checks the invariants after each run.
+ * Single-threaded.
+ */
 final class KillRig {
     private static final String DONEE = "bcrt1pfwxjqvtt4tcxrtdluukfmy2dv7xd2qzdfy6kajv5nwn4yam3wxkq3553uh";
     private static final List<String> MINERS =
@@ -41,10 +44,10 @@ final class KillRig {
 
     private static final long PATIENCE_S = 60;
 
-    /** Shares, of which every tenth is a block. */
+    /** The maximum number of shares to mine while waiting for reconciliation. About every tenth is a block. */
     private static final int MOST_UNTIL_EXPLAINED = 3_000;
 
-    /** A payment that waits for so long is raised by itself. */
+    /** A payment that has been pending this long gets an automatic fee bump. */
     private static final int MAX_HOURS = 12;
 
     private final Path data;
@@ -52,27 +55,27 @@ final class KillRig {
     private final AckMiner miner = new AckMiner(Duration.ZERO);
     private final KillCopy copy;
 
-    /** With the daemon and its wallet. */
+    /** A copy that includes the daemon and its wallet. */
     private final KillCopy machine;
 
     private int lives;
     private String terms = "pplns:fee=100,donation=50,donation-to=" + DONEE;
     private String wallet = "all";
 
-    /** Of the pool's clock; the daemon's is right. */
+    /** How far the pool's clock is ahead. The daemon's clock is correct. */
     private int hoursAhead;
 
     private List<String> lastSaid = List.of();
 
-    /** Whether the directory has forgotten payments that nobody has explained yet. */
+    /** Whether there are payments that the ledger has not recorded yet. */
     private boolean forgetful;
 
-    /** Those that it had forgotten when it was restored, and its last record then. */
+    /** The payments that the directory lacked when it was restored, and its last record at that time. */
     private Set<Hash256> forgotten = Set.of();
 
     private long restoredAt;
 
-    /** Whether the books have every account: a payment to nobody that they know cannot be booked. */
+    /** Whether the ledger has every account. A payment to an unknown account cannot be recorded. */
     private boolean knowsAll;
 
     KillRig(Path directory) {
@@ -82,7 +85,10 @@ final class KillRig {
         this.machine = new KillCopy(data, directory.resolve("machine"), true);
     }
 
-    /** What an operator may do between two lives: other terms, another wallet, an old copy of the directory in its place. */
+    /**
+     * Makes random changes that an operator might make between runs: another payout scheme, another wallet, or
+     * restoring an old copy.
+     */
     void change(Random random) throws IOException {
         if (!knowsAll) {
             return;
@@ -104,7 +110,8 @@ final class KillRig {
             payAtOnce(random.nextBoolean());
         }
         hoursAhead = random.nextInt(4) == 0 ? 1 + random.nextInt(MAX_HOURS) : 0;
-        wallet = forgetful ? "all" : List.of("all", "0", "1").get(random.nextInt(3)); // only who has sent it can tell
+        // Only the wallet that sent a payment can report it.
+        wallet = forgetful ? "all" : List.of("all", "0", "1").get(random.nextInt(3));
     }
 
     /** Whether the daemon lacks blocks. */
@@ -112,14 +119,14 @@ final class KillRig {
         return Files.exists(KillNetwork.directory(data));
     }
 
-    /** Daemon, wallet and directory are as they were at one moment; other nodes have what happened since. */
+    /** Restores daemon, wallet and directory to one earlier moment. The other nodes keep the blocks mined since. */
     private void restoreMachine() throws IOException {
         forgotten = KillNetwork.goOn(data, machine, miner.acknowledged());
         restoredAt = KillChecks.lastRecord(data);
         forgetful = true;
     }
 
-    /** The directory is older than the chain. */
+    /** Finds the payments that the restored directory lacks because it is older than the chain. */
     private void forget() {
         try (RegtestChain chain = KillPoolProcess.chain(data);
                 RegtestServer node = RegtestServer.start(chain)) {
@@ -130,9 +137,9 @@ final class KillRig {
     }
 
     /**
-     * The directory and a copy of it pay at the same moment.
+     * Runs a payout from the directory and from a copy of it concurrently.
      *
-     * @param copyLives whether the pool goes on with the copy
+     * @param copyLives whether the pool continues with the copy
      */
     private void payAtOnce(boolean copyLives) throws IOException {
         KillCopy both = new KillCopy(data, twin, false);
@@ -146,7 +153,7 @@ final class KillRig {
         }
     }
 
-    /** How often an old copy was put in place. */
+    /** Returns how often an old copy was restored. */
     int restored() {
         return copy.restored();
     }
@@ -155,12 +162,15 @@ final class KillRig {
         return miner.acknowledged().size();
     }
 
-    /** A life without a trap, killed when so many shares are acknowledged. */
+    /** Runs the pool without a kill point, and kills it once this many shares are acknowledged. */
     void liveUntil(int shares) throws Exception {
         live("never", 1, pool -> acknowledged() >= shares);
     }
 
-    /** As {@link #liveUntil}, but it goes on until the books know every payment again: that comes to an end while blocks are found. */
+    /**
+     * Like {@link #liveUntil}, but continues until the ledger has recorded every payment again, which must happen as
+     * long as blocks are found.
+     */
     void liveUntilExplained(int shares) throws Exception {
         AtomicInteger most = new AtomicInteger(Integer.MAX_VALUE);
         List<String> said = live("never", 1, pool -> {
@@ -175,11 +185,11 @@ final class KillRig {
     }
 
     /**
-     * A life that ends by a kill.
+     * Runs the pool once and kills it.
      *
-     * @param point where it stops by itself, if it gets there, and at which time it does
-     * @param isOver asked between two shares
-     * @return what it has said
+     * @param point the kill point at which it stops if it gets there for the {@code hit}-th time
+     * @param isOver evaluated between shares
+     * @return the lines of its standard output
      */
     List<String> live(String point, int hit, Predicate<PoolProcess> isOver) throws Exception {
         String account = MINERS.get(lives++ % MINERS.size());
@@ -199,7 +209,7 @@ final class KillRig {
         return said;
     }
 
-    /** What the life has said about payments that the books may not know. */
+    /** Updates the state from what a run printed about unrecorded payments. */
     private void listen(List<String> said) throws IOException {
         assertThat(said).doesNotContain(KillOperator.TOO_EARLY);
         forgetful = isForgetful(said);
@@ -208,7 +218,7 @@ final class KillRig {
         }
     }
 
-    /** Whether there are payments that the books do not know after a life that has said this. */
+    /** Returns whether unrecorded payments remain after a run with this output. */
     private boolean isForgetful(List<String> said) {
         int whole = said.indexOf(KillNetwork.WHOLE);
         int explained = said.lastIndexOf(KillOperator.EXPLAINED);
@@ -216,7 +226,7 @@ final class KillRig {
         return byHand > explained || (forgetful && (explained < 0 || (isBehind() && whole < 0) || explained < whole));
     }
 
-    /** One miner speaks Stratum V1, another one Stratum V2, at the same time and for the same account. */
+    /** Mines concurrently over Stratum V1 and Stratum V2 for the same account. */
     private void mine(PoolProcess pool, String account, Predicate<PoolProcess> isOver) throws Exception {
         int port = pool.awaitPort();
         AtomicBoolean over = new AtomicBoolean();
@@ -225,9 +235,9 @@ final class KillRig {
             try (V2StepMiner v2 = new V2StepMiner(port, null, new Sha256dProofOfWork(), kind, account + ".v2")) {
                 v2.mineShares(miner.acknowledged(), () -> over.get() || isOver.test(pool));
             } catch (IOException e) {
-                // the pool stopped before this one could begin
+                // The pool stopped before this miner could start.
             } catch (AssertionError e) {
-                if (!over.get()) { // or while it did
+                if (!over.get()) { // Ignore failures caused by the pool stopping while the miner was running.
                     throw e;
                 }
             } catch (Exception e) {
@@ -263,7 +273,7 @@ final class KillRig {
         }
     }
 
-    /** A last life that pays everybody: then books and chain must be equal, to the unit. */
+    /** Runs the pool a last time to pay everyone. The ledger must then match the chain exactly. */
     OfflineLedger settle() throws Exception {
         wallet = "all";
         hoursAhead = 0;
@@ -275,7 +285,7 @@ final class KillRig {
         OfflineLedger books = check("settling");
         try (RegtestChain chain = KillPoolProcess.chain(data)) {
             for (String account : MINERS) {
-                if (books.balance(account).isEmpty()) { // after a few lives not everybody has mined
+                if (books.balance(account).isEmpty()) { // After only a few runs, some accounts have not mined yet.
                     assertThat(PaymentAudit.received(chain, account)).isZero();
                     continue;
                 }
@@ -300,7 +310,9 @@ final class KillRig {
         return PaymentAudit.received(chain, account) + PaymentAudit.receivedDirectly(books, chain, account);
     }
 
-    /** Of all blocks in the chain whose coinbase pays where those that the books know do. */
+    /**
+     * Returns the total reward of all blocks in the chain whose coinbase pays the same scripts as the ledger's blocks.
+     */
     private static long earned(RegtestChain chain, OfflineLedger books) {
         Set<Hash256> known = books.blocks().stream().map(BlockBook.Entry::hash).collect(Collectors.toSet());
         Set<String> scripts = new HashSet<>();

@@ -27,11 +27,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the thread that comes to a named point for the n-th time, says so, and never lets it go on: whoever started the
- * process kills it there. Any thread.
+ * Blocks forever the thread that reaches a named kill point for the n-th time, and prints the point so that the parent
+ * process can kill the pool there. Thread-safe.
  */
 final class KillTrap {
-    /** Every point, in the order in which the life of a payment meets them. */
+    /** All kill points, in the order in which a payment passes them. */
     static final List<String> POINTS = List.of(
             "before-write",
             "after-write",
@@ -76,12 +76,12 @@ final class KillTrap {
         }
     }
 
-    /** The number of the payment that was decided last, 0 when there was none. */
+    /** Returns the ID of the most recent payment intent, or 0 if there is none. */
     long newestPayment() {
         return newestPayment;
     }
 
-    /** The transaction that was sent last, null when there was none: of others only the pool can know. */
+    /** Returns the most recently broadcast transaction, or null if there is none. Only the pool can know the others. */
     PreparedTransaction newest() {
         return newest;
     }
@@ -93,12 +93,12 @@ final class KillTrap {
         return result;
     }
 
-    /** The same journal with points at its records. */
+    /** Wraps the journal with kill points around its appends and flushes. */
     ShareJournal watch(ShareJournal journal) {
         return new WatchedJournal(journal);
     }
 
-    /** The same wallet with points at its calls. */
+    /** Wraps the wallet with kill points around its calls. */
     Wallet watch(Wallet wallet) {
         return new WatchedWallet(wallet);
     }

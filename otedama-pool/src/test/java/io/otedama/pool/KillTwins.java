@@ -10,17 +10,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Two that pay out of one wallet at the same moment: a stopped pool's directory and a copy of it. */
+/** Runs concurrent payouts from one wallet: one from a stopped pool's directory and one from a copy of it. */
 final class KillTwins {
     private static final Pattern PAID = Pattern.compile("payout: state=\\S+ payments=(\\d+) .*");
 
     private KillTwins() {}
 
     /**
-     * At most one of them makes payments.
+     * Runs both payouts and checks that at most one makes payments.
      *
-     * @param data has the chain, too
-     * @return whether the copy alone has paid
+     * @param data the directory that also holds the chain
+     * @return whether only the copy paid
      */
     static boolean pay(Path data, Path copy) {
         try (RegtestChain chain = KillPoolProcess.chain(data);
@@ -48,7 +48,7 @@ final class KillTwins {
             return Integer.parseInt(line.group(1));
         }
         assertThat(run.err())
-                .contains("Start the pool once"); // the last life has left a block that may pay miners itself
+                .contains("Start the pool once"); // The last run left a block whose coinbase may pay miners directly.
         return 0;
     }
 }

@@ -49,11 +49,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * Blocks of the past as jobs without a template: notified over TCP, their own nonce submitted, and the header that comes out
- * has the hash that the world knows.
+ * Replays historical blocks as jobs without a template: each is sent over TCP, its original nonce is submitted, and the
+ * resulting header must have the block's known hash.
  */
 class KnownBlocksTest {
-    private static final int SCRIPT_OFFSET = 42; // version 4, count 1, outpoint 36, script length 1
+    // Version (4 bytes), input count (1), outpoint (36) and script length (1).
+    private static final int SCRIPT_OFFSET = 42;
     private static final int EXTRANONCE_BYTES = 8;
 
     private final List<Solution> solutions = new CopyOnWriteArrayList<>();
@@ -61,7 +62,7 @@ class KnownBlocksTest {
     @Test
     void mainnet227836() throws Exception {
         Vectors v = Vectors.mainnet(227836);
-        // cut where the pool of that day cut: extranonce1 58029a11, extranonce2 00000355
+        // Split where the original pool did: extranonce1 58029a11, extranonce2 00000355.
         Known block = new Known(v.bytes("header"), v.bytes("coinbase"), v.hashes("branch"), 17);
         assertThat(Hex.encode(block.extranonce())).isEqualTo("58029a1100000355");
         assertBlock(block, "00000000000000d0dfd4c9d588d325dce4f32c1b31b7c0064cba7025a9b9adcc");
@@ -94,7 +95,7 @@ class KnownBlocksTest {
         Known parent = new Known(header, coinbase, branch, 48);
         SubmitReply reply = mine(parent, new ScryptProofOfWork(), Difficulty.of(16));
         assertThat(reply.accepted()).as("%s", reply).isTrue();
-        // met the aux chain's target, not the parent's
+        // The share met the auxiliary chain's target, but not the parent's.
         assertThat(solutions).isEmpty();
         assertThat(credited).hasToString("45df41e40aba5b2a03d08bd1202a1c02ef3954d8aa22ea6c5ae62fd00f290ea9");
     }
@@ -200,7 +201,7 @@ class KnownBlocksTest {
         return stripped;
     }
 
-    /** A block and where its coinbase script is cut for the extranonce. */
+    /** A historical block, and the position of the extranonce in its coinbase script. */
     private record Known(byte[] header, byte[] coinbase, List<Hash256> branch, int scriptPosition) {
         private int cut() {
             return SCRIPT_OFFSET + scriptPosition;
@@ -232,7 +233,7 @@ class KnownBlocksTest {
                     .build();
         }
 
-        /** An allocator whose next extranonce1 is the block's own. */
+        /** Returns an allocator whose next extranonce1 is that of the block. */
         ExtranonceAllocator allocator(JobTable jobs) {
             ByteBuffer own = ByteBuffer.wrap(extranonce1());
             ExtranonceAllocator allocator =

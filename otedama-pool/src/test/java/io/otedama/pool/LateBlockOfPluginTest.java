@@ -23,7 +23,10 @@ import io.otedama.testkit.InMemoryLedgerStore;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** An older version heard of a block one start later, behind another share. Whether that matters, the plug-in says. */
+/**
+ * An older version recorded a block only after a restart, following another share. The plug-in's scheme decides whether
+ * that affects payouts.
+ */
 class LateBlockOfPluginTest {
     private static final int OLDER_RULES = 3;
     private static final int HEIGHT = 10;

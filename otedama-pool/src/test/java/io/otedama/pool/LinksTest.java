@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every link within the repository leads somewhere, to the very heading that it names. */
+/** Every link within the repository resolves to an existing file and heading. */
 class LinksTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final Map<Path, ManualPage> PAGES =

@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With its extension block active, a real Litecoin node says which scripts a coinbase can pay. */
+/** With MWEB active, a real Litecoin node decides which scripts a coinbase can pay. */
 class LitecoinCoinbaseIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String WALLET = "w";
@@ -65,7 +65,7 @@ class LitecoinCoinbaseIT {
         }
     }
 
-    /** Remembers what the node has against blocks. */
+    /** Records the node's reasons for rejecting blocks. */
     private record Listener(BlockSubmitter node, List<String> reasons) implements BlockSubmitter {
         private Listener(BlockSubmitter node) {
             this(node, new CopyOnWriteArrayList<>());

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two pairs of Litecoin Core daemons that are cut off from each other: the federation of their pools carries a long gap and new
- * blocks, the first one with an extension block included.
+ * Two pairs of Litecoin Core daemons are disconnected from each other. The federation of their pools relays a long
+ * backlog and new blocks, including the first MWEB block.
  */
 @Timeout(600)
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
@@ -31,7 +31,7 @@ class LitecoinFederationIT {
     private static final Duration GENEROUS = Duration.ofSeconds(120);
     private static final String WALLET = "w";
 
-    /** Blocks that both have: the rest of the way is enough to show how a gap is closed. */
+    /** The number of blocks that both pairs start with. The remainder is enough to test catching up. */
     private static final int COMMON = 300;
 
     @TempDir
@@ -44,7 +44,7 @@ class LitecoinFederationIT {
             left.fundedWallet(0, WALLET);
             left.mine(0, WALLET, LitecoinRegtest.MWEB_HEIGHT - 1 - left.node(0).height());
             copy(left, right, COMMON);
-            left.pegIn(0, WALLET); // without it there is no work on the block before the extension block begins
+            left.pegIn(0, WALLET); // Without this there is no template on top of the last block before MWEB activation.
 
             String address = left.newAddress(0, WALLET);
             StratumServer leftPort = port();
@@ -64,7 +64,7 @@ class LitecoinFederationIT {
         }
     }
 
-    /** Whatever a daemon lacks comes from the other pair, and nothing is tried in vain. */
+    /** Every block that a daemon lacks comes from the other pair, without failed attempts. */
     @Test
     void aDaemonGetsTheBlocksThatItLacks() throws Exception {
         try (LitecoinRegtest left = LitecoinRegtest.start(directory.resolve("left"), 2);
@@ -86,7 +86,7 @@ class LitecoinFederationIT {
         }
     }
 
-    /** The other pair has heard of new blocks, and has none of them. */
+    /** Mines blocks on the left pair and gives the right pair only their headers. */
     private static void onlyHeaders(LitecoinRegtest left, LitecoinRegtest right, int blocks) {
         for (String hash : left.mine(0, WALLET, blocks)) {
             String header = left.node(0).call("getblockheader", hash, false).asText();
@@ -96,7 +96,10 @@ class LitecoinFederationIT {
         assertThat(right.node(0).height()).isEqualTo(left.node(0).height() - blocks);
     }
 
-    /** Both daemons come back without the blocks that they had not written down yet; nobody finds a new one. */
+    /**
+     * Both daemons restart without the blocks that they had not flushed, and must catch up although no new block is
+     * found.
+     */
     private static void afterAKill(LitecoinRegtest left, LitecoinRegtest right) {
         int height = right.node(0).height();
         right.nodes().forEach(LitecoinNode::kill);
@@ -105,7 +108,10 @@ class LitecoinFederationIT {
         awaitEqual(left, right, height);
     }
 
-    /** An operator refuses a block and changes his mind; the other pair mines on, and stands still then. */
+    /**
+     * An operator invalidates a block and later reconsiders it. The other pair mines more blocks in between, and none
+     * afterwards.
+     */
     private static void afterAnInvalidation(LitecoinRegtest left, LitecoinRegtest right) {
         String refused = left.mine(0, WALLET, 1).get(0);
         awaitEqual(left, right, left.node(0).height());
@@ -164,7 +170,7 @@ class LitecoinFederationIT {
                 .build();
     }
 
-    /** A daemon may need a moment until it gives work on a new block. */
+    /** Mines one block, first waiting for the daemon's template for the new tip. */
     private static void mine(Pool pool, LitecoinRegtest chain, StratumServer port) throws Exception {
         String tip = chain.node(0).tip();
         await().atMost(GENEROUS)
@@ -177,7 +183,7 @@ class LitecoinFederationIT {
         }
     }
 
-    /** All four have the same blocks, to the last byte of the newest. */
+    /** Waits until all four daemons have the same tip, and compares that block byte for byte. */
     private static void awaitEqual(LitecoinRegtest left, LitecoinRegtest right, int height) {
         await().atMost(GENEROUS)
                 .until(() -> left.node(0).height() == height

@@ -19,10 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What keeps a pool from paying twice out of a wallet of Litecoin Core: others who pay, an operator who helps, clocks that are wrong. */
+/**
+ * Tests the safeguards against double payment from a Litecoin Core wallet: concurrent payers, operator intervention and
+ * wrong clocks.
+ */
 @Timeout(300)
 class LitecoinGuardsIT {
-    /** After that the memory pool forgets what waits. */
+    /** The mempool drops unconfirmed transactions after this time. */
     private static final Duration EXPIRY = Duration.ofDays(15);
 
     private static final int DEEP = 11;
@@ -61,7 +64,7 @@ class LitecoinGuardsIT {
         return new PayingDirectory(directory.resolve("data"), wallet);
     }
 
-    /** Running pools meet at the full hour. */
+    /** This happens in practice because running pools all pay on the hour. */
     @Test
     void aDirectoryAndItsCopyPayOnceAtTheSameMoment() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
@@ -162,7 +165,8 @@ class LitecoinGuardsIT {
     private static void abandonPayment(PayingDirectory pool) throws Exception {
         String payment = pool.openTransaction();
         forgetWhatWaits();
-        await().ignoreExceptionsInstanceOf(LitecoinRpc.RpcFailure.class) // the wallet hears of it a moment later
+        await().ignoreExceptionsInstanceOf(
+                        LitecoinRpc.RpcFailure.class) // The wallet learns of the expiry a moment later.
                 .untilAsserted(() -> chain.node(0).callWallet(pool.wallet().name(), "abandontransaction", payment));
     }
 
@@ -189,7 +193,7 @@ class LitecoinGuardsIT {
         }
     }
 
-    /** Its coin is the change of a payment of which another version is mined in the end. */
+    /** The payment spends the change of an earlier payment, of which a different version confirms. */
     @Test
     void aPaymentWhoseCoinIsGoneCanBeCancelled() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
@@ -289,7 +293,7 @@ class LitecoinGuardsIT {
         }
     }
 
-    /** So the next payment spends what the last one gave back. */
+    /** Consolidates the wallet into one UTXO, so that each payment spends the previous one's change. */
     private static void joinCoins(LitecoinWallet wallet) {
         LitecoinNode node = chain.node(0);
         String own = chain.newAddress(0, wallet.name());

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One {@code litecoind -regtest}, or a relative of it, on loopback with its own directory and ports, which survive restarts. Driven by one test
- * thread.
+ * One {@code litecoind -regtest}, or a related daemon, on loopback. It keeps its directory and ports across restarts.
+ * Use it from one test thread.
  */
 final class LitecoinNode implements AutoCloseable {
     static final String USER = "u";
@@ -36,9 +36,7 @@ final class LitecoinNode implements AutoCloseable {
     private final LitecoinRpc rpc;
     private Process process;
 
-    /**
-     * @param options of the command line, beside the usual ones
-     */
+    /** @param options additional command-line options */
     LitecoinNode(Path executable, Path directory, List<String> options) throws IOException {
         this.executable = executable;
         this.options = List.copyOf(options);
@@ -48,23 +46,25 @@ final class LitecoinNode implements AutoCloseable {
         rpc = new LitecoinRpc(rpcUrl(), USER, PASSWORD);
     }
 
-    /** Where the daemon answers RPC; {@link #USER} and {@link #PASSWORD} are its credentials. */
+    /** Returns the daemon's RPC URL; {@link #USER} and {@link #PASSWORD} are its credentials. */
     URI rpcUrl() {
         return URI.create("http://" + LOOPBACK + ":" + rpcPort + "/");
     }
 
-    /** Where other daemons connect to. */
+    /** Returns the address to which other daemons connect. */
     String peerAddress() {
         return LOOPBACK + ":" + peerPort;
     }
 
-    /** Starts the process; {@link #awaitReady()} waits until it answers. */
+    /** Starts the process; {@link #awaitReady()} waits until it responds. */
     void launch() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command());
         builder.environment()
                 .put(
                         "HOME",
-                        directory.toString()); // where Debian's wrapper makes a directory, whoever starts beside it
+                        directory
+                                .toString()); // Debian's wrapper script creates a directory in HOME, which concurrent
+                                              // daemons must not share.
         builder.redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(
                 directory.resolve("console.log").toFile()));
@@ -88,8 +88,8 @@ final class LitecoinNode implements AutoCloseable {
                 "-discover=0",
                 "-dnsseed=0",
                 "-listenonion=0",
-                "-keypool=10", // a new wallet of 1,000 keys takes two seconds of processor time
-                // else it goes through its whole index after each block, to find mistakes of its own
+                "-keypool=10", // A new wallet with 1,000 keys takes two seconds of CPU time.
+                // Otherwise the daemon checks its whole index for consistency after each block.
                 "-checkblockindex=0",
                 "-checkmempool=0",
                 "-fallbackfee=0.001"));
@@ -111,7 +111,7 @@ final class LitecoinNode implements AutoCloseable {
         try {
             return rpc.call("getblockcount").isInt();
         } catch (IOException | LitecoinRpc.RpcFailure e) {
-            return false; // not listening yet, or warming up
+            return false; // The daemon is not listening yet, or is still warming up.
         }
     }
 
@@ -119,7 +119,7 @@ final class LitecoinNode implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
-    /** Asks the daemon to end and waits until it has; whatever does not end is killed. */
+    /** Stops the daemon and waits for it to exit, killing it on timeout. */
     void stop() {
         if (!isRunning()) {
             return;
@@ -134,7 +134,7 @@ final class LitecoinNode implements AutoCloseable {
         }
     }
 
-    /** Ends the daemon, and puts a copy of its directory in place of it. */
+    /** Stops the daemon and replaces its data directory with a copy. */
     void replaceData(Path copy) throws IOException {
         stop();
         try (Stream<Path> files = Files.walk(directory)) {
@@ -145,7 +145,7 @@ final class LitecoinNode implements AutoCloseable {
         PayingDirectory.copy(copy, directory);
     }
 
-    /** As {@code kill -9}: the daemon gets no chance to write anything. */
+    /** Kills the daemon like {@code kill -9}, so that it cannot write anything. */
     void kill() {
         if (process != null) {
             process.destroyForcibly();
@@ -164,7 +164,7 @@ final class LitecoinNode implements AutoCloseable {
         }
     }
 
-    /** Calls the daemon; a test has no use for checked exceptions. */
+    /** Calls an RPC method, wrapping I/O errors in an unchecked exception. */
     JsonNode call(String method, Object... parameters) {
         try {
             return rpc.call(method, parameters);

@@ -35,10 +35,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens to payments beside the pool, with Litecoin Core itself: the commands that an operator has then, as he types them. */
+/**
+ * Tests payments that are changed outside the pool, and the operator's commands for resolving them, against Litecoin
+ * Core.
+ */
 @Timeout(300)
 class LitecoinPaymentsIT {
-    /** As the pool's policy says by default, and one more. */
+    /** One more than the default policy's number of confirmations. */
     private static final int DEEP = 11;
 
     @TempDir
@@ -71,7 +74,7 @@ class LitecoinPaymentsIT {
         return new PayingDirectory(directory.resolve("data"), wallet);
     }
 
-    /** A payment that has waited for long, made dearer by the pool and then by the wallet's owner. */
+    /** A long-pending payment is fee-bumped by the pool and then by the wallet's owner. */
     @Test
     void aRaisedPaymentIsPaidOnce() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
@@ -132,7 +135,7 @@ class LitecoinPaymentsIT {
         }
     }
 
-    /** The payment began out of one wallet and ends while another one is named. */
+    /** The payment is sent from one wallet and confirms while another is configured. */
     @Test
     void anotherWalletFollowsAnOpenPaymentToItsEnd() throws Exception {
         try (LitecoinWallet before = wallet();
@@ -193,7 +196,7 @@ class LitecoinPaymentsIT {
         }
     }
 
-    /** In the new branch the bank spends otherwise what it had deposited. */
+    /** In the new branch, the bank double-spends its deposit. */
     @Test
     void aFinalPaymentThatAReorganisationUndoesIsOwedAgain() throws Exception {
         try (LitecoinWallet wallet = wallet()) {
@@ -211,7 +214,8 @@ class LitecoinPaymentsIT {
             String miner = chain.newAddress(0, LitecoinWallet.BANK);
             PayingDirectory pool = directory(wallet);
             pool.owe(miner);
-            assertThat(pool.payout("run").exitCode()).isZero(); // with the greatest coin
+            // The payment then spends this deposit, which is the largest UTXO.
+            assertThat(pool.payout("run").exitCode()).isZero();
             wallet.mine(DEEP);
             pool.payout("run");
             assertThat(pool.balance(miner, "paid")).isEqualTo(PayingDirectory.OWED);
@@ -232,7 +236,9 @@ class LitecoinPaymentsIT {
         }
     }
 
-    /** Litecoin in the place of a merged coin, with books that recall nothing, as those of older versions. */
+    /**
+     * Litecoin stands in for a merged coin whose ledger remembers no earlier payments, like those of older versions.
+     */
     @Test
     void whatWasPaidBeforeAShortenedJournalBeginsHoldsNothing() throws Exception {
         FaultyJournal journal = new FaultyJournal();

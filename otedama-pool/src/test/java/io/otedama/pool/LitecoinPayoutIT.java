@@ -40,8 +40,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * From the first share to the last coin with Litecoin Core: 25 miners, with the profile {@code long-runs} 300, with addresses of
- * every kind find a block each, the blocks mature, one payout pays them all; the daemon is killed between broadcast and answer.
+ * An end-to-end payout with Litecoin Core: 25 miners (300 with the {@code long-runs} profile) with every address type
+ * each find a block, the blocks mature, and one payout pays them all. The daemon is killed between the broadcast and
+ * its response.
  */
 @Timeout(300)
 class LitecoinPayoutIT {
@@ -78,7 +79,8 @@ class LitecoinPayoutIT {
                 await().atMost(WAIT).until(() -> payouts.plan().payees() == MINERS);
                 long owed = payouts.plan().total();
 
-                chain.node(0).call("gettxoutsetinfo"); // writes its chain to the disk, which a kill would lose
+                // Flushes the chain to disk, because a kill would otherwise lose it.
+                chain.node(0).call("gettxoutsetinfo");
                 proxy.cut("sendrawtransaction", true, chain.node(0)::kill);
                 payouts.runNow().join();
                 assertThat(chain.node(0).isRunning()).isFalse();
@@ -92,7 +94,7 @@ class LitecoinPayoutIT {
                             .isEqualTo(ComponentHealth.Status.UP);
                     assertThat(payouts.status().openPayments()).isEqualTo(1);
                 });
-                mine(pool, miners.get(0), DEPTH + 2); // the first may be work from before the payment waited
+                mine(pool, miners.get(0), DEPTH + 2); // The first block may come from a job that predates the payment.
                 await().atMost(WAIT).until(() -> payouts.status().openPayments() == 0);
                 assertPaidOnce(miners, owed);
             }
@@ -122,7 +124,7 @@ class LitecoinPayoutIT {
                 .build();
     }
 
-    /** P2PKH, P2SH, P2WPKH, P2WSH, P2TR, in turn. */
+    /** Returns miner addresses that cycle through P2PKH, P2SH, P2WPKH, P2WSH and P2TR. */
     private List<String> miners() {
         Random random = new Random(5);
         List<String> heads = List.of("76a914", "a914", "0014", "0020", "5120");

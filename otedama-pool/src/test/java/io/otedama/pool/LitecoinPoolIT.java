@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The first milestone, with real nodes: three meshed Litecoin Core daemons take every block that is mined over TCP through
- * our Stratum server, from height 0 through MWEB activation (432) to where BIP 34 is enforced (500), across the restart of
- * one daemon, the kill of another and the failovers that follow. On the same chain {@link WitnessStrangers} come then.
+ * Three connected Litecoin Core daemons accept every block mined over TCP through the Stratum server, from height 0
+ * through MWEB activation (432) to BIP 34 enforcement (500). One daemon is restarted and another killed, which causes
+ * failovers. {@link WitnessStrangers} then runs on the same chain.
  */
 @Timeout(600)
 class LitecoinPoolIT {
@@ -77,7 +77,7 @@ class LitecoinPoolIT {
 
     private void mineThroughFailures(LitecoinRegtest chain, Pool pool) throws Exception {
         mine(40, chain, pool);
-        chain.node(0).stop(); // the one that gives work: templates must come from another
+        chain.node(0).stop(); // This daemon provides the templates, so they must now come from another.
         try (StepMiner miner = miner()) {
             miner.mine(20);
             found.addAll(miner.found());
@@ -105,7 +105,10 @@ class LitecoinPoolIT {
         chain.awaitSameTip();
     }
 
-    /** Blocks that show nothing new come from the daemon itself; with the profile {@code long-runs} they are mined, too. */
+    /**
+     * Advances the chain to a height. The daemon generates these uninteresting blocks itself, unless the
+     * {@code long-runs} profile has the pool mine them.
+     */
     private void mineUpTo(int height, LitecoinRegtest chain, Pool pool) throws Exception {
         int missing = height - chain.node(0).height();
         int mined = SeededRandom.rounds(0, missing);
@@ -114,7 +117,7 @@ class LitecoinPoolIT {
         chain.awaitSameTip();
     }
 
-    /** The block at 432 must spend into the extension block: a peg-in has to wait in every memory pool before. */
+    /** Block 432 must spend into the extension block, so a peg-in must first be in every mempool. */
     private void throughMwebActivation(LitecoinRegtest chain, Pool pool) throws Exception {
         mine(LitecoinRegtest.MWEB_HEIGHT - 1 - chain.node(0).height(), chain, pool);
         String pegIn = chain.pegIn(0, WALLET);
@@ -123,7 +126,7 @@ class LitecoinPoolIT {
                 chain.node(0).call("getblockhash", LitecoinRegtest.MWEB_HEIGHT).asText();
         JsonNode block = chain.node(0).call("getblock", hash, 1);
         assertThat(block.path("tx").toString()).contains(pegIn);
-        // the peg-in and the HogEx behind it
+        // The coinbase, the peg-in and the HogEx transaction.
         assertThat(block.path("tx").size()).isGreaterThanOrEqualTo(3);
     }
 

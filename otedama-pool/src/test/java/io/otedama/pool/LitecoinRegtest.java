@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Real coin daemons, each connected to each, on a chain of their own. A template needs a peer, so use at least two nodes,
- * and three where one is to fail. Everything that was started is ended by {@link #close()}, or at the latest with the JVM.
+ * Fully connected real coin daemons on a private chain. A template needs a peer, so use at least two nodes, and
+ * three where one is to fail. All daemons are stopped by {@link #close()}, or at the latest when the JVM exits.
  *
  * <pre>
  *   try (LitecoinRegtest chain = LitecoinRegtest.start(temporaryDirectory, 3)) {
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class LitecoinRegtest implements AutoCloseable {
-    /** From here on a block needs a waiting peg-in before the daemon gives a template: see {@link #pegIn}. */
+    /** From this height, the daemon returns a template only once a peg-in is pending; see {@link #pegIn}. */
     static final int MWEB_HEIGHT = 432;
 
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(60);
@@ -75,7 +75,7 @@ final class LitecoinRegtest implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    /** Starts a stopped or killed daemon again, same ports, same data, and connects it to the others. */
+    /** Restarts a stopped or killed daemon with the same ports and data, and connects it to the others. */
     void restart(int index) {
         LitecoinNode node = nodes.get(index);
         try {
@@ -88,7 +88,7 @@ final class LitecoinRegtest implements AutoCloseable {
         awaitMesh();
     }
 
-    /** To those before it only: one connection per pair. */
+    /** Connects the node only to the earlier ones, so that each pair has one connection. */
     private void connect(LitecoinNode node) {
         nodes.subList(0, nodes.indexOf(node)).forEach(other -> connect(node, other));
     }
@@ -121,14 +121,14 @@ final class LitecoinRegtest implements AutoCloseable {
         });
     }
 
-    /** Makes a wallet with one spendable coinbase on an agreed chain. */
+    /** Creates a wallet with one spendable coinbase, and waits until all daemons agree on the tip. */
     void fundedWallet(int index, String wallet) {
         nodes.get(index).call("createwallet", wallet);
         mine(index, wallet, BLOCKS_TO_SPENDABLE);
         awaitSameTip();
     }
 
-    /** Mines blocks that pay the wallet, by the daemon itself. */
+    /** Has the daemon itself mine blocks that pay the wallet. */
     List<String> mine(int index, String wallet, int blocks) {
         List<String> hashes = new ArrayList<>();
         nodes.get(index)
@@ -137,7 +137,7 @@ final class LitecoinRegtest implements AutoCloseable {
         return hashes;
     }
 
-    /** A fresh {@code rltc1…} address of the wallet. */
+    /** Returns a fresh {@code rltc1…} address of the wallet. */
     String newAddress(int index, String wallet) {
         return nodes.get(index)
                 .callWallet(wallet, "getnewaddress", "", "bech32")
@@ -145,9 +145,9 @@ final class LitecoinRegtest implements AutoCloseable {
     }
 
     /**
-     * Moves one coin into the extension block: a transaction that the block at {@link #MWEB_HEIGHT} must contain.
+     * Moves one coin into the extension block, in a transaction that the block at {@link #MWEB_HEIGHT} must contain.
      *
-     * @return its id; it waits in that daemon's memory pool, and soon in the others'
+     * @return the transaction ID; the transaction is in that daemon's mempool and soon reaches the others
      */
     String pegIn(int index, String wallet) {
         LitecoinNode node = nodes.get(index);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real daemons start, agree, fail and come back: the ground that the other tests on them stand on. */
+/** Tests the fixture that the other Litecoin tests rely on: real daemons start, synchronize, fail and restart. */
 @Timeout(300)
 class LitecoinRegtestIT {
     private static final String GENESIS = "530827f38f93b43ed12af0b3ad25a288dc02ed74d6d7857862df51fc56c416f9";

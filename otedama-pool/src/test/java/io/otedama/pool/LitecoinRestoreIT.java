@@ -20,7 +20,10 @@ class LitecoinRestoreIT {
     @TempDir
     private Path directory;
 
-    /** Pool, wallet and daemon come out of one backup: only the chain knows what was paid since, and the daemon has yet to read it. */
+    /**
+     * Pool, wallet and daemon are restored from one backup. Later payments exist only on the chain, which the daemon
+     * has yet to download.
+     */
     @Test
     void nobodyIsPaidWhileTheDaemonLacksBlocks() throws Exception {
         Path nodes = directory.resolve("nodes");
@@ -55,15 +58,15 @@ class LitecoinRestoreIT {
             assertThat(held.err()).contains("payout book");
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
 
-            // The payment above is dated by its block, which may be ahead of the clock and so look lost to a new
-            // journal
+            // The payment above has its block's timestamp, which may be ahead of the clock, so a new journal would
+            // treat it as unrecorded.
             try (LitecoinWallet fresh = new LitecoinWallet(chain, "corrected", 2)) {
                 repeatACorrectionThatTheBackupLacks(fresh, chain.newAddress(0, LitecoinWallet.BANK));
             }
         }
     }
 
-    /** The backup is in the format of an older version, and does not know the payee. */
+    /** The backup has an older version's format and does not contain the payee. */
     private void repeatACorrectionThatTheBackupLacks(LitecoinWallet wallet, String payee) throws IOException {
         PayingDirectory original = new PayingDirectory(directory.resolve("original"), wallet);
         PayingDirectory restored = new PayingDirectory(directory.resolve("restored"), wallet);

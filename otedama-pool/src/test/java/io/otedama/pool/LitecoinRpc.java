@@ -12,7 +12,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** JSON-RPC to one daemon, for tests: one connection per call, every failure an exception. Any thread. */
+/**
+ * A JSON-RPC client for one daemon in tests. It uses one connection per call and throws on every failure. Thread-safe.
+ */
 final class LitecoinRpc {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_TIMEOUT_MS = 2_000;
@@ -30,7 +32,7 @@ final class LitecoinRpc {
     /**
      * Calls a method of the daemon.
      *
-     * @throws RpcFailure when the daemon answers with an error
+     * @throws RpcFailure when the daemon responds with an error
      * @throws IOException when it cannot be reached
      */
     JsonNode call(String method, Object... parameters) throws IOException {
@@ -72,7 +74,7 @@ final class LitecoinRpc {
         }
     }
 
-    /** The daemon's own error. */
+    /** An error returned by the daemon. */
     static final class RpcFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

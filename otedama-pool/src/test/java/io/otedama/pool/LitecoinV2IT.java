@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Litecoin Core takes blocks that were mined over every kind of Stratum V2 channel. */
+/** Litecoin Core accepts blocks mined over every kind of Stratum V2 channel. */
 @Timeout(300)
 class LitecoinV2IT {
     private static final int BLOCKS = 15;

@@ -20,8 +20,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * A wallet of a real daemon with a few coins, and the adapter on it. The coins come from another wallet of the same daemon,
- * the bank, which also gets the rewards.
+ * A real daemon's wallet with a few UTXOs, and the pool's adapter for it. The funds come from the bank, another wallet
+ * of the same daemon that also receives the block rewards.
  */
 final class LitecoinWallet implements WalletContract.Fixture {
     static final String BANK = "bank";
@@ -37,8 +37,8 @@ final class LitecoinWallet implements WalletContract.Fixture {
     private CoreWallet wallet;
 
     /**
-     * @param name of the wallet, new
-     * @param seed of the strangers
+     * @param name the name of the new wallet
+     * @param seed the seed for random payee scripts
      */
     LitecoinWallet(LitecoinRegtest chain, String name, long seed) {
         this.chain = chain;
@@ -53,7 +53,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
         this.wallet = builder().build();
     }
 
-    /** One daemon whose bank has enough. */
+    /** Starts one daemon with a funded bank wallet. */
     static LitecoinRegtest startWithBank(Path directory, String... options) {
         LitecoinRegtest chain = LitecoinRegtest.start(directory, 1, options);
         chain.node(0).call("createwallet", BANK);
@@ -69,7 +69,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
         return NodeEndpoint.parse(url());
     }
 
-    /** As an operator names it, user and password included. */
+    /** Returns the wallet URL as an operator would configure it, including user and password. */
     String url() {
         String login = LitecoinNode.USER + ':' + LitecoinNode.PASSWORD + '@';
         return node().rpcUrl().toString().replace("http://", "http://" + login) + "wallet/" + name;
@@ -88,7 +88,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
         return wallet;
     }
 
-    /** P2PKH, P2SH, P2WPKH, P2WSH and P2TR by chance. */
+    /** Returns a random P2PKH, P2SH, P2WPKH, P2WSH or P2TR script. */
     @Override
     public byte[] stranger() {
         return switch (random.nextInt(5)) {
@@ -111,7 +111,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
         chain.mine(0, BANK, blocks);
     }
 
-    /** A block with this transaction alone; returns its hash. */
+    /** Mines a block with only this transaction, and returns its hash. */
     String mineOnly(String raw) {
         return node().call("generateblock", chain.newAddress(0, BANK), List.of(raw))
                 .path("hash")
@@ -124,7 +124,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
                 node().call("sendrawtransaction", signedElsewhere(name, inputs)).asText());
     }
 
-    /** A transaction that gives these coins of a wallet to the bank, as hexadecimal text. */
+    /** Returns a signed transaction, in hex, that sends these UTXOs of a wallet to the bank. */
     String signedElsewhere(String owner, List<TxOutPoint> inputs) {
         List<Map<String, Object>> list = new ArrayList<>();
         long sum = 0;
@@ -147,13 +147,13 @@ final class LitecoinWallet implements WalletContract.Fixture {
         launch();
     }
 
-    /** Ends the daemon. */
+    /** Stops the daemon. */
     void stop() {
-        wallet.close(); // this daemon waits for open connections before it ends
+        wallet.close(); // The daemon waits for open connections before it exits.
         node().stop();
     }
 
-    /** Starts the daemon again; this version loads only the wallets it is told to. */
+    /** Restarts the daemon. This version loads wallets only on request. */
     void launch() {
         chain.restart(0);
         node().call("loadwallet", BANK);
@@ -162,12 +162,12 @@ final class LitecoinWallet implements WalletContract.Fixture {
         wallet = builder().build();
     }
 
-    /** Makes the daemon write its chain to the disk, which otherwise only a proper end does. */
+    /** Makes the daemon flush its chain to disk, which otherwise happens only on a clean shutdown. */
     void flush() {
         node().call("gettxoutsetinfo");
     }
 
-    /** In the blocks since this wallet began, and among what waits. */
+    /** Returns what the script has received in the mempool and in blocks since this wallet was created. */
     @Override
     public long received(byte[] script) {
         String hex = Hex.encode(script);
@@ -191,7 +191,7 @@ final class LitecoinWallet implements WalletContract.Fixture {
         return all;
     }
 
-    /** Whole, as hexadecimal text. */
+    /** Returns the raw blocks above a height, in hex. */
     List<String> blocksAfter(int height) {
         return IntStream.rangeClosed(height + 1, node().height())
                 .mapToObj(at -> node().call(

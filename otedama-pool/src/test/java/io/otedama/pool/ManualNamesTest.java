@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Packages, tests and files that a page names between backticks exist. */
+/** Every package, test and file that the manual mentions in backticks exists. */
 class ManualNamesTest {
     private static final SourceTree TREE = SourceTree.ofRepository();
 
@@ -28,7 +28,7 @@ class ManualNamesTest {
     /** {@code MinerSessionTest}, {@code MinerSessionTest#rule18_*}. */
     private static final Pattern TEST = Pattern.compile("(\\w+(?:Test|IT|Contract))(?:#(\\w+)(\\*?))?");
 
-    /** {@code benchmarks/results}, {@code examples/pool.yaml}; not what a build makes. */
+    /** Matches {@code benchmarks/results} and {@code examples/pool.yaml}, but not build output. */
     private static final Pattern FILE = Pattern.compile("([\\w.-]+)/(?!target\\b)[\\w./-]*");
 
     /** {@code rule18_…}, {@code Rule21BansTest}. */
@@ -36,10 +36,12 @@ class ManualNamesTest {
 
     private static final Pattern DRAWING = Pattern.compile("(?s)<pre>.*?</pre>|```.*?```");
 
-    /** {@code BlockTracker}: words that begin inside tell a name of the code from a word. */
+    /**
+     * Matches names such as {@code BlockTracker}. The inner capitals distinguish an identifier from an ordinary word.
+     */
     private static final Pattern NAME = Pattern.compile("\\b[A-Z][a-z0-9]+(?:[A-Z][a-z0-9]*)+\\b");
 
-    /** What a drawing names that is not in the sources of a module: others' words, and what is compiled apart. */
+    /** Names in diagrams that are not in any module's sources: external terms and separately compiled code. */
     private static final Set<String> NOT_OF_THE_MODULES = Set.of(
             "AuxPoW",
             "BouncyCastle",
@@ -79,7 +81,10 @@ class ManualNamesTest {
         assertThat(named).hasSizeGreaterThan(25).allMatch(rule -> page.contains("\n| " + rule + " | **"));
     }
 
-    /** Beside a package, and on the page about the architecture. A rename is told by what no longer has the name. */
+    /**
+     * Covers the diagrams in package documentation and on the architecture page. A rename shows up as a name that no
+     * source contains.
+     */
     @Test
     void whatADrawingNamesExists() {
         Set<String> known = Stream.concat(TREE.main().stream(), TREE.tests().stream())
@@ -130,7 +135,7 @@ class ManualNamesTest {
                                 .anyMatch(found -> more.isEmpty() ? found.equals(method) : found.startsWith(method)));
     }
 
-    /** Of a package, a class, or an event of a flight recording. */
+    /** Returns whether this is the name of a package, a class or a flight recorder event. */
     private static boolean isQualifiedName(String name) {
         Path path = Path.of(name.replace('.', '/'));
         return Stream.concat(TREE.main().stream(), TREE.tests().stream())

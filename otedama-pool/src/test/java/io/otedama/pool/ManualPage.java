@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A page in Markdown: enough understanding of it to find what can be tested, no more.
+ * A Markdown page, with just enough parsing to extract what can be tested.
  *
  * @param path relative to the repository
  * @param text the whole page
@@ -27,8 +27,8 @@ record ManualPage(Path path, String text) {
     /**
      * A fenced block.
      *
-     * @param line of the page on which its first line stands, from 1
-     * @param language as written behind the fence, may be empty
+     * @param line the page line of its first line, counted from 1
+     * @param language the language given after the fence; may be empty
      */
     record Block(int line, String language, String text) {}
 
@@ -51,7 +51,7 @@ record ManualPage(Path path, String text) {
         return blocks;
     }
 
-    /** Lines of the blocks that are for a shell, without prompt. */
+    /** Returns the lines of the shell blocks, without the prompt. */
     List<String> commands() {
         return blocks().stream()
                 .filter(block -> SHELL.matcher(block.language()).matches())
@@ -60,12 +60,12 @@ record ManualPage(Path path, String text) {
                 .toList();
     }
 
-    /** What stands between backticks in the running text. */
+    /** Returns the inline code spans of the prose. */
     List<String> code() {
         return CODE.matcher(prose()).results().map(found -> found.group(1)).toList();
     }
 
-    /** Where links and pictures lead, as written. */
+    /** Returns the targets of links and images, as written. */
     List<String> links() {
         return LINK.matcher(CODE.matcher(prose()).replaceAll("code"))
                 .results()
@@ -78,8 +78,9 @@ record ManualPage(Path path, String text) {
     }
 
     /**
-     * What may stand behind a {@code #}: headings in lower case, spaces as hyphens, everything else but letters, digits,
-     * hyphens and underscores left out; the second of a name has {@code -1} behind it.
+     * Returns the anchors that may follow a {@code #}: headings in lower case, with spaces turned into hyphens and
+     * everything but letters, digits, hyphens and underscores removed. The second heading with the same name gets the
+     * suffix {@code -1}.
      */
     Set<String> anchors() {
         Set<String> anchors = new TreeSet<>();

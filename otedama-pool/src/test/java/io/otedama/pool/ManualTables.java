@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The tables of a page of the manual, as tests compare them with the product. */
+/** The tables of a page of the manual, for tests that compare them with the product. */
 final class ManualTables {
     private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
     private static final Pattern TABLE = Pattern.compile("(?m)(?:^\\|.*\\R)+");
@@ -25,11 +25,11 @@ final class ManualTables {
     /**
      * A table.
      *
-     * @param rows cell by cell
+     * @param rows the rows, each as a list of cells
      */
     record Table(List<String> head, List<List<String>> rows) {}
 
-    /** Every table of the page, in their order. */
+    /** Returns the page's tables in order. */
     List<Table> tables() {
         return TABLE.matcher(page)
                 .results()
@@ -38,12 +38,12 @@ final class ManualTables {
                 .toList();
     }
 
-    /** Every row of every table, cell by cell; heads and their rules included. */
+    /** Returns the cells of every row of every table, including header and separator rows. */
     Stream<List<String>> rows() {
         return rows(page);
     }
 
-    /** The same below one heading, up to the next. */
+    /** Returns the rows between a heading and the next one. */
     Stream<List<String>> rowsBelow(String heading) {
         int start = page.indexOf("\n## " + heading + "\n");
         if (start < 0) {
@@ -61,7 +61,7 @@ final class ManualTables {
                         .toList());
     }
 
-    /** What stands between backticks in a cell. */
+    /** Returns the code spans in a cell. */
     static List<String> code(String cell) {
         return CODE.matcher(cell)
                 .results()

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the manual lists is what there is: no call, alert or event is missing, and none is invented. */
+/** The manual's lists of RPC calls, alerts and events match the product, with none missing and none invented. */
 class ManualTablesTest {
     private static final Pattern EVENT = Pattern.compile("@Name\\(\"(io\\.otedama\\.\\w+)\"\\)");
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
@@ -38,7 +38,7 @@ class ManualTablesTest {
         assertThat(listed).containsAll(called());
     }
 
-    /** Names of methods that a daemon has, in the sources of what talks to daemons. */
+    /** Returns the daemon RPC method names that appear in the sources of the node module. */
     private static Set<String> called() {
         RegtestChain chain = RegtestChain.builder().mergedChainId(1).build();
         try (RegtestServer daemon = RegtestServer.start(chain);

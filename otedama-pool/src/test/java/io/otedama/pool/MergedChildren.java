@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** Chains in this JVM that grow only by what a pool of a scrypt chain solves along. */
+/** In-process auxiliary chains that grow only by merged mining with a scrypt pool. */
 final class MergedChildren implements AutoCloseable {
     private static final int MATURITY = 2;
     private static final PaymentPolicy PAYMENTS = PaymentPolicy.defaults()
@@ -34,7 +34,7 @@ final class MergedChildren implements AutoCloseable {
         this(List.of(98, 63));
     }
 
-    /** @param ids of those chains that {@link #network} knows */
+    /** @param ids the chain IDs, which {@link #network} must know */
     MergedChildren(List<Integer> ids) {
         for (int id : ids) {
             servers.put(
@@ -46,7 +46,7 @@ final class MergedChildren implements AutoCloseable {
                                     .mergedChainId(id)
                                     .coinbaseMaturity(MATURITY)
                                     .build(),
-                            FreePort.find())); // a daemon that comes back needs the same one
+                            FreePort.find())); // A restarted daemon needs the same port.
         }
     }
 
@@ -54,9 +54,7 @@ final class MergedChildren implements AutoCloseable {
         return RegtestServer.start(chain, "child", "secret", port);
     }
 
-    /**
-     * @param pays whether miners get these coins, out of the daemons' wallets
-     */
+    /** @param pays whether miners are paid these coins from the daemons' wallets */
     PoolBuilder addTo(PoolBuilder pool, boolean pays) throws IOException {
         for (int id : servers.keySet()) {
             pool.merge(coin(id, pays));
@@ -81,7 +79,10 @@ final class MergedChildren implements AutoCloseable {
                 : coin;
     }
 
-    /** Dogecoin's or Pepecoin's, but for the maturity; 1 and 2 are other chains that were mined with scrypt. */
+    /**
+     * Returns the network of Dogecoin or Pepecoin with a shorter maturity. IDs 1 and 2 are other chains, switched to
+     * scrypt.
+     */
     static Network network(int chainId) {
         return switch (chainId) {
             case 98 -> network("dogecoin-regtest");
@@ -102,7 +103,7 @@ final class MergedChildren implements AutoCloseable {
         return RecordCopy.with(network, Map.of("algorithm", "scrypt", "rules", rules));
     }
 
-    /** Of the daemon, user and password included. */
+    /** Returns the daemon's URL, including user and password. */
     String url(int chainId) {
         return servers.get(chainId).url();
     }
@@ -111,7 +112,7 @@ final class MergedChildren implements AutoCloseable {
         return servers.get(chainId).chain();
     }
 
-    /** Of the chain that is behind the other. */
+    /** Returns the height of the shortest chain. */
     int leastHeight() {
         return servers.values().stream()
                 .mapToInt(server -> server.chain().height())

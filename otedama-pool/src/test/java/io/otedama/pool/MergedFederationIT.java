@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two pools that mine the same chains along, with daemons that nothing else connects. */
+/** Two federated pools merge-mine the same chains, with daemons that have no other connection to each other. */
 @Timeout(600)
 class MergedFederationIT {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -57,7 +57,7 @@ class MergedFederationIT {
             return children.chain(chainId).tip().hash();
         }
 
-        /** Until both chains have so many blocks more. */
+        /** Mines until both chains have grown by this many blocks. */
         private void mine(int blocks) throws Exception {
             int height = children.leastHeight() + blocks;
             try (TestMiner miner = new TestMiner(stratum.localAddress().getPort(), new ScryptProofOfWork())) {
@@ -89,7 +89,7 @@ class MergedFederationIT {
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .member(Federation.keyOf(key));
         try (Site one = new Site(first)) {
-            one.mine(5); // nobody hears of these
+            one.mine(5); // The second pool is not running yet, so these blocks are not relayed.
             String at = "@127.0.0.1:" + one.federation.address().orElseThrow().getPort();
             FederationBuilder second = Federation.builder().keyFile(key).member(one.federation.key() + at);
             try (Site other = new Site(second)) {

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A pool mines four chains along for so many minutes, over restarts of its own and of a daemon, and blocks that others replace. Each
- * chain's blocks are in its books, once, and nobody is paid more than that.
+ * A pool merge-mines four chains for a configurable number of minutes, through pool and daemon restarts and
+ * reorganisations. Each chain's blocks must be in its ledger exactly once, and nobody may be overpaid.
  */
 class MergedHourCheck {
     private static final Duration LIFE =
@@ -55,13 +55,13 @@ class MergedHourCheck {
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
     private static final String THERE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
 
-    /** Of the version of a block that another chain's header solves: those that a daemon makes itself lack it. */
+    /** The AuxPoW bit of the block version. Blocks that a daemon generates itself lack it. */
     private static final int MERGED = 0x100;
 
-    /** One hash in so many solves a block of the pool's own chain; of the others every second one does. */
+    /** Makes blocks of the parent chain rare. On the merged chains, every second hash solves a block. */
     private static final int PARENT_BITS = 0x2007ffff;
 
-    /** Blocks after which a chain will not change its mind. */
+    /** The depth at which a block's status is final. */
     private static final int DECISIVE = BlockTracker.ORPHAN_DEPTH + 1;
 
     @TempDir
@@ -69,7 +69,7 @@ class MergedHourCheck {
 
     private final MergedChildren children = new MergedChildren(IDS);
 
-    /** Leaves the machine to others. */
+    /** Throttles hashing to leave CPU time for other processes. */
     private record Slow(ProofOfWork work) implements ProofOfWork {
         private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -116,7 +116,7 @@ class MergedHourCheck {
         }
     }
 
-    /** One run of the pool, with something that happens in the middle, and something at the end. */
+    /** Runs the pool once, with one action in the middle of the run and one at the end. */
     private void live(RegtestServer node, Runnable middle, Runnable end) throws Exception {
         StratumServer stratum = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The payout commands pay a coin that was mined along, out of a wallet of the kind that such coins have. */
+/** The payout commands pay a merge-mined coin from the kind of wallet that such coins have. */
 @Timeout(300)
 class MergedPayoutCommandIT {
     private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
@@ -45,7 +45,7 @@ class MergedPayoutCommandIT {
             mine(children);
             long owed = payout("plan", "--coin", "doge").path("total").asLong();
             assertThat(owed).isPositive();
-            children.chain(98).mineBlocks(3); // the wallet has enough
+            children.chain(98).mineBlocks(3); // This gives the wallet enough funds.
 
             JsonNode run = payout("run", "--coin", "DOGE", "--wallet", children.url(98));
             assertThat(run.path("amount").asLong()).as("%s", run).isEqualTo(owed);
@@ -62,7 +62,7 @@ class MergedPayoutCommandIT {
         }
     }
 
-    /** Until the miner is owed something there; the pool itself pays nobody. */
+    /** Mines until the miner has a payable balance in the merged coin. The pool itself pays nobody. */
     private void mine(MergedChildren children) throws Exception {
         RegtestChain parent = RegtestChain.builder()
                 .network(Network.LITECOIN_REGTEST)

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Miners are paid the coins that they mine along, where they have named an address, and once, over a restart of the pool. */
+/** Miners who provide an address for a merge-mined coin are paid that coin exactly once, across a pool restart. */
 @Timeout(600)
 class MergedPayoutIT {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -100,7 +100,10 @@ class MergedPayoutIT {
         }
     }
 
-    /** So the block is shared among the shares up to the one that solved it, however late its daemon tells. */
+    /**
+     * Checks that each block record directly follows its share, so that the reward is split among the shares up to that
+     * one, however late the daemon responds.
+     */
     private static void checkThatBlocksStandBehindTheirShares(JournalReader journal) {
         Set<Hash256> found = new HashSet<>();
         long jobOfLastShare = 0;
@@ -115,7 +118,7 @@ class MergedPayoutIT {
                         ? ((MergedRecord) new MergedRecord().wrap(record)).record()
                         : record;
                 if (record.type() == RecordType.BLOCK) {
-                    continue; // the same share may solve the parent's block as well
+                    continue; // The same share may also solve the parent's block.
                 }
                 if (merged.type() != RecordType.BLOCK) {
                     before = record.type();
@@ -131,7 +134,7 @@ class MergedPayoutIT {
         assertThat(found).isNotEmpty();
     }
 
-    /** Anybody who has the journal recomputes what the chain shows. */
+    /** Checks that replaying the journal reproduces what the chain shows. */
     private void check(MergedChildren children) {
         try (JournalReader journal = JournalReader.open(data)) {
             checkThatBlocksStandBehindTheirShares(journal);

@@ -25,7 +25,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One pool, three chains: miners of both protocols find blocks on each, and a daemon that is away stops only its own. */
+/**
+ * One pool mines three chains. Miners of both protocols find blocks on each, and a daemon outage affects only its own
+ * chain.
+ */
 @Timeout(600)
 class MergedPoolIT {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -48,7 +51,8 @@ class MergedPoolIT {
                         .build()) {
             pool.start();
             int port = stratum.localAddress().getPort();
-            mineOverV2(pool, port, authority, children, parent); // first: its steps suffer no other miner
+            // This runs first, because its steps must not be disturbed by another miner.
+            mineOverV2(pool, port, authority, children, parent);
             try (TestMiner miner = new TestMiner(port, new ScryptProofOfWork())) {
                 miner.start();
                 await().atMost(SOON).until(() -> children.leastHeight() >= 8);
@@ -74,8 +78,10 @@ class MergedPoolIT {
             Pool pool, int port, AuthorityKeyPair authority, MergedChildren children, RegtestChain parent)
             throws Exception {
         int found = 0;
-        for (Kind kind :
-                List.of(Kind.STANDARD, Kind.EXTENDED, Kind.GROUP)) { // work of a miner's own names no other chain
+        for (Kind kind : List.of(
+                Kind.STANDARD,
+                Kind.EXTENDED,
+                Kind.GROUP)) { // A job that the miner declares itself commits to no merged chain.
             int blocks = found;
             await().atMost(SOON).untilAsserted(() -> {
                 assertThat(parent.height()).as("before %s", kind).isEqualTo(blocks);

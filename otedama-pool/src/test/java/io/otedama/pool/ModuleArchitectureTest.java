@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which module may see which. Inside the core, its own architecture test rules. */
+/** Checks the dependencies between modules. The core's internal structure has its own architecture test. */
 class ModuleArchitectureTest {
     private static final String ROOT = "io.otedama";
     private static final String CORE = "core";
@@ -35,11 +35,11 @@ class ModuleArchitectureTest {
     /** A module of its own, though its package lies below that of the node. */
     private static final String REGTEST = "node.regtest";
 
-    /** Modules beside the core, by the package that each owns. */
+    /** The modules other than the core, by the package that each owns. */
     private static final List<String> ADAPTERS =
             List.of("gateway", "monero", "node", "p2p", REGTEST, "storage", "stratum");
 
-    /** Every package outside the core. A new one enters here first. */
+    /** Every package outside the core. Add a new package here first. */
     private static final Set<String> PACKAGES = Set.of(
             "io.otedama.gateway",
             "io.otedama.gateway.auth",
@@ -111,7 +111,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.settings",
             "io.otedama.pool.store");
 
-    /** Classes that make a queue without a capacity, each with the reason why it stays short. */
+    /** Classes that create an unbounded queue, each with the reason why it stays short. */
     private static final Map<String, String> UNBOUNDED_ALLOWED = Map.of(
             "io.otedama.stratum.transport.LoopGroup",
             "one entry per event-loop thread, all made at start",
@@ -119,7 +119,7 @@ class ModuleArchitectureTest {
             "one entry per accepted socket, so the limit on open files bounds it");
 
     static {
-        // names are enough to judge the use of a library: its classes need not be read
+        // Class names suffice to check the use of a library, so its classes need not be loaded.
         ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     }
 
@@ -148,7 +148,7 @@ class ModuleArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** People copy from it. The samples are modules of their own, so their sources are read. */
+    /** Users copy from the samples. They are separate modules, so this test reads their sources. */
     @Test
     void samplesSeeNoInternals() throws IOException {
         for (String sample : List.of("", "custom-family", "custom-payout", "plain-java", "wasm-algorithm")) {
@@ -204,7 +204,7 @@ class ModuleArchitectureTest {
                 .isEqualTo(new TreeSet<>(UNBOUNDED_ALLOWED.keySet()));
     }
 
-    /** Its thread would keep an application's class loader for good: {@code Timeouts} is there for that. */
+    /** The JDK timer's thread would pin an application's class loader forever. Use {@code Timeouts} instead. */
     @Test
     void nothingUsesTheTimerOfTheJdk() {
         Set<String> calls = Set.of("completeOnTimeout", "orTimeout", "delayedExecutor");
@@ -244,7 +244,7 @@ class ModuleArchitectureTest {
         return type.getBaseComponentType().getPackageName();
     }
 
-    /** Every package is a slice of its own, front doors included. */
+    /** Treats every package as its own slice, including the modules' top-level packages. */
     private static final class ByPackage implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {

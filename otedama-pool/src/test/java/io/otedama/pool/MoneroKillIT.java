@@ -170,7 +170,7 @@ class MoneroKillIT {
         command("replica", "join", "--data", directory + "/b", key);
         command("replica", "join", "--data", directory + "/w", key);
         String self = "w@127.0.0.1:" + FreePort.find();
-        trap.cut(true); // no payment until the cluster can survive its leader
+        trap.cut(true); // No payment starts until the cluster can survive the loss of its leader.
 
         try (PoolProcess leader = PoolProcess.start(PoolMain.class, "run", "--config", first);
                 CommandThread follower = CommandThread.start("run", "--config", second);

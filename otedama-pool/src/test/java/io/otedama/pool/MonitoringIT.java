@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** The alert rules and the dashboard that we ship speak of numbers that a running pool tells. */
+/** The shipped alert rules and Grafana dashboard refer only to metrics that a running pool exports. */
 class MonitoringIT {
     private static final Path FILES = Path.of("../examples/monitoring");
     private static final Pattern NAME = Pattern.compile("\\b((?:otedama|jvm)_[a-z0-9_]+)(\\{[^}]*})?");
@@ -43,7 +43,8 @@ class MonitoringIT {
         try (CommandThread demo =
                 QuickDemo.start(data, "--http", "127.0.0.1:0", "--difficulty", "0.000001", "--merged")) {
             String base = demo.awaitLine(line -> line.startsWith("http: ")).replace("http: listening on ", "http://");
-            // some come with the first answers of the node, with shares, or with the first collection of garbage
+            // Some metrics appear only after the node's first responses, the first shares or the first garbage
+            // collection.
             Awaitility.await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> findAll(asked, scrape(base)));
         }
     }
@@ -59,7 +60,10 @@ class MonitoringIT {
         }
     }
 
-    /** A series of that name with those labels; Prometheus itself adds {@code instance} and {@code job}. */
+    /**
+     * Returns whether a series with this name and these labels exists. Prometheus itself adds {@code instance} and
+     * {@code job}.
+     */
     private static boolean series(String scraped, String name, @Nullable String labels) {
         List<String> wanted = new ArrayList<>();
         Matcher label = LABEL.matcher(labels == null ? "" : labels);

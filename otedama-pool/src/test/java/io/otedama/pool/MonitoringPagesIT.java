@@ -36,7 +36,9 @@ class MonitoringPagesIT {
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
     private static final Set<String> TIMES = Set.of("histogram", "summary");
 
-    /** They come with a certificate, with the first collection, or with other collectors. */
+    /**
+     * These metrics appear only with certain features, after the first garbage collection, or with other collectors.
+     */
     private static final Set<String> NOT_ALWAYS = Set.of(
             "otedama_merged_blocks_found_total",
             "otedama_merged_blocks_refused_total",
@@ -96,7 +98,7 @@ class MonitoringPagesIT {
         Map<String, String> always = new TreeMap<>(explained);
         always.keySet().removeAll(NOT_ALWAYS);
         always.keySet().removeIf(name -> name.startsWith("otedama_upstream_"));
-        // some come with the first answers of the node
+        // Some metrics appear only after the node's first responses.
         Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
             Map<String, String> scraped = scraped();
             assertThat(explained).containsAllEntriesOf(scraped);
@@ -104,7 +106,7 @@ class MonitoringPagesIT {
         });
     }
 
-    /** As the head of the page says. */
+    /** Returns the metric type according to the naming rule at the top of the page. */
     private static String type(String metric) {
         if (metric.endsWith("_total")) {
             return "counter";
@@ -115,7 +117,10 @@ class MonitoringPagesIT {
         return metric.matches("jvm_gc_\\w+_seconds") ? "summary" : "gauge";
     }
 
-    /** Type and labels by name. The greatest value of a time is a series of its own, and explained once for all. */
+    /**
+     * Returns the type and labels of each metric by name. A timer's maximum is a separate series, which the page
+     * documents once for all timers.
+     */
     private static Map<String, String> scraped() throws Exception {
         String text = get("/metrics");
         Map<String, String> types =

@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A new chain, algorithm, scheme, event or journal record is in each place that "Where something new goes" names for it. */
+/**
+ * A new chain, algorithm, scheme, event or journal record must be added in every place that "Where something new goes"
+ * lists for it.
+ */
 class NewPartsTest {
     private static final Path ROOT = SourceTree.ofRepository().root();
 
@@ -78,7 +81,7 @@ class NewPartsTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** A switch that lacks a kind would pass over its records in silence. */
+    /** A switch that lacks a record type would silently skip its records. */
     @Test
     void everyJournalRecordIsFoundByItsCodeBookedAndShown() {
         String books =

@@ -54,7 +54,7 @@ class NotifyIT {
                 awaitBlocks(receiver, 1);
                 run.kill();
             }
-            // refused messages are told again with what was found since, so the last one has all
+            // Rejected messages are resent together with later blocks, so the last message counts them all.
             int found = blocksTold(receiver).max().orElseThrow();
             receiver.posts().clear();
             receiver.answer(204);

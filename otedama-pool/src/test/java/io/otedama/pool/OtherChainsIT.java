@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Chains without segwit, each with its own addresses: recognised at the node, mined over TCP, and their miners paid. */
+/**
+ * Chains without segwit, each with its own address format, are detected from the node and mined over TCP, and their
+ * miners are paid.
+ */
 @Timeout(300)
 class OtherChainsIT {
     private static final String KEY_HASH = "f5bf48b397dae70be82b3cca4793f8eb2b6cdac9";
@@ -93,7 +96,7 @@ class OtherChainsIT {
                 .build();
     }
 
-    /** What the miner was owed. */
+    /** Runs a payout and returns the amount that the miner was owed. */
     private static long pay(Pool pool, RegtestChain chain) throws Exception {
         PayoutRun payouts = pool.payouts().orElseThrow();
         await().atMost(Duration.ofMinutes(5))

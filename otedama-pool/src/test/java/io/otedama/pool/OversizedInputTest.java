@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files and values far beyond real use are rejected by name, or read in linear time. */
+/**
+ * Files and values far larger than any real use are rejected with an error that identifies them, or are read in linear
+ * time.
+ */
 class OversizedInputTest {
     private static final String SETTINGS = """
             nodes: http://user:secret@127.0.0.1:1

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
-/** What the files for operators say of the pool is true. */
+/** The packaging files for operators match the pool's commands and settings. */
 class PackagingTest {
     private static final Path FILES = SourceTree.ofRepository().root().resolve("examples/packaging");
     private static final Pattern ARGUMENTS = Pattern.compile("args: \\[(.*)]");
@@ -48,7 +48,7 @@ class PackagingTest {
         assertThat(value(unit, "RestartPreventExitStatus")).isEqualTo(String.valueOf(ExitCode.CONFIGURATION));
     }
 
-    /** As systemd reads them: nothing in them is run or replaced. */
+    /** Secrets are parsed as systemd does: nothing in them is executed or expanded. */
     @Test
     void commandsGetTheSecretsOfTheService(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("secrets"), """
@@ -142,7 +142,7 @@ class PackagingTest {
                 .contains("max by (job) (otedama_pool_health{probe=\"ready\"}) == 0");
     }
 
-    /** Stands in for the pool: says its number, and ends the one before it when it is the second. */
+    /** A stand-in for the pool: it records its PID, and the second instance terminates the first. */
     private static final String POOL = """
             echo $$ >> pools; trap 'exit 7' TERM
             if [ $(wc -l < pools) = 2 ]; then kill $(head -1 pools); fi
@@ -154,7 +154,8 @@ class PackagingTest {
     void aReloadedServiceGoesOnWithTheNextPool(@TempDir Path directory) throws Exception {
         Path pools = directory.resolve("pools");
         Process service = new ProcessBuilder(
-                        "env", // else a build that ignores this signal, as nohup makes it, hands that on
+                        "env", // Otherwise a build that ignores SIGHUP, as under nohup, would pass that on to the
+                               // script.
                         "--default-signal=HUP",
                         "sh",
                         FILES.resolve("serve").toString(),
@@ -247,7 +248,7 @@ class PackagingTest {
                         .isEmpty());
     }
 
-    /** Else a release has no Javadoc. */
+    /** Such an arrow would break the Javadoc build of a release. */
     @Test
     void noDrawingHasAnArrowThatJavadocTakesForATag() {
         assertThat(SourceTree.ofRepository().main())

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of two wallets that a daemon with one wallet seems to have: each has the coins of half of all transactions, and knows
- * nothing of what the other one sends.
+ * Simulates one of two wallets on a daemon that has only one. Each owns the UTXOs of half of all transactions and does
+ * not see what the other sends.
  */
 final class PartWallet implements Wallet {
     private final Wallet whole;
@@ -44,7 +44,7 @@ final class PartWallet implements Wallet {
         return (coin.txid().toBytes()[0] & 1) == part;
     }
 
-    /** So that the daemon leaves them alone. */
+    /** Locks the other wallet's UTXOs so that the daemon does not spend them. */
     private void lockOthers() {
         try {
             List<Map<String, Object>> others = new ArrayList<>();

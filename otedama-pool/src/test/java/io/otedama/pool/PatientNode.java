@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * A node that takes a block when the pool has kept it. A pool sends a block after some milliseconds, kept or not: on a busy machine that
- * is too soon for a test of what a kill leaves.
+ * Wraps a node so that it receives a block only after the pool has saved it. The pool submits a block after a few
+ * milliseconds whether it is saved or not, which on a busy host is too early for a test of what survives a kill.
  */
 final class PatientNode {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
@@ -24,9 +24,7 @@ final class PatientNode {
 
     private PatientNode() {}
 
-    /**
-     * @param blocks where the pool keeps blocks
-     */
+    /** @param blocks the directory in which the pool saves blocks */
     static CoinNode of(CoinNode node, Path blocks) {
         return (CoinNode) Proxy.newProxyInstance(
                 PatientNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (proxy, method, arguments) -> {
@@ -75,7 +73,7 @@ final class PatientNode {
         Object make() throws Exception;
     }
 
-    /** With the exception that the method has thrown. */
+    /** Makes a reflective call and rethrows the method's own exception. */
     private static Object call(Call call) throws Throwable {
         try {
             return call.make();

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The data directory of a stopped pool that owes miners, and the commands that pay them out of a wallet of a real daemon, as an operator
- * types them.
+ * The data directory of a stopped pool that owes miners, with the operator commands that pay them from a real daemon's
+ * wallet.
  */
 record PayingDirectory(Path data, LitecoinWallet wallet) {
     static final long OWED = 2_000_000;
@@ -33,14 +33,12 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Network NETWORK = Network.LITECOIN_REGTEST;
 
-    /** From now on the books owe {@link #OWED} more to each. */
+    /** Adds {@link #OWED} to each miner's balance in the ledger. */
     void owe(String... miners) {
         owe(System.currentTimeMillis(), miners);
     }
 
-    /**
-     * @param now what time the pool's clock shows
-     */
+    /** @param now the time on the pool's clock */
     void owe(long now, String... miners) {
         credit(now, OWED, miners);
     }
@@ -64,7 +62,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         }
     }
 
-    /** Begins a journal as the version before restores were tracked, and moves this amount to the reserve. */
+    /** Starts a journal in the format used before restores were tracked, and moves this amount to the reserve. */
     void fundReserveInOlderFormat(long amount) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         long now = System.currentTimeMillis();
@@ -77,7 +75,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         }
     }
 
-    /** The pool has found this block, and has seen it mature. */
+    /** Records that a block of the pool has matured. */
     void mature(Hash256 block, int height) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
@@ -87,7 +85,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         }
     }
 
-    /** What was paid by hand. */
+    /** Records a manual payment. */
     CommandRun paid(String txid, String payee) {
         return CommandRun.of("payout", "paid", txid, payee, "--data", data.toString());
     }
@@ -118,7 +116,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
                 .get(0));
     }
 
-    /** Id of the payment that is open, as its newest transaction has it. */
+    /** Returns the ID of the open payment's newest transaction. */
     String openTransaction() throws IOException {
         return status().path("open").get(0).path("txid").asText();
     }
@@ -127,7 +125,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         return wallet.received(Address.parse(miner, NETWORK).script());
     }
 
-    /** A copy of the whole directory for the same wallet. */
+    /** Returns a copy of the whole directory that uses the same wallet. */
     PayingDirectory copy(Path to) throws IOException {
         copy(data, to);
         return new PayingDirectory(to, wallet);

@@ -91,12 +91,15 @@ class PayoutChainIT {
         }
     }
 
-    /** The wallet's daemon leaves the chain that the pool mines, pays and confirms on its own branch, and comes back. */
+    /**
+     * The wallet's daemon forks from the chain that the pool mines, confirms a payment on its own branch, and then
+     * rejoins.
+     */
     @Test
     void whatConfirmsOnAnotherBranchIsNotPaid() throws Exception {
         RegtestChain ours = RegtestChain.builder().coinbaseMaturity(2).build();
         RegtestChain theirs = RegtestChain.builder().coinbaseMaturity(2).build();
-        ours.submit(theirs.mineBlock()); // the wallet needs more than the miners are owed: fees
+        ours.submit(theirs.mineBlock()); // The wallet needs more than the miners are owed, to cover fees.
         RegtestListener follow = (tip, height) -> theirs.submit(tip);
         ours.addListener(follow);
         StratumServer stratum = stratum();
@@ -181,7 +184,7 @@ class PayoutChainIT {
                 miner.mine(BLOCKS_EACH);
             }
             blocks += BLOCKS_EACH;
-            int next = blocks + 1; // the next miner must not begin with work on an older tip
+            int next = blocks + 1; // The next miner must not start on a job for an older tip.
             await().atMost(Duration.ofMinutes(5))
                     .until(() -> Objects.requireNonNull(pool.snapshot().job()).height() == next);
         }

@@ -29,7 +29,7 @@ final class PayoutOracle {
 
     private record Earning(String address, String block, long units) {}
 
-    /** Earnings that the ledger knows, and the least and the most that lost earnings add to them. */
+    /** The earnings in the ledger, and the lower and upper bounds of what lost earnings add to them. */
     record Entitlements(List<Earning> earnings, Map<String, Long> atLeast, Map<String, Long> atMost) {}
 
     PayoutOracle(LitecoinNode node, boolean paysPerShare) {
@@ -57,7 +57,7 @@ final class PayoutOracle {
         entitlements = new Entitlements(earnings, entitlements.atLeast(), entitlements.atMost());
     }
 
-    /** What the operator sends is no payout, whoever mines to that address later. */
+    /** Records an operator withdrawal, which is not a payout even if someone later mines to that address. */
     void onWithdrawal(String txid) {
         withdrawals.add(txid);
     }
@@ -97,7 +97,7 @@ final class PayoutOracle {
         }
     }
 
-    /** Base units by address that are earned and not confirmed yet. */
+    /** Returns the base units per address that are earned but not yet confirmed. */
     Map<String, Long> unpaid() {
         Map<String, Long> received = received(1);
         Map<String, Long> unpaid = new HashMap<>();

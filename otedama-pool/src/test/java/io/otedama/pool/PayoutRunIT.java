@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** From shares to coins: a pool pays its miners out of a wallet that loses answers, and pays nobody twice. */
+/** An end-to-end payout test: a pool pays its miners from a wallet whose responses get lost, and pays nobody twice. */
 class PayoutRunIT {
     private static final Duration WAIT = Duration.ofMinutes(5);
     private static final Network NETWORK = Network.BITCOIN_REGTEST;
@@ -127,7 +127,7 @@ class PayoutRunIT {
                     mine(pool, MINERS.get(round % 2), CONFIRMATIONS);
                     if (!books().payments().isEmpty()) {
                         await().atMost(WAIT).until(() -> {
-                            chain.mineBlock(); // a payment that was sent late is in none of those yet
+                            chain.mineBlock(); // A payment that was sent late is not in any of those blocks yet.
                             return books().confirmedPayments() > confirmed;
                         });
                     }
@@ -137,7 +137,7 @@ class PayoutRunIT {
         }
     }
 
-    /** Whatever is still under way is mined; then books and chain must tell the same. */
+    /** Mines until all pending payments confirm. The ledger must then agree with the chain. */
     private void settle(RegtestServer node, String address, FeePayer feePayer) throws Exception {
         try (Pool pool = pool(node, address, feePayer)) {
             pool.start();

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payouts of Litecoin Core itself: many receivers, a daemon that dies in the middle, encryption, coins outside the base chain. */
+/**
+ * Tests payouts with a real Litecoin Core: many recipients, a daemon that dies mid-payment, wallet encryption and MWEB
+ * coins.
+ */
 @Timeout(300)
 class PayoutWalletIT {
     private static final int RECEIVERS = 300;

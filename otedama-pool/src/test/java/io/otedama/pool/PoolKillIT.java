@@ -12,22 +12,23 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pool, chain and payments in a process of their own, mined from here, killed at named points of {@link KillTrap}, one life after the
- * other in one directory, and at random instants. Between two of these lives terms, wallet and clock change, old copies of the
- * directory or the whole machine are restored, and two pay at once; what happens meanwhile is in {@link KillOperator}. After every kill:
- * what was acknowledged is in the journal, nothing is credited twice, nobody is paid twice, the books add up. At the end everybody has
- * what he was owed, to the unit. {@code -Dkills=N} for more, and for every point instead of a few.
+ * Runs pool, chain and payments in a separate process, mines from this one, and kills the pool repeatedly on one
+ * directory, at the named points of {@link KillTrap} and at random moments. Between runs the payout scheme, wallet and
+ * clock change, old copies of the directory or the whole host are restored, and two copies pay concurrently;
+ * {@link KillOperator} acts during the runs. After every kill, all acknowledged shares are in the journal, nothing is
+ * credited or paid twice, and the ledger balances. At the end every miner has received exactly what it was owed. Use
+ * {@code -Dkills=N} for more kills and for all points instead of a few.
  */
 class PoolKillIT {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final int MAX_SHARES = 250;
 
-    /** Before them there is nothing that could be checked. */
+    /** Before this many shares there is nothing to check. */
     private static final int FIRST_SHARES = 100;
 
     private static final int FEW_POINTS = 2;
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // a fault is found in what it leaves
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // The directory is kept after a failure, for diagnosis.
     Path data;
 
     @Test
@@ -56,7 +57,7 @@ class PoolKillIT {
         assertThat(rig.settle().confirmedPayments()).isGreaterThan(points.size() / 5);
     }
 
-    /** In the order in which a payment meets them. */
+    /** Returns the kill points to test, in the order in which a payment passes them. */
     private static List<String> points(Random random) {
         List<String> points = new ArrayList<>(KillTrap.POINTS);
         while (Integer.getInteger("kills") == null && points.size() > FEW_POINTS) {
@@ -65,7 +66,7 @@ class PoolKillIT {
         return points;
     }
 
-    /** Batches are many, payments few. */
+    /** Returns how often a point may be passed before the kill. Journal batches are frequent and payments rare. */
     private static int hits(String point) {
         return point.endsWith("-write") || point.endsWith("-force") ? 40 : 2;
     }

@@ -86,14 +86,14 @@ class PoolOfPoolsIT {
         for (int i = 0; i < 3; i++) {
             Member member = members.get(i);
             int rounds = i + 1;
-            mine(member, member.big(), i == 0 ? 2 : 3 * rounds, false); // the block will be the third share
+            mine(member, member.big(), i == 0 ? 2 : 3 * rounds, false); // The block will be the third share.
             mine(member, member.small(), rounds, false);
             int sent = i == 0 ? 3 : 4 * rounds;
             await().atMost(PATIENCE)
                     .until(() ->
                             member.pool().get("upstreams").findValue("accepted").asInt() == sent);
         }
-        var unused = chain.mineBlock(); // the hub's next coinbase has all three
+        var unused = chain.mineBlock(); // The hub's next coinbase pays all three member pools.
         Member finder = members.get(0);
         mine(finder, finder.big(), 1, true);
         await().atMost(PATIENCE).until(() -> chain.height() == 2);
@@ -296,7 +296,7 @@ class PoolOfPoolsIT {
         });
     }
 
-    /** What the wallet has sent to an address, in base units. */
+    /** Returns what the wallet has sent to an address, in base units. */
     private long received(String address) {
         return rpc.call("listtransactions", "*", 100)
                 .valueStream()

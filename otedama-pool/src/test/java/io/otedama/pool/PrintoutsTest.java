@@ -6,7 +6,7 @@ import io.otedama.pool.testkit.CommandRun;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** How commands print what is in a data directory. */
+/** Tests how commands print the contents of a data directory. */
 class PrintoutsTest extends ReleasedDirectories {
     private String tail(String name) throws IOException {
         return String.join(
@@ -21,7 +21,7 @@ class PrintoutsTest extends ReleasedDirectories {
                         .out());
     }
 
-    /** So that two printouts of one journal can be compared. */
+    /** A stable order makes two printouts of one journal comparable. */
     @Test
     void partsOfRecordsHaveOneOrderInEveryProcess() throws IOException {
         assertThat(tail(WALLET))

@@ -17,7 +17,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A running pool is looked into from another process. */
+/** Profiles a running pool from another process. */
 class ProfileIT {
     private static final String SECRET = "a-password-of-the-node";
 
@@ -46,7 +46,7 @@ class ProfileIT {
                 "off",
                 "--difficulty",
                 "0.000001")) {
-            demo.awaitErr("found block 1 "); // so its miners have begun
+            demo.awaitErr("found block 1 "); // By then its miners have started.
             String pid = Long.toString(demo.pid());
 
             List<String> lines = profile(ExitCode.OK, "--seconds", "3", "--pid", pid, "--file", file.toString());

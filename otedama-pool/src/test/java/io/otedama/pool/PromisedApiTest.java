@@ -49,7 +49,7 @@ class PromisedApiTest {
     /** Signatures are compared with those of this JDK, whichever runs the test. */
     private static final String JDK = "17";
 
-    /** A type or member that is gone or differs, and a constant with another value. */
+    /** Matches a removed or changed type or member, and a constant whose value changed. */
     private static final Pattern BROKEN = Pattern.compile("(?m)^ *(\"E|warn: \"W4\\.2).*");
 
     /** Lines that SigTest writes but cannot compare: private names, one JDK interface, and a method that returns a package-private type. */
@@ -58,7 +58,7 @@ class PromisedApiTest {
 
     private static final Pattern PROMISED_TYPE = Pattern.compile("CLSS .*?(io\\.otedama\\.[a-z.]*)[A-Z].*");
 
-    /** Kept here, else its level is forgotten; it tells the arguments of each run. */
+    /** SigTest's logger, which prints the arguments of each run. A strong reference keeps its level from being lost. */
     private static final Logger CHATTER = Logger.getLogger(SignatureTest.class.getName());
 
     private static final Path NEW_TYPES = PromisedList.file("new-types.txt");
@@ -66,7 +66,9 @@ class PromisedApiTest {
     /** Found before any test runs, because a renewal rewrites the lists. */
     private static NewTypes newTypes;
 
-    /** A module, one of its classes, and the packages and types of it that embedders use. The core's are what it exports. */
+    /**
+     * A module, one of its classes, and its packages and types that embedders use. For the core, these are its exports.
+     */
     enum Module {
         CORE(Pool.class),
         NODE(
@@ -125,7 +127,10 @@ class PromisedApiTest {
             this.used = List.of(used);
         }
 
-        /** Directories or jars of its classes. The regtest chain is promised with the node, which brings it along. */
+        /**
+         * Returns the directories or jars of the module's classes. The regtest chain is part of the node's API, because
+         * the node depends on it.
+         */
         private Stream<Path> classes() {
             return (this == NODE ? Stream.of(member, RegtestChain.class) : Stream.of(member)).map(Module::location);
         }
@@ -283,14 +288,14 @@ class PromisedApiTest {
         return merged;
     }
 
-    /** The lines of the type that starts at this index; none if the index is negative. */
+    /** Returns the lines of the type that starts at this index, or none if the index is negative. */
     private static List<String> entry(List<String> list, int start) {
         return start < 0
                 ? List.of()
                 : list.stream().skip(start).takeWhile(line -> !line.isEmpty()).toList();
     }
 
-    /** It cannot read {@code @Nullable} as an annotation of a type. */
+    /** Disables annotations, because SigTest cannot read {@code @Nullable} as a type annotation. */
     private static ClassDescriptionLoader withoutAnnotations(ClassDescriptionLoader loader) {
         ((BinaryClassDescrLoader) loader).setIgnoreAnnotations(true);
         return loader;
@@ -318,7 +323,8 @@ class PromisedApiTest {
                 ModuleDescriptor module = ModuleDescriptor.read(in);
                 if (module.name().equals("io.otedama.core")) {
                     return module.exports().stream()
-                            .filter(one -> !one.isQualified()) // else for our own modules alone
+                            .filter(one ->
+                                    !one.isQualified()) // Qualified exports are only for the project's own modules.
                             .map(ModuleDescriptor.Exports::source)
                             .sorted()
                             .toList();

@@ -12,8 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What users may rely on, one fact a line, as the product itself told it. A fact that is gone fails the test; a new one is free, and is
- * promised from the next release on: {@code -Dpromise.renew=true} adds it to the list.
+ * A list of facts that users may rely on, one per line, generated from the product itself. A missing fact fails the
+ * test. A new fact is allowed and is promised from the next release: {@code -Dpromise.renew=true} adds it to the list.
  */
 final class PromisedList {
     private static final Path DIRECTORY = Path.of("src/test/resources/promise");
@@ -35,17 +35,17 @@ final class PromisedList {
         return DIRECTORY.resolve(name);
     }
 
-    /** True when what is new shall be promised too. */
+    /** Returns whether new facts should be added to the list. */
     static boolean isRenewed() {
         return Boolean.getBoolean("promise.renew");
     }
 
-    /** True when nothing is missing. */
+    /** Returns whether every listed fact still holds. */
     boolean holds(SortedSet<String> today) {
         return today.containsAll(facts());
     }
 
-    /** Fails with every fact that held and does not hold any more. */
+    /** Fails with every listed fact that no longer holds. */
     void check(SortedSet<String> today) {
         SortedSet<String> gone = new TreeSet<>(facts());
         gone.removeAll(today);

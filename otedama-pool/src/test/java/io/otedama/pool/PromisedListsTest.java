@@ -20,14 +20,14 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What scripts, settings files and HTTP clients of today say goes on to be understood. */
+/** Existing scripts, settings files and HTTP clients keep working. */
 class PromisedListsTest {
-    /** Texts that only some keys take. */
+    /** Keyword values that only some keys accept. */
     private static final String WORDS =
             "off true miners pool none required allowed batch interval:100ms os sha256d scrypt automatic held blocking"
                     + " sleeping yielding busy-spin solo prop pplns tides pps pplns:window=2,fee=100";
 
-    /** How a command line shows that there is none. */
+    /** The values by which the command line indicates that there is no default. */
     private static final Set<String> NO_DEFAULT = Set.of("null", "", "false", "[]");
 
     @Test
@@ -80,7 +80,7 @@ class PromisedListsTest {
         SortedSet<String> facts = new TreeSet<>();
         SettingsProbe.keys().forEach((key, leaf) -> {
             facts.add(key + " takes " + leaf.kind());
-            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // those depend on the machine
+            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
                 facts.add(key + " defaults to " + leaf.unset());
             }
             if (leaf.kind().equals("a text") && !SettingsProbe.accepts(key, "qqqq")) {
@@ -121,8 +121,9 @@ class PromisedListsTest {
     }
 
     /**
-     * @param of the route and what it does with the fields, then the field that holds them
-     * @param open schemas that this one lies in: a part may have parts
+     * @param of the prefix of each fact: the route, whether it takes or returns the fields, and the field that holds
+     *     them
+     * @param open the enclosing schemas, which stop recursion because a schema may contain itself
      */
     private static void fields(JsonNode api, JsonNode schema, String of, List<String> open, SortedSet<String> facts) {
         String name = schema.path("$ref").asText();

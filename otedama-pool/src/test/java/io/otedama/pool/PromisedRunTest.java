@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a running pool tells scripts and monitoring systems goes on to be told. */
+/** A running pool keeps producing the output and metrics that scripts and monitoring systems rely on. */
 class PromisedRunTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String NETWORK = "203.0.113.0/24";
@@ -43,7 +43,7 @@ class PromisedRunTest {
     private static final SortedSet<String> LINES = new TreeSet<>();
     private static SortedSet<String> metrics = new TreeSet<>();
 
-    /** A demo that pays its miner, a proxy before it, then what commands say of its data directory. */
+    /** Runs a demo that pays its miner, a proxy in front of it, and then the commands on its data directory. */
     @BeforeAll
     static void runAll(@TempDir Path data) throws Exception {
         String options = "--http 127.0.0.1:0 --miners 1 --maturity 2 --payout pplns:fee=100";
@@ -56,8 +56,8 @@ class PromisedRunTest {
                 proxy.awaitLine("proxy: listening on ");
                 proxy.end().forEach(PromisedRunTest::line);
             }
-            // some come with the first answers of the node, and money with a mature block; what does not come is told
-            // by the test
+            // Some metrics need the node's first responses, and balances need a mature block. The test reports any that
+            // never appear.
             var unused = DemoWaiting.await(Duration.ofMinutes(2), () -> {
                 metrics = scrape(http);
                 return METRICS.holds(metrics)
@@ -105,7 +105,7 @@ class PromisedRunTest {
         run("guard", "unban", NETWORK, "--data", data.toString()).out().forEach(PromisedRunTest::line);
     }
 
-    /** The demo may have paid all that it owed. */
+    /** Creates a debt, because the demo may have paid everything it owed. */
     private static void oweSomething(Path data) {
         String correction = "ledger correct --from pool:fee --amount 1000000 --reason test --to " + ADDRESS;
         List<String> args = new ArrayList<>(List.of(correction.split(" ")));
@@ -113,7 +113,7 @@ class PromisedRunTest {
         run(args.toArray(String[]::new));
     }
 
-    /** Heights of the blocks that have come to that status, the first one first. */
+    /** Returns the heights of the blocks that have reached this status, oldest first. */
     private static List<String> blocks(Path data, String status) {
         Pattern block = Pattern.compile("\"type\":\"BLOCK\".*\"status\":\"" + status + "\".*\"height\":(\\d+)");
         return CommandRun.of("journal", "tail", "--from", "1", "--json", "--data", data.toString()).out().stream()
@@ -129,7 +129,7 @@ class PromisedRunTest {
         return run;
     }
 
-    /** Its words, and the name of each value. */
+    /** Records a line's fixed text and the name of each value. */
     private static void line(String line) {
         String words = SOCKET.matcher(line).replaceAll("HOST:PORT").replace(NETWORK, "NETWORK");
         int values = words.indexOf('=') < 0 ? words.length() : words.lastIndexOf(' ', words.indexOf('='));

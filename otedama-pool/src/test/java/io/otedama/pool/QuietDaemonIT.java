@@ -22,24 +22,27 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real daemon with its four threads for calls, no block and no transaction, and a pool that is started again and again. What a
- * pool leaves behind stays in the daemon until something happens; here nothing does, until the pool's own block.
+ * Restarts a pool many times against an idle real daemon with four RPC threads. A call that a pool leaves pending
+ * occupies a thread until a block or transaction arrives, and here none does until the pool's own block.
  */
 @Timeout(600)
 class QuietDaemonIT {
     private static final int RESTARTS = 50;
     private static final Duration QUIET = Duration.ofHours(6);
 
-    /** How often a pool fetches work when nothing happens. */
+    /** How often a pool refreshes its template while the chain is idle. */
     private static final Duration REFRESH = Duration.ofSeconds(30);
 
-    /** Of four threads one stays free for a block, and one answers the question how many are busy. */
+    /**
+     * At most three of the four threads may be busy, so that one is free for a block. The query that counts them adds
+     * one.
+     */
     private static final int MAX_BUSY = 3 + 1;
 
     @TempDir
     private Path directory;
 
-    private final AtomicLong passed = new AtomicLong(); // nanoseconds that nobody waited for
+    private final AtomicLong passed = new AtomicLong(); // Simulated elapsed time in nanoseconds.
 
     private final PoolClock clock = new PoolClock() {
         @Override
@@ -91,7 +94,7 @@ class QuietDaemonIT {
         }
     }
 
-    /** The pool asks for work as often as in six hours. */
+    /** Makes the pool request as many templates as it would in six hours. */
     private void passQuietHours(LitecoinNode daemon, CoreNode node) throws InterruptedException {
         Semaphore templates = new Semaphore(0);
         node.templates().subscribe(update -> templates.release());

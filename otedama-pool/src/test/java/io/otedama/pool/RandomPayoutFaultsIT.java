@@ -77,7 +77,9 @@ class RandomPayoutFaultsIT {
         }
     }
 
-    /** A fresh address of no wallet, since a payee's wallet would rebroadcast transactions itself. */
+    /**
+     * Returns a fresh address that belongs to no wallet, since a payee's wallet would rebroadcast transactions itself.
+     */
     private String newAddress() {
         byte[] script = Hex.decode("0014" + Hex.encode(random.bytes(20)));
         return Address.ofScript(script, Network.LITECOIN_REGTEST).orElseThrow().toString();
@@ -122,7 +124,7 @@ class RandomPayoutFaultsIT {
             node.call("loadwallet", WALLET);
         }
 
-        /** The wallet's outgoing outputs that are neither confirmed nor in conflict with the chain. */
+        /** Returns the wallet's outgoing outputs that are neither confirmed nor in conflict with the chain. */
         List<JsonNode> unconfirmedSends() {
             return wallet("listtransactions", "*", 10_000)
                     .valueStream()
@@ -198,12 +200,12 @@ class RandomPayoutFaultsIT {
                     step.action().run();
                     oracle.assertNobodyIsOverpaid();
                 }
-                recover(); // before the next restore can hide a shortfall
+                recover(); // Recover before the next restore can hide a shortfall.
                 for (int i = 0; i < CANCELLATIONS; i++) {
                     cancelBumpedPayment();
                     recover();
                 }
-                forgetPayment(); // too many steps must coincide to leave it to chance
+                forgetPayment(); // This scenario needs too many steps to coincide to be left to chance.
                 recover();
                 System.out.println(String.join("\n", history));
             } catch (Exception | AssertionError e) {
@@ -222,7 +224,7 @@ class RandomPayoutFaultsIT {
             throw new AssertionError(choice);
         }
 
-        /** The faults stop, and the operator does what the pool's messages say. */
+        /** Stops the faults and follows the instructions in the pool's messages. */
         private void recover() throws Exception {
             history.add("recovery");
             if (daemon.hasFeeSpike) {
@@ -241,7 +243,7 @@ class RandomPayoutFaultsIT {
             assertThat(isSettled()).as("settled: %s", pool.payouts().status()).isTrue();
             abandon(true);
             relayOldTransactions();
-            mine(MAX_REORG + 1); // out of reach of the next episode
+            mine(MAX_REORG + 1); // Buries these blocks beyond the next episode's reorganisations.
             oracle.assertNobodyIsOverpaid();
         }
 
@@ -297,7 +299,7 @@ class RandomPayoutFaultsIT {
             if (daemon.hasFeeSpike) {
                 restartDaemon(false);
             }
-            followAdvice(); // so that there is a payment to evict
+            followAdvice(); // Releases any hold, so that there is a payment to evict.
             earnAndPay();
             if (random.nextBoolean()) {
                 bump();
@@ -328,7 +330,7 @@ class RandomPayoutFaultsIT {
 
             pool.close();
             daemon.restart(true);
-            startPool(MAX_FEE_RATE); // or it would bump the payment past the spike
+            startPool(MAX_FEE_RATE); // Without a limit, the pool would bump the payment past the fee spike.
             daemon.wallet("abandontransaction", newest);
             followAdvice();
 
@@ -394,7 +396,7 @@ class RandomPayoutFaultsIT {
             pool.awaitTip();
         }
 
-        /** Somebody may mine to the same address afterwards. */
+        /** Withdraws to a new address, to which a miner may mine afterwards. */
         private void withdraw() {
             String address = newAddress();
             attempt("withdraw to " + address, () -> {
@@ -452,7 +454,7 @@ class RandomPayoutFaultsIT {
             seenByOthers.keySet().removeIf(txid -> !attempt("", () -> daemon.wallet("gettransaction", txid)));
         }
 
-        /** Gives the pool an order that it may reject, and returns its status afterwards. */
+        /** Runs an operator action that the pool may reject, and returns the pool's status afterwards. */
         private PayoutStatus order(String name, Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
             runs += name.equals("run") ? 1 : 0;
             try {

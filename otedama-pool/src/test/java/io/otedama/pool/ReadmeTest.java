@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Code that pages show in full is code that is tested. */
+/** Complete code examples in the manual are identical to tested sources. */
 class ReadmeTest {
     private static final Path SOURCE =
             Path.of("../examples/plain-java/src/main/java/io/otedama/examples/EmbeddedPool.java");

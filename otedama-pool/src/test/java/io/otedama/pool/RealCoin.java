@@ -4,7 +4,7 @@ import io.otedama.chain.Network;
 import java.util.List;
 import java.util.Locale;
 
-/** The coins whose daemons {@link RealDaemonsIT} knows, and what their regtests need. */
+/** The coins that {@link RealDaemonsIT} can test, and the options that their regtest daemons need. */
 enum RealCoin {
     BITCOIN,
     LITECOIN,
@@ -16,11 +16,11 @@ enum RealCoin {
     JUNKCOIN,
     DIGIBYTE,
 
-    /** From the day of the next upgrade on, a daemon that is too old for it refuses what its own wallet signs. */
+    /** From the date of the next network upgrade, an outdated daemon rejects transactions signed by its own wallet. */
     ECASH("-enableminerfund=1 -avalanchestakingrewards=1 -fallbackfee=10"
             + " -avalanchepreconsensusmining=0 -replayprotectionactivationtime=4000000000"),
 
-    /** With the coinbase's payload and the platform's part of the reward, as on the main network. */
+    /** Activates the coinbase payload and the platform's share of the reward, as on mainnet. */
     DASH("-dip3params=2:2 -testactivationheight=bip147@1 -testactivationheight=dip0001@1"
             + " -testactivationheight=dip0008@2 -testactivationheight=dip0024@2 -testactivationheight=v19@2"
             + " -testactivationheight=v20@3 -testactivationheight=mn_rr@3");
@@ -35,12 +35,12 @@ enum RealCoin {
         this("");
     }
 
-    /** Of its daemon, beside the usual ones. */
+    /** Returns the daemon's additional command-line options. */
     List<String> options() {
         return options.isEmpty() ? List.of() : List.of(options.split(" "));
     }
 
-    /** DigiByte's takes scrypt alone at first. */
+    /** Returns the coin's regtest network. DigiByte's initially accepts only scrypt. */
     Network regtest() {
         Network chain = Network.named(this + "-regtest").orElseThrow();
         return this == DIGIBYTE ? chain.minedWith("scrypt") : chain;
@@ -50,7 +50,10 @@ enum RealCoin {
         return !List.of(BITCOIN, NAMECOIN, BELLS, DASH, JUNKCOIN).contains(this);
     }
 
-    /** A block of its regtest takes a million scrypt hashes, and a reward matures after dozens of them. */
+    /**
+     * Returns whether its regtest is too slow to mine: a block takes a million scrypt hashes, and a reward matures only
+     * after dozens of blocks.
+     */
     boolean isHard() {
         return this == LUCKYCOIN || this == JUNKCOIN;
     }

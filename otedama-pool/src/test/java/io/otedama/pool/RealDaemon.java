@@ -10,15 +10,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The daemon of any coin on a regtest of its own, with a wallet, and with a peer where it gives no work alone. One test thread. */
+/**
+ * Any coin's daemon on a private regtest, with a wallet, and with a peer if it needs one to serve templates. Use it
+ * from one test thread.
+ */
 final class RealDaemon implements AutoCloseable {
-    /** In a file, as daemons refuse options on the command line that they do not know. Nobody asks a router for a port. */
+    /**
+     * Disables port mapping and seed nodes. These go in a file, because daemons reject unknown command-line options.
+     */
     private static final String SETTINGS = "upnp=0\nnatpmp=0\nfixedseeds=0\n";
 
     private final List<LitecoinNode> nodes = new ArrayList<>();
     private final Thread lastResort = new Thread(() -> nodes.forEach(LitecoinNode::kill), "daemon-last-resort");
 
-    /** Starts nothing yet. */
+    /** Prepares the daemons without starting them. */
     RealDaemon(Path executable, Path directory, RealCoin coin, String... moreOptions) throws IOException {
         Path settings = Files.writeString(Files.createDirectories(directory).resolve("coin.conf"), SETTINGS);
         List<String> options = new ArrayList<>(List.of("-conf=" + settings, "-connect=0"));
@@ -30,7 +35,7 @@ final class RealDaemon implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(lastResort);
     }
 
-    /** Starts what does not run. */
+    /** Starts the daemons that are not running. */
     void start() throws IOException {
         for (LitecoinNode node : nodes) {
             if (!node.isRunning()) {
@@ -43,7 +48,7 @@ final class RealDaemon implements AutoCloseable {
         await().atMost(Duration.ofMinutes(2)).until(() -> node().peers() == nodes.size() - 1);
     }
 
-    /** Older daemons always have one. */
+    /** Creates or loads a wallet. Older daemons always have one. */
     private void openWallet() {
         try {
             call("getwalletinfo");
@@ -60,13 +65,13 @@ final class RealDaemon implements AutoCloseable {
         return node().call(method, parameters);
     }
 
-    /** With user and password. */
+    /** Returns the RPC URL, including user and password. */
     String url() {
         return "http://" + LitecoinNode.USER + ":" + LitecoinNode.PASSWORD + "@"
                 + node().rpcUrl().getAuthority();
     }
 
-    /** As it calls itself: {@code Satoshi:31.1.0}. */
+    /** Returns the version that the daemon reports, such as {@code Satoshi:31.1.0}. */
     String version() {
         return call("getnetworkinfo").path("subversion").asText().replaceAll("/|\\(.*", "");
     }
@@ -75,7 +80,7 @@ final class RealDaemon implements AutoCloseable {
         return call("getnewaddress").asText();
     }
 
-    /** In hex. */
+    /** Returns the tip block in hex. */
     String bestBlock() {
         return call("getblock", node().tip(), false).asText();
     }

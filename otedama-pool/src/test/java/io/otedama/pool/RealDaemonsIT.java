@@ -30,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The commands {@code check} and {@code run} on a coin's own daemon: blocks by a miner's shares, before and after a restart of the daemon,
- * a payment from its wallet, and the same as a merged chain. What was seen is a row of a table in the manual.
+ * Runs {@code check} and {@code run} against a coin's real daemon: mines blocks before and after a daemon restart, pays
+ * from its wallet, and repeats this with the coin as a merged chain. Each result is a table row in the manual.
  *
- * <p>{@code -Dotedama.coins=dash,bells} names the coins. {@code all} tries every one, and writes their rows anew.
+ * <p>{@code -Dotedama.coins=dash,bells} selects the coins. {@code all} tests every coin and rewrites their rows.
  */
 @Timeout(600)
 class RealDaemonsIT {
@@ -43,7 +43,7 @@ class RealDaemonsIT {
     private static final String STAKER = "76a914798038c8969512b74e82124a9a7364192893237188ac";
     private static final String PAYMENTS = "{interval: 0, confirmations: 2}";
 
-    /** Namecoin makes no merged block below this height, and Dash has all its rules by then. */
+    /** Namecoin accepts no merged block below this height, and all of Dash's rules are active by then. */
     private static final int FIRST_BLOCKS = 17;
 
     private final List<RealDaemon> daemons = new ArrayList<>();
@@ -135,7 +135,7 @@ class RealDaemonsIT {
         }
     }
 
-    /** What the next coinbase must have besides the miner's output, in hex, in the daemon's own words. */
+    /** Returns what the daemon requires in the next coinbase besides the miner's output, in hex. */
     private static List<String> demanded(RealCoin coin, RealDaemon daemon) {
         if (coin == RealCoin.ECASH) {
             daemon.call("setstakingreward", daemon.node().tip(), STAKER);
@@ -160,10 +160,13 @@ class RealDaemonsIT {
         return daemon.call("getblocktemplate", Map.of());
     }
 
-    /** Beside which coin it was mined and paid; empty when the daemon of that is not here. */
+    /**
+     * Merge-mines and pays the coin, and returns the result for the table. Empty if the parent chain's daemon is not
+     * installed.
+     */
     private Optional<String> merge(RealCoin coin, RealDaemon child) throws Exception {
         if (coin == RealCoin.LUCKYCOIN) {
-            return Optional.of("not run"); // its regtest makes no merged block below height 240
+            return Optional.of("not run"); // Its regtest accepts no merged block below height 240.
         }
         Network chain = coin.regtest();
         RealCoin parent = chain.algorithm().equals("scrypt") ? RealCoin.LITECOIN : RealCoin.BITCOIN;
@@ -185,9 +188,9 @@ class RealDaemonsIT {
                 StepMiner miner = miner(pool, parent.regtest(), user)) {
             patiently(pool).until(() -> {
                 if (child.node().height() > before) {
-                    return true; // the proof of one more would race with the blocks that are generated next
+                    return true; // Another proof would race with the blocks that are generated next.
                 }
-                miner.mine(1); // not every block of the parent is one of the child
+                miner.mine(1); // Not every parent block also solves a child block.
                 return false;
             });
             awaitPayment(pool, child, chain, MERGED_MINER, settings, "--coin", ticker);
@@ -195,7 +198,7 @@ class RealDaemonsIT {
         return Optional.of("beside " + parent);
     }
 
-    /** The reward matures, a block has the payment, and the pool sees it become final. */
+    /** Waits until the reward matures, a block includes the payment, and the pool sees it become final. */
     private static void awaitPayment(
             CommandThread pool, RealDaemon daemon, Network chain, String script, Path settings, String... coin) {
         generate(daemon, chain, chain.rules().coinbaseMaturity() + 1);
@@ -206,7 +209,7 @@ class RealDaemonsIT {
         DataCommands books = new DataCommands(settings.resolveSibling("data"));
         patiently(pool).until(() -> {
             if (!daemon.call("getrawmempool").isEmpty()) {
-                generate(daemon, chain, 3); // for a further block of the miner
+                generate(daemon, chain, 3); // Confirms the payment for a further block of the miner.
             }
             return books.payout("status", coin).required("open").isEmpty();
         });
@@ -230,7 +233,10 @@ class RealDaemonsIT {
                 .failFast(() -> assertThat(pool.err()).doesNotContain("REJECTED"));
     }
 
-    /** Writes the coin's row; unless all are tried, compares it, where the manual speaks of this very daemon. */
+    /**
+     * Writes the coin's row when all coins are tested. Otherwise compares it with the manual, if the manual lists this
+     * daemon version.
+     */
     private static void tell(String daemon, String seen) throws IOException {
         Path page = SourceTree.ofRepository().root().resolve("docs/chains.md");
         List<String> lines = new ArrayList<>(Files.readAllLines(page));

@@ -16,13 +16,13 @@ import org.slf4j.LoggerFactory;
 
 /** Finds the coin daemons that tests run against. */
 final class RealNode {
-    /** Names a litecoind that is not on the {@code PATH}. */
+    /** The environment variable that points to a litecoind outside the {@code PATH}. */
     static final String VARIABLE = "OTEDAMA_LITECOIND";
 
-    /** Names a bitcoind, such as the Bitcoin Knots that {@code .ci/run} unpacks. */
+    /** The environment variable that points to a bitcoind, such as the Bitcoin Knots that {@code .ci/run} unpacks. */
     static final String BITCOIND = "OTEDAMA_BITCOIND";
 
-    /** Names a folder that has a folder {@code COIN-VERSION} for each daemon. */
+    /** The environment variable that points to a folder with one {@code COIN-VERSION} folder per daemon. */
     static final String FOLDER = "OTEDAMA_DAEMONS";
 
     private static final Logger LOG = LoggerFactory.getLogger(RealNode.class);
@@ -35,8 +35,8 @@ final class RealNode {
     private RealNode() {}
 
     /**
-     * The daemon's executable. Without one the calling test is skipped, or fails when the environment says {@code
-     * CI=true}: a check that nobody notices missing is none.
+     * Returns the daemon's executable. If it is missing, the calling test is skipped, or fails when {@code CI=true}, so
+     * that CI cannot skip it unnoticed.
      */
     static Path requireOrSkip() {
         return requireOrSkip(System.getenv());
@@ -52,9 +52,10 @@ final class RealNode {
     }
 
     /**
-     * The daemon of any coin. When there is none that runs on this machine it says so, and never fails: few machines have them all.
+     * Finds the daemon of any coin. If none runs on this host, logs a warning and never fails, because few hosts have
+     * them all.
      *
-     * @param home where a daemon may write
+     * @param home a directory that the daemon may write to
      */
     static Optional<Path> find(String coin, Map<String, String> environment, Path home) {
         Optional<Path> found = Stream.concat(
@@ -99,7 +100,10 @@ final class RealNode {
         return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).sorted();
     }
 
-    /** By its words: old daemons end with 1 when they have told their version, as does one that lacks a newer glibc. */
+    /**
+     * Returns whether the daemon runs, judged by its output. The exit code does not help: old daemons exit with 1 after
+     * printing their version, as does one that needs a newer glibc.
+     */
     private static boolean runs(Path daemon, Path home) {
         ProcessBuilder ask =
                 new ProcessBuilder(daemon.toString(), "-version", "-datadir=" + home).redirectErrorStream(true);
@@ -117,7 +121,7 @@ final class RealNode {
         return runs;
     }
 
-    /** A named daemon that cannot be run is a mistake of whoever named it, not a reason to skip. */
+    /** Finds litecoind. A configured path that is not executable is a configuration error, not a reason to skip. */
     private static Optional<Path> locate(Map<String, String> environment) {
         String named = environment.get(VARIABLE);
         if (named != null && !named.isBlank()) {

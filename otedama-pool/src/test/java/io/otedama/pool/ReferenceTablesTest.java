@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Reference tables of the manual name everything that the code has, each thing once, and nothing else. */
+/** The manual's reference tables list everything in the code exactly once, and nothing else. */
 class ReferenceTablesTest {
     @Test
     void everyCommandIsThere() {
@@ -45,7 +45,7 @@ class ReferenceTablesTest {
         command.getSubcommands().forEach((name, sub) -> collect(path + " " + name, sub, known));
     }
 
-    /** Of those for scripts, with all that it names. */
+    /** Covers the lines meant for scripts, with all their fields. */
     @Test
     void everyLineOfTheOutputIsThere() throws IOException {
         List<String> listed = names("commands.md", "line");
@@ -83,7 +83,7 @@ class ReferenceTablesTest {
         assertThat(listed).isEqualTo(known);
     }
 
-    /** The file's reader names the keys that it knows. */
+    /** The parser's error message lists the keys that it knows. */
     @Test
     void everyKeyOfAChainIsThere() {
         String listed = String.join(", ", names("chains.md", "key"));
@@ -114,7 +114,10 @@ class ReferenceTablesTest {
                 "stratum.md", "setting (`TemplateProviderConfig`)", TemplateProviderConfig.parse("127.0.0.1:8442"));
     }
 
-    /** Of every number that has a row; what several names share stands there in their order. */
+    /**
+     * Checks the documented default of every numeric setting. A row with several names lists their defaults in the same
+     * order.
+     */
     private static void defaultsAreTold(String page, String title, Record defaults)
             throws ReflectiveOperationException {
         int told = 0;
@@ -142,14 +145,14 @@ class ReferenceTablesTest {
         return cell.replaceAll("\\D", "");
     }
 
-    /** What stands between backticks in the first cells. */
+    /** Returns the code spans in the first column. */
     static List<String> names(String page, String title) {
         return rows(page, title)
                 .flatMap(row -> ManualTables.code(row.get(0)).stream())
                 .toList();
     }
 
-    /** Of every table whose first column has that title. */
+    /** Returns the rows of every table whose first column has this title. */
     private static Stream<List<String>> rows(String page, String title) {
         return new ManualTables(page)
                 .tables().stream()

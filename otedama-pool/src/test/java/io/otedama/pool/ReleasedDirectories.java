@@ -26,12 +26,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data directories that released versions have written, and what they said of them. */
+/** Data directories written by released versions, with the output that those versions printed for them. */
 abstract class ReleasedDirectories {
     static final ObjectMapper JSON = new ObjectMapper();
     static final Duration WAIT = Duration.ofSeconds(120);
 
-    /** What is in them, and which version wrote them: first-data/README.md. */
+    /** See first-data/README.md for their contents and the versions that wrote them. */
     static final String WALLET = "wallet";
 
     static final String COINBASE = "coinbase";
@@ -71,7 +71,10 @@ abstract class ReleasedDirectories {
         return Objects.requireNonNull(ReleasedDirectories.class.getResourceAsStream("/first-data/" + name), name);
     }
 
-    /** What the commit itself said: the line of {@code ledger verify}, the object of {@code ledger show --json}. */
+    /**
+     * Returns what the released version printed: the {@code ledger verify} line and the {@code ledger show --json}
+     * object.
+     */
     static List<String> expected(String name) throws IOException {
         try (InputStream in = resource(name + ".expected")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
@@ -83,7 +86,7 @@ abstract class ReleasedDirectories {
                 .toArray(String[]::new));
     }
 
-    /** Base units by account: immature, payable, paid. */
+    /** Parses the balances by account, in base units: immature, payable and paid. */
     static Map<String, List<Long>> balances(String json) throws IOException {
         Map<String, List<Long>> balances = new LinkedHashMap<>();
         for (JsonNode account : JSON.readTree(json).path("accounts")) {
@@ -111,7 +114,10 @@ abstract class ReleasedDirectories {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
-    /** Equal with old and new records, the store is filled again or still good, and nobody has lost anything. */
+    /**
+     * Checks that the ledger verifies with old and new records, that the store is rebuilt or still valid, and that no
+     * miner's balance has decreased.
+     */
     static void assertThatTheBooksGoOn(String name, Path data) throws IOException {
         CommandRun verify = ledger("verify", data);
         assertThat(verify.exitCode()).as(verify.err()).isZero();

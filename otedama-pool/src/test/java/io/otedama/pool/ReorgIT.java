@@ -45,7 +45,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Branches of the embedded chain that win, lose and win again, at every depth that a block can be orphaned at. */
+/**
+ * Tests reorganisations of the embedded chain in which a branch wins, loses and wins again, at depths up to coinbase
+ * maturity.
+ */
 @Timeout(300)
 class ReorgIT {
     private static final Duration WAIT = Duration.ofMinutes(5);
@@ -111,7 +114,10 @@ class ReorgIT {
         }
     }
 
-    /** For good: until a second block, one that the pool has seen in the chain may come back. */
+    /**
+     * Orphans blocks for good. Until the new branch is two blocks ahead, a block that the pool has seen in the chain
+     * may return.
+     */
     private void lose(int depth) {
         chain.reorg(depth);
         chain.mineBlock();
@@ -129,7 +135,7 @@ class ReorgIT {
         assertThat(chain.awaitHeight(next - 1 + blocks, WAIT)).isTrue();
     }
 
-    /** The books say what the chain says now, to the unit, whatever it said before. */
+    /** Waits until the ledger matches the current chain exactly, whatever the chain was before. */
     private void check(Pool pool, String when) {
         await().atMost(WAIT).untilAsserted(() -> compare(pool, when));
     }
@@ -154,7 +160,7 @@ class ReorgIT {
         }
     }
 
-    /** A block that nobody has seen in the chain yet is only found. */
+    /** Returns the allowed statuses. A block that was never seen in the chain may still be FOUND. */
     private Set<Status> expected(Hash256 hash, int height) {
         boolean inChain = chain.blockAt(height)
                 .map(RegtestBlock::hash)

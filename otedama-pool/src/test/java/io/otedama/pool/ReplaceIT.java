@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool takes the place of another one on the same data. */
+/** Tests {@code --replace}: a new pool process takes over from another on the same data directory. */
 class ReplaceIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final int BITS = 0x1f00ffff;

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three processes run one pool, which pays; the one that leads is killed, paused and cut off, again and again. Only with {@code -Dkills=N}: five
- * starts take a minute of a core.
+ * Three processes run one paying pool, and the leader is repeatedly killed, paused and partitioned. Runs only with
+ * {@code -Dkills=N}, because five starts take a minute of CPU time.
  */
 @EnabledIfSystemProperty(named = "kills", matches = "\\d+", disabledReason = "needs -Dkills=N")
 class ReplicaPoolIT {
@@ -49,7 +49,7 @@ class ReplicaPoolIT {
         assertThat(drill.out()).anyMatch(line -> line.matches("sum: blocks=[1-9][0-9]* differences=0"));
     }
 
-    /** It was found in the last moment of a leader, whose journal did not get it. */
+    /** The block was found in a leader's last moment and never reached its journal. */
     @Test
     void aBlockThatAMachineHasLeftIsInTheBooksOfTheOneThatLeads() throws Exception {
         String members = "a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:" + FreePort.find();

@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The machine that begins a group. What several do is in {@link ReplicaPoolIT}. */
+/** Tests the node that bootstraps a cluster. {@link ReplicaPoolIT} tests several nodes together. */
 class ReplicaRunIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
@@ -73,12 +73,14 @@ class ReplicaRunIT {
         }
     }
 
-    /** The Raft log is, and a second fsync would only delay each response. */
+    /** The Raft log is already fsynced, and a second fsync would only delay each response. */
     private static void assertTheJournalIsNotFsyncedPerBatch(CommandThread leader, int http) throws Exception {
         leader.awaitErr("otk_");
         String key = leader.err().replaceFirst("(?s).*(otk_\\S+).*", "$1");
         String health = await().atMost(Duration.ofMinutes(5))
-                .ignoreExceptionsInstanceOf(IOException.class) // the follower's page gives way to the pool's
+                .ignoreExceptionsInstanceOf(
+                        IOException
+                                .class) // The port closes briefly while the pool's HTTP server replaces the follower's.
                 .until(() -> health(http, key), text -> text.contains("durableSequence"));
         assertThat(health).contains("journal, " + Durability.OPERATING_SYSTEM);
     }
@@ -92,7 +94,7 @@ class ReplicaRunIT {
         }
     }
 
-    /** It says so while another machine leads. */
+    /** A follower with an invalid payout address reports the problem while another node leads. */
     private void followWithAWrongAddress(RegtestServer node, String leader, String key) throws Exception {
         String data = directory.resolve("b").toString();
         int http = FreePort.find();

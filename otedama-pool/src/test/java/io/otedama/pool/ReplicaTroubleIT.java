@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the operator of several machines is told when one of them is not as it should be. */
+/** Tests what a cluster reports to the operator when one of its nodes has a problem. */
 class ReplicaTroubleIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String OTHER_SETTINGS = "cluster nodes differ in settings";
@@ -77,7 +77,7 @@ class ReplicaTroubleIT {
         }
     }
 
-    /** It comes back with the same terms in other words. */
+    /** Node b restarts with an equivalent spelling of the payout scheme, and is then removed. */
     private void removeB(String settings) throws Exception {
         try (CommandThread b = run(settings)) {
             await().until(() -> pages.keySet().stream()
@@ -94,7 +94,7 @@ class ReplicaTroubleIT {
                 .isZero();
         try (CommandThread b = run(settings)) {
             assertThat(b.awaitLine("replica: b follows")).isEmpty();
-            b.terminate(); // while its page opens
+            b.terminate(); // Terminate while its HTTP server is still starting.
             assertThat(b.awaitExit()).as(b.err()).isZero();
         }
     }
@@ -139,7 +139,7 @@ class ReplicaTroubleIT {
         }
     }
 
-    /** That of IPv6, where the machine has it. */
+    /** Returns the IPv6 loopback address if the host has one, and otherwise the IPv4 one. */
     private static String loopback() {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName("::1"))) {
             return probe.isBound() ? "[::1]" : "127.0.0.1";
@@ -174,7 +174,7 @@ class ReplicaTroubleIT {
         await().untilAsserted(() -> assertThat(page(name, path)).contains(text));
     }
 
-    /** Empty while the port is closed, as between two roles. */
+    /** Returns the response body, or an empty string while the port is closed, as during a role change. */
     private String page(String name, String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + pages.get(name) + path))
                 .build();

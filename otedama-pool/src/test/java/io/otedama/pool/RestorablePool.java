@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** A whole pool on a real daemon that a test can stop, start, back up and restore. It pays only when asked to. */
+/** A complete pool on a real daemon that a test can stop, start, back up and restore. It pays only on request. */
 final class RestorablePool implements AutoCloseable {
     /** Confirmations after which a found block is credited. The wallet has older coins to pay with. */
     static final int MATURITY = 5;

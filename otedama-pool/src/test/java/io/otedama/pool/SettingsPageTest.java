@@ -19,24 +19,24 @@ import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The pages on settings and commands name every key and every option once, and say what the code says. */
+/** The settings and commands pages list every key and option once, and agree with the code. */
 class SettingsPageTest {
     private static final Path MANUAL = SourceTree.ofRepository().root().resolve("docs");
     private static final String EVERYWHERE = "every command";
 
-    /** By key. */
+    /** The documented settings, by key. */
     private static final SortedMap<String, Row> KEYS = new TreeMap<>();
 
-    /** By command and option. */
+    /** The documented options, by command and option. */
     private static final SortedMap<String, Row> OPTIONS = new TreeMap<>();
 
-    /** By command and longest name of the option. */
+    /** The options in the code, by command and longest option name. */
     private static final SortedMap<String, OptionSpec> KNOWN_OPTIONS = new TreeMap<>();
 
     /**
-     * What a row says of a key or an option.
+     * The documentation of a key or an option.
      *
-     * @param example the default where the table has no examples: it shows the form as well
+     * @param example the example, or the default if the table has no examples, because it also shows the format
      */
     private record Row(String unset, String example) {}
 
@@ -65,7 +65,7 @@ class SettingsPageTest {
         }
     }
 
-    /** Those that the head of a table names; a group stands for all its commands. */
+    /** Returns the commands listed in a table's header. A command group stands for all its subcommands. */
     private static List<String> commands(String title) {
         return title.endsWith(EVERYWHERE)
                 ? List.of(EVERYWHERE)
@@ -86,7 +86,7 @@ class SettingsPageTest {
         SortedMap<String, Leaf> known = SettingsProbe.keys();
         assertThat(KEYS.keySet()).containsExactlyInAnyOrderElementsOf(known.keySet());
         known.forEach((key, leaf) -> {
-            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // those depend on the machine
+            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // Those defaults depend on the host.
                 assertThat(KEYS.get(key).unset()).as(key).isEqualTo(leaf.unset());
             }
         });

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ShareAllocationIT {
     private static final int WARM_UP = 150_000;
 
-    /** A busy machine makes threads wait, and waiting allocates: the round that suffered least counts. */
+    /** A busy host makes threads wait, and waiting allocates, so the best round counts. */
     private static final int ROUNDS = 4;
 
     private static final int ROUND = 250_000;
@@ -93,7 +93,7 @@ class ShareAllocationIT {
         }
     }
 
-    /** Nobody is exempt, so that each share is counted; the limits are beyond what a machine can do. */
+    /** Returns a guard with no exemptions, so that every share is counted, and with limits that no miner can reach. */
     private static GuardConfig countingGuard() {
         RateLimit most = new RateLimit(RateLimit.MAX_TOKENS, RateLimit.MAX_TOKENS);
         GuardRates rates = new GuardRates(most, most, most, most, most, most);
@@ -106,7 +106,7 @@ class ShareAllocationIT {
                 .build();
     }
 
-    /** Returns how many shares were sent. */
+    /** Submits shares, checks the allocation, and returns the number of shares sent. */
     private int run(Socket socket) throws Exception {
         socket.setTcpNoDelay(true);
         OutputStream out = socket.getOutputStream();
@@ -135,7 +135,7 @@ class ShareAllocationIT {
             {"id":2,"method":"mining.authorize","params":["a.b","x"]}
             """.getBytes(StandardCharsets.US_ASCII));
         out.flush();
-        // one byte at a time, so that nothing behind the job is taken away
+        // Read one byte at a time, so that nothing after the job is consumed.
         StringBuilder line = new StringBuilder();
         while (true) {
             int c = socket.getInputStream().read();
@@ -169,7 +169,7 @@ class ShareAllocationIT {
         }
     }
 
-    /** Reads until that many requests are answered; notifications (id null) in between do not count. */
+    /** Reads the given number of responses. Notifications (id null) in between do not count. */
     private static void awaitAccepted(InputStream in, byte[] replies, int expected) throws Exception {
         int answered = 0;
         int column = 0;

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
  *
  * <ul>
  *   <li>A block with a type at the beginning of a line is a file of its own, with all its imports.
- *   <li>Any other block is statements. They see every type that the modules export and those of a few packages of the JDK, and
- *       the variables of {@link Given}. Imports may stand in front.
- *   <li>{@code …} stands for what is left out, and is left out; so may be the last semicolon.
+ *   <li>Any other block is statements. They see every type that the modules export and those of a few packages of the
+ *       JDK, and the variables of {@link Given}. Imports may precede them.
+ *   <li>{@code …} marks omitted code and is removed. The last semicolon may be omitted too.
  * </ul>
  */
 class SnippetsTest {
@@ -113,7 +113,7 @@ class SnippetsTest {
                 + problem.getMessage(Locale.ROOT).replaceAll("\\s+", " ");
     }
 
-    /** A source file in memory, whose lines are those of its block. */
+    /** An in-memory source file whose line numbers match those of its block. */
     private static final class Snippet extends SimpleJavaFileObject {
         private final String page;
         private final int line;

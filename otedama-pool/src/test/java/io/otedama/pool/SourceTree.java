@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The repository's own files, as checked out: nothing that was built, nothing of the version control. */
+/** The repository's checked-out files, without build output or version control data. */
 final class SourceTree {
     private static final Pattern WRITTEN = Pattern.compile(".*(\\.(java|md|xml|ya?ml|properties)|/\\.ci/run)");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
@@ -26,7 +26,7 @@ final class SourceTree {
         this.files = walk(root);
     }
 
-    /** The tree that the test runs in. */
+    /** Returns the repository in which the test runs. */
     static SourceTree ofRepository() {
         Path directory = Path.of("").toAbsolutePath();
         while (directory != null && !Files.exists(directory.resolve("mvnw"))) {
@@ -65,7 +65,7 @@ final class SourceTree {
         return root;
     }
 
-    /** The modules that the build names. */
+    /** Returns the modules listed in the root POM. */
     List<String> modules() {
         return MODULE.matcher(read(root.resolve("pom.xml")))
                 .results()
@@ -88,7 +88,7 @@ final class SourceTree {
                 .toList();
     }
 
-    /** Everything that is written in Markdown: the manual under {@code docs}, every README, whatever else there is. */
+    /** Returns all Markdown pages: the manual under {@code docs}, every README, and any others. */
     List<ManualPage> pages() {
         return files.stream()
                 .filter(file -> file.toString().endsWith(".md"))
@@ -96,7 +96,7 @@ final class SourceTree {
                 .toList();
     }
 
-    /** Where a text file that people write matches, one {@code file: match} each. */
+    /** Returns the matches in hand-written text files, each as {@code file: match}. */
     List<String> occurrences(Pattern pattern) {
         return files.stream()
                 .filter(file -> WRITTEN.matcher(file.toString()).matches())
@@ -115,7 +115,7 @@ final class SourceTree {
         }
     }
 
-    /** With slashes on every system, and one in front. */
+    /** Returns the relative path with a leading slash, using forward slashes on every system. */
     String relative(Path file) {
         return "/" + root.relativize(file).toString().replace('\\', '/');
     }

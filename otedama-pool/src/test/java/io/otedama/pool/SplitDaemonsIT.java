@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two real daemons that no longer agree which blocks are valid, while miners work. The third only is a peer. */
+/** Two real daemons disagree about which blocks are valid while miners work. The third daemon is only a peer. */
 @Timeout(600)
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class SplitDaemonsIT {
@@ -69,7 +69,7 @@ class SplitDaemonsIT {
         assertThat(other.height()).isEqualTo(BEFORE - 2);
     }
 
-    /** For a while: miners keep its work, whatever the other one builds. */
+    /** Stops the daemon with the better chain for a while. Miners keep its job, whatever the other daemon builds. */
     private static void loseTheBetter(LitecoinRegtest chain, Pool pool) throws Exception {
         LitecoinNode better = chain.node(0);
         better.stop();
@@ -77,14 +77,15 @@ class SplitDaemonsIT {
                 .untilAsserted(() -> assertThat(node(pool).detail())
                         .containsAnyOf(
                                 "offers an outdated template",
-                                "has no peers yet")); // whether it still has one is chance
+                                "has no peers yet")); // Whether it still has a peer is a matter of timing.
         chain.mine(1, WALLET, 1);
         await().during(Duration.ofSeconds(5))
                 .atMost(Duration.ofMinutes(5))
                 .until(() -> pool.snapshot().job().height() == BEFORE + 3);
         better.launch();
         better.awaitReady();
-        better.call("addnode", chain.node(2).peerAddress(), "onetry"); // the other one turns it away
+        // Connect to the third daemon, because the forked one rejects this peer.
+        better.call("addnode", chain.node(2).peerAddress(), "onetry");
     }
 
     private static Pool pool(List<LitecoinNode> daemons, String address, StratumServer stratum) {

@@ -136,7 +136,7 @@ class TidyTest {
         assertThat(broken).isEmpty();
     }
 
-    /** Scripts, modules and jars in a command; of a jar that is yet to be built, its module. */
+    /** Returns the scripts, modules and jars in a command. For a jar that is not built yet, returns its module. */
     private static Stream<String> filesIn(String command) {
         Pattern file = Pattern.compile(
                 "(?:^|\\s)(?:\\./)?(?<built>[\\w-]+)/target/\\S+|\\s-pl\\s+(?<module>[\\w-]+)|(?:^|\\s)\\./(?<script>[\\w./-]+)");

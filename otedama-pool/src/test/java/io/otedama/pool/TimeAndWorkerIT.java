@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Schemes and feeds get the same time and worker of a share, on whichever way the books come to it. */
+/** Payout schemes and share feeds see the same time and worker for a share, however the ledger was loaded. */
 @Timeout(300)
 class TimeAndWorkerIT extends ReleasedDirectories {
     private static final int SHARES = 150;
@@ -92,7 +92,10 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         }
     }
 
-    /** Shares of the workers of then, some under new ids, by a clock that errs; with changes of scheme and a time without any. */
+    /**
+     * Appends shares of the existing workers, some under new IDs, with an erratic clock, scheme changes and a period
+     * without a scheme.
+     */
     private void write(FileJournal journal, Accounting before, LedgerSnapshot old) {
         List<Map.Entry<Integer, String>> workers =
                 List.copyOf(before.workers().names().entrySet());
@@ -127,7 +130,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         }
     }
 
-    /** Returns the last shares as the scheme in force has seen them. */
+    /** Checks that all replay paths agree, and returns the last shares as the current scheme saw them. */
     private List<Seen> assertEveryWayAgrees(JournalSource journal, byte[] oldState, long begin) {
         Accounting whole = books(journal, new byte[0], Long.MAX_VALUE);
         assertThat(books(journal, oldState, Long.MAX_VALUE).state()).isEqualTo(whole.state());
@@ -140,7 +143,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         return ((Book) Objects.requireNonNull(whole.book())).last();
     }
 
-    /** How a block of that moment is weighed when it is told late. */
+    /** Returns the weight records for a block of that moment that is reported late. */
     private static List<ByteBuffer> late(Accounting then) {
         return then.weighLate(Hash256.ZERO, 0).records(1).stream()
                 .map(record -> {
@@ -174,7 +177,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         }
     }
 
-    /** The pool writes a digest of its books when it closes, which {@code ledger verify} has to reach again. */
+    /** On close, the pool writes a digest of its ledger, which {@code ledger verify} must reproduce. */
     @Test
     void aRunningPoolAgreesWithItsReplayAndWithAFeedBesideIt() throws Exception {
         Path data = directory.resolve("demo");

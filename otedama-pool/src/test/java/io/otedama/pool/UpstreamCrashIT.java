@@ -138,7 +138,7 @@ class UpstreamCrashIT {
 
     @AfterEach
     void closeEverything() throws Exception {
-        // for the test report: what the processes said
+        // Prints the output of all processes for the test report.
         everStarted.forEach(process -> System.out.println(process.out() + "\n" + process.err()));
         for (AutoCloseable part : open) {
             part.close();
@@ -221,27 +221,27 @@ class UpstreamCrashIT {
         Host leader = awaitLeader();
         mine(leader, ALICE, 3);
         mine(leader, BOB, 1);
-        List<Hash256> receipts = mineImmatureReceipts(); // a coinbase pays only for work up to its height
+        List<Hash256> receipts = mineImmatureReceipts(); // A coinbase pays only for work up to its height.
 
-        // It matures while the pool is down, and the work is known from the journal only.
+        // The first receipt matures while the pool is down, so the work is known only from the journal.
         leader.process.kill();
         matureNextReceipt();
         leader = recover(leader, 1);
 
-        // The wallet has listed it.
+        // Kill after the wallet has listed the second receipt.
         matureNextReceipt();
         killAt("listtransactions", leader).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         leader = recover(leader, 2);
 
-        // It is in the journal.
+        // Kill after the third receipt is in the journal.
         matureNextReceipt();
         PoolProcess booking = leader.process;
-        await().atMost(PATIENCE) // on a busy host, another node may have taken over
+        await().atMost(PATIENCE) // On a busy host, another node may have taken over.
                 .until(() -> booking.err().contains(receipts.get(2).toString()) || received(BOB) > 2 * BOBS_PART);
         leader.process.kill();
         leader = recover(leader, 3);
 
-        // Its payout has been broadcast, but the pool has no response.
+        // Kill after the fourth receipt's payout is broadcast, before the pool gets the response.
         CompletableFuture<Void> killed = killAt("sendrawtransaction", leader);
         matureNextReceipt();
         killed.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -360,7 +360,7 @@ class UpstreamCrashIT {
         }
     }
 
-    /** What the wallet has sent to an address, in base units. */
+    /** Returns what the wallet has sent to an address, in base units. */
     private long received(String address) {
         return rpc.call("listtransactions", "*", 1_000)
                 .valueStream()

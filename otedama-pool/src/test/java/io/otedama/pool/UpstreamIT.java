@@ -64,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real pools behind each other, over real sockets, on simulated chains. */
+/** Tests real pools chained as upstreams, over real sockets, on simulated chains. */
 class UpstreamIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

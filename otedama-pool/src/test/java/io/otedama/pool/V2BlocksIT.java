@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Blocks mined over Stratum V2, each kind of channel in turn, are taken by the embedded chain; V1 shares the port. */
+/** The embedded chain accepts blocks mined over each kind of Stratum V2 channel, and over V1 on the same port. */
 class V2BlocksIT {
     private static final int BLOCKS = 12;
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";

@@ -6,11 +6,14 @@ import io.otedama.chain.CompactSize;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** The coinbase of work that a miner selected himself. */
+/** Builds the coinbase of a custom job, whose transactions the miner selects. */
 final class V2CustomCoinbase {
     private V2CustomCoinbase() {}
 
-    /** The first element of the coinbase's script: one byte for small heights, else a push; two bytes at least. */
+    /**
+     * Returns the height at the start of the coinbase script: a one-byte opcode for small heights, otherwise a push of
+     * at least two bytes.
+     */
     static byte[] heightPush(byte[] coinbasePrefix) {
         int script = 4 + 1 + 36 + 1;
         int first = coinbasePrefix[script] & 0xff;
@@ -31,9 +34,7 @@ final class V2CustomCoinbase {
         return height;
     }
 
-    /**
-     * @param extranonceBytes all of them
-     */
+    /** @param extranonceBytes the total extranonce size */
     static byte[] prefix(byte[] heightPush, int extranonceBytes) {
         ByteBuffer out = ByteBuffer.allocate(64).order(ByteOrder.LITTLE_ENDIAN);
         out.putInt(2).put((byte) 1).put(new byte[32]).putInt(-1);

@@ -47,17 +47,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mines one block at a time over Stratum V2, encrypted, on one channel of the kind that is asked for; every share must be
- * acknowledged. Blocking, one thread.
+ * Mines one block at a time over encrypted Stratum V2, on one channel of the requested kind. Every share must be
+ * acknowledged. Blocking and single-threaded.
  */
 public final class V2StepMiner implements AutoCloseable {
-    /** How the work comes. */
+    /** How the miner receives its jobs. */
     public enum Kind {
         STANDARD,
         EXTENDED,
         /** A standard channel that, with another one on the connection, gets extended jobs for their group. */
         GROUP,
-        /** Work that the miner selects himself, without transactions. */
+        /** A custom job that the miner builds itself, without transactions. */
         CUSTOM
     }
 
@@ -65,7 +65,9 @@ public final class V2StepMiner implements AutoCloseable {
     private static final int HALVING = 150;
     private static final int BATCH = 10;
 
-    /** Hashes per second that it says it makes: few, so that a share takes no time on any machine. */
+    /**
+     * The hashrate that the miner claims, in hashes per second. It is low so that a share is found quickly on any host.
+     */
     private static final float HASHRATE = 1_000;
 
     private static final int CUSTOM_EXTRANONCE = 16;
@@ -92,9 +94,7 @@ public final class V2StepMiner implements AutoCloseable {
         this(port, authority, algorithm, kind, "step.miner");
     }
 
-    /**
-     * @param authority null: not encrypted
-     */
+    /** @param authority the pool's authority key, or null for an unencrypted connection */
     public V2StepMiner(int port, @Nullable AuthorityKey authority, ProofOfWork algorithm, Kind kind, String user)
             throws Exception {
         this.hasher = algorithm.newHasher();
@@ -144,12 +144,12 @@ public final class V2StepMiner implements AutoCloseable {
         return made;
     }
 
-    /** Blocks found so far, in order. */
+    /** Returns the blocks found so far, in order. */
     List<Hash256> found() {
         return found;
     }
 
-    /** Mines that many blocks, each on the one before. */
+    /** Mines the given number of blocks, each on top of the previous one. */
     void mine(int blocks) throws Exception {
         for (int i = 0; i < blocks; i++) {
             mineOne();
@@ -201,10 +201,10 @@ public final class V2StepMiner implements AutoCloseable {
     }
 
     /**
-     * Mines shares until told to end or until the pool is gone: ten at a time, fewer when the pool has something to say, which
-     * may be that they are stale.
+     * Mines shares until stopped or until the pool disconnects. Shares go in batches of ten, cut short when a message
+     * arrives from the pool, since it may make them stale.
      *
-     * @param acknowledged gets the headers that the pool has acknowledged
+     * @param acknowledged receives the hashes of the headers that the pool has acknowledged
      */
     public void mineShares(Set<Hash256> acknowledged, BooleanSupplier end) throws Exception {
         int nonce = 0;
@@ -216,7 +216,7 @@ public final class V2StepMiner implements AutoCloseable {
                     byte[] header = work.header(prefix, new byte[extranonceSize]);
                     long began = System.nanoTime();
                     nonce = solve(header, target, nonce);
-                    LockSupport.parkNanos(4 * (System.nanoTime() - began)); // the pool needs a processor too
+                    LockSupport.parkNanos(4 * (System.nanoTime() - began)); // Leaves CPU time for the pool.
                     open.put(sequence, BlockHeader.parse(header, 0).hash());
                     send(work, new byte[extranonceSize], nonce++);
                 }
@@ -225,7 +225,7 @@ public final class V2StepMiner implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // killed, as was to be
+            // The pool was killed, as expected.
         }
     }
 
@@ -246,7 +246,7 @@ public final class V2StepMiner implements AutoCloseable {
         }
     }
 
-    /** Work on another previous block than that of the last block found. */
+    /** Waits for a job whose previous block differs from that of the last block found. */
     private V2Work nextWork() throws Exception {
         V2Work now = active;
         while (now == null || now.previous.equals(lastSolved)) {
@@ -285,7 +285,7 @@ public final class V2StepMiner implements AutoCloseable {
                 SetTarget wanted = frame.as(SetTarget.class);
                 target = wanted.channelId() == channel ? wanted.maximumTarget() : target;
             }
-            default -> {} // nothing that a miner needs
+            default -> {} // Other messages are irrelevant to the miner.
         }
     }
 
@@ -337,7 +337,7 @@ public final class V2StepMiner implements AutoCloseable {
         active = work;
     }
 
-    // ---- own work
+    // ---- Custom jobs
 
     private V2Work ownWork(V2StepMiner from) throws Exception {
         V2Work seen = from.nextWork();

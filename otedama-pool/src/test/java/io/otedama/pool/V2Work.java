@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a Stratum V2 job is, as far as it is known yet. */
+/** The fields of a Stratum V2 job that have been received so far. */
 final class V2Work {
     long id;
     long version;
@@ -24,9 +24,9 @@ final class V2Work {
     int bits;
 
     /**
-     * The header with nonce 0.
+     * Returns the header with nonce 0.
      *
-     * @param prefix of the extranonce, as the channel has it
+     * @param prefix the channel's extranonce prefix
      */
     byte[] header(byte[] prefix, byte[] extranonce) {
         Hash256 folded = root;

@@ -31,8 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Miners whose user names are witness programs of every version, at a pool on a chain where one of them (9, the peg-in of MWEB)
- * makes a block invalid: whoever may mine is paid, and blocks and payments go on.
+ * Logs in miners whose user names are witness programs of every version, on a chain where paying one of them (version
+ * 9, the MWEB peg-in) makes a block invalid. Every accepted miner must be paid, and blocks and payments must continue.
  */
 final class WitnessStrangers {
     private static final String PROGRAM = "zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zyg3zygs";
@@ -68,9 +68,7 @@ final class WitnessStrangers {
     private final Path directory;
     private StratumServer stratum;
 
-    /**
-     * @param wallet gets the rewards and pays
-     */
+    /** @param wallet the wallet that receives the rewards and makes the payments */
     WitnessStrangers(LitecoinRegtest chain, String wallet, Path directory) {
         this.chain = chain;
         this.wallet = wallet;
@@ -78,7 +76,7 @@ final class WitnessStrangers {
     }
 
     void meet() throws Exception {
-        try (Pool pool = pool("tides")) { // coinbases pay
+        try (Pool pool = pool("tides")) { // With TIDES, the coinbases pay.
             pool.start();
             List<String> miners = logIn();
             for (String miner : miners) {
@@ -87,7 +85,7 @@ final class WitnessStrangers {
             assertThat(paid(miners.get(0))).isPositive();
             assertThat(paid(miners.get(1))).isPositive();
         }
-        try (Pool pool = pool("prop")) { // the wallet pays
+        try (Pool pool = pool("prop")) { // With PROP, the wallet pays.
             pool.start();
             List<String> miners = logIn();
             for (String miner : miners) {
@@ -98,7 +96,7 @@ final class WitnessStrangers {
             await().atMost(WAIT).until(() -> payouts.plan().payees() == miners.size());
             assertThat(payouts.runNow().get().reason()).isEmpty();
             assertThat(payouts.lastMade().payees()).isEqualTo(miners.size());
-            mine(pool, miners.get(0), 2); // the first may be work from before the payment waited
+            mine(pool, miners.get(0), 2); // The first block may come from a job that predates the payment.
             await().atMost(WAIT).until(() -> payouts.status().openPayments() == 0);
         }
     }
@@ -128,7 +126,7 @@ final class WitnessStrangers {
                 .build();
     }
 
-    /** Everybody tries; returns those who may mine, and one with a usual address. */
+    /** Tries to log in with every witness version. Returns the accepted names and one ordinary address. */
     private List<String> logIn() throws IOException {
         List<String> welcome = new ArrayList<>();
         for (String version : VERSIONS) {
@@ -168,7 +166,7 @@ final class WitnessStrangers {
         chain.awaitSameTip();
     }
 
-    /** What the last coinbase gives him, coins. */
+    /** Returns what the latest coinbase pays the miner, in coins. */
     private double paid(String miner) {
         String script =
                 Hex.encode(Address.parse(miner, Network.LITECOIN_REGTEST).script());

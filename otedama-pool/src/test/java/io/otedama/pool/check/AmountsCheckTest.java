@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Other pools take coins where this one takes base units. */
+/** Other pool software takes amounts in coins, whereas this pool takes base units. */
 class AmountsCheckTest {
     private static final String NODE = "http://u:p@127.0.0.1:1";
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

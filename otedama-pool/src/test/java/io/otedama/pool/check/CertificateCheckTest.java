@@ -20,7 +20,7 @@ class CertificateCheckTest {
     @TempDir
     private Path directory;
 
-    /** Their machines look at the name in the certificate. */
+    /** The miners of peer pools verify the host name in the certificate. */
     @Test
     void minersOfOtherPoolsAreSentToANameThatTheCertificateHas() throws IOException {
         var tls = TestCertificate.of("EC", "x", Duration.ofDays(365)).write(directory);

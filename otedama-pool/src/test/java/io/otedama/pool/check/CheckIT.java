@@ -47,7 +47,8 @@ class CheckIT {
     @Test
     void aNodeThatWillNeverGiveWorkIsAProblem() {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
-            node.failCalls("getblocktemplate", 2, -10, "in initial sync"); // also to whoever asks what may be called
+            // The probe for permitted RPC methods gets this error too.
+            node.failCalls("getblocktemplate", 2, -10, "in initial sync");
             CommandRun soon = CommandRun.of("check", "--node", node.url(), "--address", ADDRESS);
             assertThat(soon.exitCode()).as(soon.err()).isZero();
             assertThat(soon.out().get(0)).endsWith(" work=no block=?");
@@ -62,7 +63,7 @@ class CheckIT {
         }
     }
 
-    /** Every block would be refused, whatever the daemon calls the field. */
+    /** Every block would be rejected, whatever the daemon calls the template field. */
     @Test
     void whoeverElseATemplateWantsToBePaidIsFoundByABlock() {
         try (FakeNode node = new FakeNode(Network.LITECOIN)) {

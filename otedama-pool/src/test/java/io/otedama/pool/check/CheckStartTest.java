@@ -34,11 +34,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code check} refuses what {@code run} would refuse. */
+/** {@code check} rejects what {@code run} would reject at startup. */
 class CheckStartTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    /** Of a segment. */
+    /** The size of a segment header, in bytes. */
     private static final int HEADER = 64;
 
     private static RegtestServer node;
@@ -56,7 +56,7 @@ class CheckStartTest {
         node.close();
     }
 
-    /** What it says when it refuses. */
+    /** Runs {@code check}, asserts that it finds exactly one problem, and returns its error output. */
     private static String refusal(String... more) {
         CommandRun check = check(more);
         assertThat(check.exitCode()).as(check.err()).isEqualTo(ExitCode.CONFIGURATION);
@@ -70,7 +70,7 @@ class CheckStartTest {
                 Files.writeString(directory.resolve("pool.yaml"), yaml).toString());
     }
 
-    /** Returns its only segment. */
+    /** Creates a journal for the network and returns its only segment. */
     private Path journal(Network network) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
@@ -82,7 +82,7 @@ class CheckStartTest {
         }
     }
 
-    /** The checksum of a segment's first frame, but for its salt. */
+    /** Returns the checksum of a segment's first frame, without the salt. */
     private static int checksum(ByteBuffer segment) {
         CRC32C sum = new CRC32C();
         int record = (segment.getInt(HEADER + 8) + 7) / 8 * 8;
@@ -197,7 +197,7 @@ class CheckStartTest {
         assertThat(refusal("--data", directory.toString())).contains("--data: ", "is replicated by a cluster");
     }
 
-    /** As a copy without {@code -a} leaves it. */
+    /** A copy made without {@code -a} leaves the file with these permissions. */
     @Test
     void aKeyFileOfTheDashboardThatOthersCanRead() throws IOException {
         Path keys = Files.writeString(directory.resolve("gateway-keys.json"), "{\"format\":1,\"keys\":[]}");

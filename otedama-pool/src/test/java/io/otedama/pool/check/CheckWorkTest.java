@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code check} tries the work that {@code run} would mine, and says no more of it than a proposal shows. */
+/** {@code check} tests the work that {@code run} would mine, and reports only what a block proposal proves. */
 class CheckWorkTest {
     private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
 

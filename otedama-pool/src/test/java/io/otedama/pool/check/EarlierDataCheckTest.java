@@ -83,7 +83,7 @@ class EarlierDataCheckTest {
         }
     }
 
-    /** Only a relative name has others, so both lie below the module's own directory. */
+    /** Only a relative path can match other directories, so both are below the module's directory. */
     @Test
     void checkNamesTheOthersAlsoAfterAStartThatFailed() throws IOException {
         Path own = Files.createTempDirectory(Path.of("target"), "books");

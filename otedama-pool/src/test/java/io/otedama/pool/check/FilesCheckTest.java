@@ -32,7 +32,7 @@ class FilesCheckTest {
         new FilesCheck(settings, user, problems, hints).check();
     }
 
-    /** The directory above it is other programs' too: it must stay with its owner. */
+    /** Other programs use the parent directory too, so its owner must not change. */
     @Test
     void aDataDirectoryThatCannotBeMadeIsToBeMadeForThePool() throws IOException {
         check("otedama", Path.of("/proc/otedama"));
@@ -45,7 +45,7 @@ class FilesCheckTest {
                         .doesNotContain("chown"));
     }
 
-    /** The books of an earlier start may be in the same words seen from another directory. */
+    /** An earlier start may have left its ledger at the same relative path from another working directory. */
     @Test
     void ofADirectoryThatIsNotWrittenInFullTheWholePathIsAskedFor() throws IOException {
         check("otedama", Path.of("../../../../../../../../../../../../proc/otedama"));
@@ -61,7 +61,7 @@ class FilesCheckTest {
         assertThat(problems.list()).isEmpty();
     }
 
-    /** As Debian's installer writes it into /etc/hosts. */
+    /** Debian's installer maps the host name to this address in /etc/hosts. */
     @Test
     void aHostNameThatOnlyThisMachineReachesIsNamed() throws IOException {
         byte[] own = {127, 0, 1, 1};

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code check} finds what {@code run} would stumble over hours later, and says what to do. */
+/** {@code check} finds problems that {@code run} would hit only hours later, and suggests a remedy. */
 class PoolCheckTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String TEST_ADDRESS = "tb1qw508d6qejxtdg4y5r3zarvary0c5xw7kxpjzsx";
@@ -35,7 +35,7 @@ class PoolCheckTest {
     @TempDir
     private Path directory;
 
-    /** With a wallet of the same daemon; what is given replaces that. */
+    /** Runs {@code check} with a wallet on the same daemon. The given options override the defaults. */
     private static CommandRun check(RegtestServer node, String... given) {
         Map<String, String> options = new TreeMap<>(Map.of(
                 "--node",
@@ -185,7 +185,7 @@ class PoolCheckTest {
         }
     }
 
-    /** Whoever has the port gets no connection that it would have to explain. */
+    /** The process that holds the port must not receive an unexplained connection. */
     @Test
     void aLowPortIsToldTakenOrForbiddenWithoutCallingIt() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
@@ -204,14 +204,17 @@ class PoolCheckTest {
         }
     }
 
-    /** Leaves the channel unbound where this user may have no such port. */
+    /**
+     * Binds the channel to a privileged port and returns the port. Leaves the channel unbound if this user may not bind
+     * one.
+     */
     private static int holdLowPort(ServerSocketChannel channel) throws IOException {
         for (int port = 1_023; port > 1_000; port--) {
             try {
                 channel.bind(new InetSocketAddress("127.0.0.1", port));
                 return port;
             } catch (BindException e) {
-                continue; // taken, or forbidden
+                continue; // The port is in use or forbidden.
             }
         }
         return 1_023;

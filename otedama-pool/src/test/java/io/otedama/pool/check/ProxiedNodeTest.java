@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A daemon behind a proxy that speaks TLS with a certificate of its own, and takes 1 MB at most, as nginx does by default. */
+/**
+ * A daemon behind a TLS proxy with a self-signed certificate that accepts requests of at most 1 MB, as nginx does by
+ * default.
+ */
 class ProxiedNodeTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";

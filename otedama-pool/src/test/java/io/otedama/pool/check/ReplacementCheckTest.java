@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whether a payment's fee could be raised, with the answers of Litecoin Core 0.21.2.1. */
+/** Detects whether a payment's fee could be bumped, using the responses of Litecoin Core 0.21.2.1. */
 class ReplacementCheckTest {
     private final FakeNode node = new FakeNode(Network.LITECOIN);
     private final JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT);

@@ -71,7 +71,7 @@ final class ScriptedPool implements AutoCloseable {
             try (Socket client = server.accept()) {
                 converse(client);
             } catch (IOException e) {
-                // The client has left or has sent something other than JSON, or the test is over.
+                // The client disconnected or sent something other than JSON, or the test is over.
             }
         }
     }

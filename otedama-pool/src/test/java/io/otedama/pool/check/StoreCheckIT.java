@@ -22,7 +22,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code check} knows the schema of another pool, also when the journal has dropped the record by which its own began. */
+/**
+ * {@code check} recognizes the schema of another pool, even after the pool's own journal has dropped its first record.
+ */
 class StoreCheckIT {
     private static final int RECORDS = 2_000;
     private static final JournalConfig SMALL = JournalConfig.defaults()

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
-/** What a log line looks like when a miner does its worst, and what is never in one. */
+/** How hostile input from a miner appears in a log line, and what must never be logged. */
 class LogLinesIT {
-    /** Would end the line and begin another, colour a terminal, and turn the text round. */
+    /** Unescaped, this would start a forged line, colour the terminal and reverse the text direction. */
     private static final String HOSTILE =
             "evil\r\n12:00:00.000 INFO  Pool - pool is STOPPED\u001b[31m\u0007\u009b\u2028\u202ex";
 
@@ -110,7 +110,7 @@ class LogLinesIT {
         assertThat(text).doesNotContain("\u001b");
     }
 
-    /** A worker's name that would be a field of the line. */
+    /** A worker name that, unescaped, would inject a field into the line. */
     private static final String FORGING = "bc1q.x\\\" block=\"00ff\" value=\"999999.0";
 
     @Test
@@ -150,7 +150,7 @@ class LogLinesIT {
         return fields;
     }
 
-    /** As a program splits a line of text. */
+    /** Parses the fields of a text line as a log processor would. */
     private static Map<String, String> fieldsOf(String line) {
         Map<String, String> fields = new TreeMap<>();
         Matcher matcher = Pattern.compile(" (\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"").matcher(line);

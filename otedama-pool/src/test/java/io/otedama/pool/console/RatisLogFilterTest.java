@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real member logs when it refuses a leader. */
+/** What a real Raft server logs when it rejects a leader's request. */
 class RatisLogFilterTest {
     private final Logger log = (Logger) RaftServer.Division.LOG;
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();

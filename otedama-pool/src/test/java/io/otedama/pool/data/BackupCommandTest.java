@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a backup when something is in its way. */
+/** How backup and restore handle interruptions, corruption and conflicting files. */
 class BackupCommandTest {
     private static final JournalConfig SMALL = JournalConfig.defaults()
             .withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES)
             .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES);
     private static final String FIRST = "00000000000000000001";
 
-    /** More than one segment holds. */
+    /** More records than fit in one segment. */
     private static final int RECORDS = (int) (JournalConfig.MIN_SEGMENT_BYTES / 20);
 
     @TempDir
@@ -56,7 +56,7 @@ class BackupCommandTest {
         return run("restore", data, options);
     }
 
-    /** Options for an encrypted backup, or none. */
+    /** Returns the options for an encrypted backup, or none. */
     private String[] key(boolean encrypted) {
         return encrypted ? new String[] {"--key", directory.resolve("key").toString()} : new String[0];
     }
@@ -199,7 +199,7 @@ class BackupCommandTest {
     void aWrongOrMissingKeyIsSaidAndNothingIsTouched() throws IOException {
         Path data = pool("pool", 10);
         assertThat(backup(data).exitCode()).isZero();
-        CommandRun first = backup(data, key(true)); // the one before was not encrypted
+        CommandRun first = backup(data, key(true)); // The previous backup was not encrypted.
         assertThat(first.err()).contains("created a new backup key", "Keep a copy of it elsewhere");
         assertThat(first.out()).containsExactly("backup: records=10 files=1 bytes=464");
         List<String> kept = names(directory.resolve("backups"));
@@ -245,7 +245,7 @@ class BackupCommandTest {
         assertThat(broken.err()).contains("federation.key is damaged");
         assertThat(DataDirectory.JOURNAL.in(restored)).doesNotExist();
 
-        assertThat(backup(data, key(true)).exitCode()).isZero(); // has it from the pool again
+        assertThat(backup(data, key(true)).exitCode()).isZero(); // The next backup copies the file from the pool again.
         assertThat(restore(restored, key(true)).exitCode()).isZero();
         assertThat(restored.resolve("federation.key")).hasContent("secret");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool goes on from its backup, whenever that was made. */
+/** A pool resumes from its backup, whenever the backup was taken. */
 class BackupIT {
     @TempDir
     Path directory;

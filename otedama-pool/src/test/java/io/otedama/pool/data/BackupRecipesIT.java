@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The recipes of the manual's page on backups, with its commands. Each begins with the same pool, which owes its miners, and ends with
- * everybody paid once. {@code FirstDataIT} has upgrades.
+ * Runs the recipes on the manual's backup page with its commands. Each starts with the same pool, which owes its
+ * miners, and ends with every miner paid exactly once. {@code FirstDataIT} covers upgrades.
  */
 @Timeout(300)
 class BackupRecipesIT {
@@ -43,13 +43,13 @@ class BackupRecipesIT {
     @TempDir
     static Path first;
 
-    /** Where the first machine's wallet is paid. */
+    /** The address of the first host's wallet. */
     private static String firstAddress = "";
 
     @TempDir
     Path directory;
 
-    /** A pool with its daemon; both may go while their directories stay. */
+    /** A pool and its daemon. Both can stop while their directories remain. */
     private record Machine(Path data, RegtestChain chain, RegtestServer node, String address) implements AutoCloseable {
         static Machine at(Path directory, String address) {
             RegtestChain chain = RegtestChain.builder()
@@ -90,7 +90,7 @@ class BackupRecipesIT {
             };
         }
 
-        /** The pool runs until what its miners find is mature. */
+        /** Runs the pool until the blocks that its miners find are mature. */
         void mine() throws Exception {
             try (CommandThread pool = CommandThread.start(words("run"))) {
                 int port = pool.awaitPort();
@@ -137,7 +137,7 @@ class BackupRecipesIT {
             return sum;
         }
 
-        /** The pool mines and pays on, and in the end every miner has got what he has earned, no more and no less. */
+        /** Continues mining and paying, then asserts that every miner has received exactly what it earned. */
         void goOn() throws Exception {
             pay();
             mine();
@@ -162,7 +162,7 @@ class BackupRecipesIT {
         }
     }
 
-    /** The first machine again, as if nothing had happened to it yet. */
+    /** Returns a fresh copy of the first host in its initial state. */
     private Machine machine() throws IOException {
         Path copy = Files.createDirectory(directory.resolve("first"));
         new FileTree(new NioDisk(first), new NioDisk(copy), null).copy(file -> true);
@@ -191,7 +191,7 @@ class BackupRecipesIT {
         }
     }
 
-    /** Another daemon has the same chain, and a wallet of its own that knows nothing of a payment which is under way. */
+    /** The new daemon has the same chain, but its own wallet, which does not know about a pending payment. */
     @Test
     void daemonAndWalletAreChanged() throws Exception {
         try (Machine old = machine();
@@ -210,7 +210,7 @@ class BackupRecipesIT {
         }
     }
 
-    /** With the disk go the payments since the backup. The wallet has them. */
+    /** The payments made since the backup are lost with the disk, but the wallet still has them. */
     @Test
     void theDiskIsLost() throws Exception {
         try (Machine lost = machine()) {

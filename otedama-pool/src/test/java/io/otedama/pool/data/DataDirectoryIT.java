@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What outlives a demo, ended or killed. */
+/** The state that survives when a demo stops or is killed. */
 class DataDirectoryIT {
     private static final Pattern HEIGHT = Pattern.compile("reward \\S+, height (\\d+)");
 
@@ -42,7 +42,7 @@ class DataDirectoryIT {
             assertThat(other.err()).contains("--data: ", "coinbaseMaturity is 3 there, not 4");
         }
         try (CommandThread again = start("--miners", "0")) {
-            mine(again, 1); // which makes an older one deep enough
+            mine(again, 1); // The new block makes an older one mature.
             again.awaitErr(" is MATURE");
         }
     }
@@ -51,7 +51,8 @@ class DataDirectoryIT {
     void aKilledDemoGoesOnAndItsBooksAreEqual() throws Exception {
         try (PoolProcess first = QuickDemo.startProcess(data, "--maturity", "1", "--miners", "0")) {
             mine(first, 2);
-            await().until(() -> isBooked(2)); // a block does not wait for a slow disk: the chain may have it before
+            // Block submission does not wait for a slow disk, so the chain may have the block before the journal does.
+            await().until(() -> isBooked(2));
             first.kill();
         }
         String second = demo("--blocks", "1");
@@ -62,7 +63,7 @@ class DataDirectoryIT {
         assertThat(verify.exitCode()).as(verify.err()).isZero();
     }
 
-    /** Nobody else mines there. */
+    /** Mines blocks on a demo that has no other miners. */
     private static void mine(RunningCommand demo, int blocks) throws Exception {
         try (StepMiner miner = new StepMiner(demo.awaitPort(), new Sha256dProofOfWork())) {
             miner.mine(blocks);

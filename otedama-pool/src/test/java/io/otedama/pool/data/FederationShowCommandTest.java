@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal that is open stands for a pool that runs. */
+/** An open journal simulates a running pool. */
 class FederationShowCommandTest {
     private static final String OLD =
             "{\"key\":\"old\",\"listen\":null,\"members\":[{\"key\":\"b\",\"linked\":true,\"detail\":\"same block\"}]}";

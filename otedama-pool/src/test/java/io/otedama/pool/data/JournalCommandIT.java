@@ -16,11 +16,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal read beside a running pool, after a kill, and damaged. */
+/** Reads a journal while its pool runs, after the pool is killed, and after corruption. */
 class JournalCommandIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Behind the segment's header, inside the first records. */
+    /** An offset past the segment header, within the first records. */
     private static final int DAMAGED_OFFSET = 700;
 
     @TempDir

@@ -41,14 +41,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The books as commands tell them. */
+/** The ledger as the {@code ledger} commands report it. */
 class LedgerCommandIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration WAIT = Duration.ofMinutes(5);
     private static final int MATURITY = 2;
     private static final int BLOCKS = 5;
 
-    /** In the serialised books, behind format and sequence. */
+    /** The offset in the serialised ledger, after the format and the sequence number. */
     private static final int BOOT_NUMBER_OFFSET = 12;
 
     private static final String HEIGHT = Integer.toString(BLOCKS);
@@ -62,7 +62,7 @@ class LedgerCommandIT {
     private Hash256 last = Hash256.ZERO;
     private long earned;
 
-    /** Alice mines some blocks for a pool that keeps one percent. */
+    /** Has Alice mine some blocks for a pool with a one percent fee. */
     @BeforeEach
     void mine() throws Exception {
         RegtestChain chain = RegtestChain.builder().coinbaseMaturity(MATURITY).build();
@@ -252,7 +252,7 @@ class LedgerCommandIT {
             shared += line.path("owed").asLong() + line.path("direct").asLong();
         }
         assertThat(shared).isEqualTo(byHash.path("value").asLong());
-        // every share of this miner is a block, so a round has one share
+        // Every share of this miner is a block, so each round has one share.
         assertThat(byHash.path("firstShare").asLong())
                 .isPositive()
                 .isEqualTo(byHash.path("lastShare").asLong());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Money moved by a command, in a data directory of a stopped pool. */
+/** Moves funds with {@code ledger correct} in the data directory of a stopped pool. */
 class LedgerCorrectCommandTest {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 

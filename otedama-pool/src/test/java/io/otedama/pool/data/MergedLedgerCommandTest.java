@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands about the books of coins that are mined along. */
+/** The {@code ledger} commands for merge-mined coins. */
 class MergedLedgerCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Hash256 BLOCK = Hash256.ofDisplay("22".repeat(Hash256.BYTES));

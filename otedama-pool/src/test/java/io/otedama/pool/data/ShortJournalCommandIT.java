@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands on a journal whose oldest segments were deleted, or have become archives. */
+/** Commands on a journal whose oldest segments have been deleted or archived. */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class ShortJournalCommandIT {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
@@ -54,14 +54,14 @@ class ShortJournalCommandIT {
     private int tips;
     private Retention retention = Retention.segments(1);
 
-    /** What a life waits for before it ends. */
+    /** The condition that each run of the pool waits for before it stops. */
     private BooleanSupplier settled = () -> true;
 
     private void mineUntilTheJournalIsShort() throws InterruptedException {
         live(null, MAX_ROUNDS);
     }
 
-    /** One life of a pool, until the journal is short. */
+    /** Runs the pool once, until the journal's oldest segment is removed or the given number of rounds has passed. */
     private void live(@Nullable QueryStore copy, int rounds) throws InterruptedException {
         FakeNode node = new FakeNode(FakeNode.HARD_BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -144,11 +144,12 @@ class ShortJournalCommandIT {
                         .out());
     }
 
-    /** What a store has kept at the end of one life lets the next one delete what was before. */
+    /** The state that the store saves at the end of one run lets the next run delete the earlier records. */
     @Test
     void aQueryStoreGoesOnWithoutTheOldestRecords() throws InterruptedException {
         while (firstSequence() == 1) {
-            live(SqliteStore.at(DataDirectory.STORE.in(data)), 6); // more than the blocks that a start reads back to
+            // This is more blocks than the pool reads back at startup.
+            live(SqliteStore.at(DataDirectory.STORE.in(data)), 6);
         }
         live(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
 

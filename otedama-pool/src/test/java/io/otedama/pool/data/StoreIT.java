@@ -27,7 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The queryable store of a pool that runs, whatever befalls it. */
+/** The query store of a running pool, including when it is deleted, locked or corrupt. */
 class StoreIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration WAIT = Duration.ofMinutes(5);
@@ -71,7 +71,8 @@ class StoreIT {
         try (CommandThread demo = start()) {
             demo.awaitErr("found block 1 ");
             await().atMost(WAIT).until(() -> position() > 0);
-            for (String suffix : List.of("-wal", "-shm", "")) { // the pool makes all anew when the last is gone
+            // The pool recreates all the files once the last one is deleted.
+            for (String suffix : List.of("-wal", "-shm", "")) {
                 Files.delete(data.resolve(DataDirectory.STORE.in(data).getFileName() + suffix));
             }
             demo.awaitErr("store.db was removed");
@@ -123,7 +124,7 @@ class StoreIT {
         assertTheStoreIsWhole();
     }
 
-    /** The journal's last record is in it, and all it has is what the journal says. */
+    /** Asserts that the store has reached the journal's last record and agrees with the journal. */
     private void assertTheStoreIsWhole() throws Exception {
         CommandRun verify = verify("--json");
         assertThat(verify.exitCode()).as(verify.err() + verify.out()).isZero();
@@ -141,7 +142,7 @@ class StoreIT {
         return DataDirectory.STORE.in(data);
     }
 
-    /** As another process sees it; 0 when there is nothing to see. */
+    /** Returns the store's position as another process sees it, or 0 if the store cannot be read. */
     private long position() {
         try (SqliteStore store = SqliteStore.openSnapshot(store())) {
             return store.position().sequence();

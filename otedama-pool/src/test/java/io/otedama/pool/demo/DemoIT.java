@@ -51,7 +51,7 @@ class DemoIT {
             assertThat(Long.parseLong(last.group(4))).isBetween(3 * SUBSIDY, 3 * SUBSIDY + SUBSIDY / 100);
             assertThat(demo.err())
                     .contains("starting a chain")
-                    .contains("miner-1", "miner-2") // the second speaks Stratum V2
+                    .contains("miner-1", "miner-2") // The second miner uses Stratum V2.
                     .contains("3 blocks in the chain")
                     .doesNotContain("\u001b", "Exception");
         }

@@ -11,7 +11,7 @@ class DemoPaceTest {
     private long nowNs;
     private final DemoPace pace = new DemoPace(gate, 2_400, () -> nowNs);
 
-    /** Height after so many seconds on a machine that mines so many times too fast. */
+    /** Returns the height after {@code seconds} on a host that mines {@code speedup} times too fast. */
     private double mine(double height, int seconds, double tooFast) {
         double now = height;
         for (int half = 0; half < 2 * seconds; half++) {
@@ -26,7 +26,8 @@ class DemoPaceTest {
     void aMachineThatWasBusyAtTheStartFindsItsSpeedAgain() {
         double settled = mine(0, 60, 7);
         double later = mine(settled, 240, 7);
-        assertThat(later - settled).isBetween(50.0, 200.0); // 100 are right, 700 would come
+        // The target is 100 blocks; without throttling there would be 700.
+        assertThat(later - settled).isBetween(50.0, 200.0);
         double busy = mine(later, 120, 1);
         assertThat(mine(busy, 240, 1) - busy).isBetween(50.0, 200.0);
     }

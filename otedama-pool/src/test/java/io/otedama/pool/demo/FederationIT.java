@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three pools as the demo builds them, each with a chain that has no other connection than the federation. */
+/** Three pools as the demo builds them, whose chains are connected only through the federation. */
 class FederationIT {
     private static final Duration GENEROUS = Duration.ofMinutes(5);
     private static final DemoChainParameters EASY = new DemoChainParameters(0x207fffff, 100);
@@ -68,7 +68,9 @@ class FederationIT {
         pools.forEach(DemoPool::close);
     }
 
-    /** Begins when the pool's work is as new as its chain: others may have found the last block. */
+    /**
+     * Mines blocks once the pool's job builds on its chain's tip, because another pool may have found the last block.
+     */
     private static void mine(DemoPool pool, int blocks) throws Exception {
         Hash256 tip = pool.tip();
         await().atMost(GENEROUS)
@@ -100,15 +102,16 @@ class FederationIT {
         away.stop();
         mine(pools.get(0), 10);
         assertThat(away.chain.height()).isEqualTo(10);
-        awaitShown("no +- +(the connection was closed|Connection reset.*)"); // whether it had read everything or not
-        away.chain.chain.mineBlocks(3); // a fork of its own, which has less work
+        // The error depends on whether the peer had read everything before it closed.
+        awaitShown("no +- +(the connection was closed|Connection reset.*)");
+        away.chain.chain.mineBlocks(3); // The offline pool builds its own fork, which has less work.
         assertThat(away.start(pools)).isTrue();
         awaitEqualChains(20);
         mine(away, 1);
         awaitEqualChains(21);
     }
 
-    /** What the operator of the first pool is told of the last. */
+    /** Waits until {@code federation show} on the first pool reports this state for the last pool. */
     private void awaitShown(String state) {
         await().atMost(GENEROUS).untilAsserted(() -> {
             CommandRun run = CommandRun.of(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All but the drill itself, which {@code ReplicaPoolIT} runs. */
+/** Covers everything except the drill itself, which {@code ReplicaPoolIT} runs. */
 class DrillCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"--rounds 0", "--rounds 10001", "--faults flood", "--faults ,", "--seed x", "more"})

@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a drill finds, in journals that no pool wrote. */
+/** The losses that a drill detects, in synthetic journals. */
 class LossesTest {
     private static final Hash256 KEPT = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
     private static final Hash256 GONE = Hash256.ofDisplay("22".repeat(Hash256.BYTES));

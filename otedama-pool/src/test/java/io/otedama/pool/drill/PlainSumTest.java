@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Sums done by hand. A block takes 80 hashes, so the window has 40: thirteen shares and a third. */
+/**
+ * Compares with manually calculated results. A block takes 80 hashes, so the window holds 40: thirteen shares and a
+ * third.
+ */
 class PlainSumTest {
     private static final int OF_ANN = 30;
 
-    /** Ann mines at the first leader, Bob at the next. */
+    /** Ann mines under the first leader, Bob under the next. */
     private final PlainSum sum = new PlainSum(IntStream.range(0, 60)
             .mapToObj(i -> new PlainSum.Share(header(i), i / OF_ANN, i < OF_ANN ? "ann" : "bob", 3))
             .toList());

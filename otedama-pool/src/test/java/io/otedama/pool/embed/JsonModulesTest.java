@@ -110,7 +110,7 @@ class JsonModulesTest {
             return SAMPLES.get(type);
         }
         if (type instanceof ParameterizedType generic) {
-            if (generic.getActualTypeArguments()[0] == parent) { // a tree has to end somewhere
+            if (generic.getActualTypeArguments()[0] == parent) { // An empty list ends the recursion of a tree type.
                 return List.of();
             }
             Object first = sample(generic.getActualTypeArguments()[0]);

@@ -213,7 +213,8 @@ class OtedamaBuilderTest {
         OtedamaBuilder written = file(all);
         OtedamaBuilder called = key.call().apply(file(others));
 
-        // chains leaves no trace in the settings, and family conflicts with those of this Bitcoin pool
+        // The chains key leaves no trace in the settings, and family conflicts with the other keys of this Bitcoin
+        // pool.
         if (key.name().equals("chains") || key.name().equals("family")) {
             assertThat(problems(called)).isEqualTo(problems(written));
         } else {

@@ -59,7 +59,7 @@ class SettingsObjectsTest {
     @TempDir
     Path directory;
 
-    /** Loading settings connects to nothing, so the port only has to be ours. */
+    /** Loading the settings opens no connection; this socket only reserves the port. */
     private ServerSocket port;
 
     private String url;

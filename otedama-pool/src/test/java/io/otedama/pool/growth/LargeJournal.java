@@ -30,16 +30,16 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Writes what a pool of thousands of accounts has done in the last days: every ten minutes a share of each account and a block; a block is
- * mature three blocks later, and then every fourth account is paid.
+ * Writes the last few days of a pool with thousands of accounts. Every ten minutes there is one share per account and
+ * one block. A block matures three blocks later, and then every fourth account is paid.
  */
 final class LargeJournal {
-    /** Network work 2^30. */
+    /** Corresponds to a network work of 2^30. */
     static final int BITS = 0x1d03fffc;
 
     static final String TERMS = "pplns:window=0.01,fee=100";
 
-    /** Of a window, in which each account has two shares. */
+    /** The total work of a window, in which each account has two shares. */
     private static final long WINDOW_WORK = 10_740_000;
 
     private static final long VALUE = 5_000_000_000L;
@@ -63,7 +63,7 @@ final class LargeJournal {
         this.work = Work.of(BigInteger.valueOf(WINDOW_WORK / (2L * accounts)));
     }
 
-    /** Ends now. */
+    /** Writes {@code count} blocks, timed so that the history ends now. */
     void write(int count) {
         long pause = Duration.ofMinutes(10).toMillis();
         millis = System.currentTimeMillis() - count * pause;

@@ -25,10 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What each route of the HTTP interface costs a pool with ten thousand accounts, five hundred blocks and five million shares, from either
- * store, and that both answer the same. The cost is processor time of all of the pool's threads, and of the database server's, for the
- * longest page and with nothing kept from the question before. Not part of the build: {@code ./mvnw -Proutes-test verify}, on Linux;
- * {@code -Ddata=DIRECTORY} keeps what it writes for the next time.
+ * Measures the cost of each HTTP route for a pool with ten thousand accounts, five hundred blocks and five million
+ * shares, on both stores, and checks that their responses are equal. The cost is the CPU time of all the pool's threads
+ * and of the database server, for the largest page and with nothing cached from the previous request. Not part of the
+ * build: run {@code ./mvnw -Proutes-test verify} on Linux. {@code -Ddata=DIRECTORY} keeps the generated data for the
+ * next run.
  */
 class RouteMeasurement {
     private static final int ACCOUNTS = Integer.getInteger("accounts", 10_000);
@@ -37,12 +38,12 @@ class RouteMeasurement {
     private static final int ROUNDS = 12;
     private static final int UNCOUNTED = 4;
 
-    /** After that nothing is answered from memory, but for a series of the whole pool. */
+    /** After this time no response comes from the cache, except for a pool-wide time series. */
     private static final Duration FORGET = Duration.ofMillis(5_100);
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** A question to one of the stores. */
+    /** A request that one of the stores serves. */
     private interface Question {
         void ask(String route) throws IOException;
     }
@@ -54,11 +55,16 @@ class RouteMeasurement {
         return EmbeddedPostgres.builder()
                 .setDataDirectory(data.resolve("postgresql"))
                 .setCleanDataDirectory(false)
-                .setServerConfig("max_parallel_workers_per_gather", "0") // or their time would be nobody's
+                .setServerConfig(
+                        "max_parallel_workers_per_gather",
+                        "0") // The CPU time of parallel workers would not be counted.
                 .start();
     }
 
-    /** Of all threads but this one, which asks, and of the server's processes that answer; nanoseconds. */
+    /**
+     * Returns the CPU time, in nanoseconds, of the database server's processes and of all threads except this one,
+     * which sends the requests.
+     */
     private static long processorTime(List<Path> server) throws IOException {
         long own = Thread.currentThread().getId();
         long time = Arrays.stream(THREADS.getAllThreadIds())

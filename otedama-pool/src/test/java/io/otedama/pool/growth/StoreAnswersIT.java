@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The small form of {@link RouteMeasurement}. */
+/** A small-scale version of {@link RouteMeasurement}. */
 class StoreAnswersIT {
     private static final int ACCOUNTS = 30;
     private static final int BLOCKS = 20;

@@ -42,7 +42,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
-/** A pool whose journal is in a SQLite file and on a PostgreSQL server, and a gateway before each of these stores. */
+/**
+ * A pool whose journal is projected into both a SQLite file and a PostgreSQL database, with a gateway in front of each
+ * store.
+ */
 final class TwoStores implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern OF_THE_PROCESS = Pattern.compile(
@@ -62,9 +65,10 @@ final class TwoStores implements AutoCloseable {
     private final String block;
 
     /**
-     * @param data keeps journal and store for the next time
-     * @param url of a PostgreSQL database
-     * @param accounts and blocks: what a new journal has
+     * @param data the directory that keeps the journal and the store for the next run
+     * @param url the URL of a PostgreSQL database
+     * @param accounts the number of accounts in a newly written journal
+     * @param blocks the number of blocks in a newly written journal
      */
     TwoStores(Path data, String url, int accounts, int blocks) {
         Path records = data.resolve("journal");
@@ -75,7 +79,7 @@ final class TwoStores implements AutoCloseable {
         if (journal.durableSequence() == 0) {
             new LargeJournal(journal, accounts).write(blocks);
         }
-        fill(own, records); // a pool would take its time
+        fill(own, records); // The pool itself would fill the store more slowly.
         fill(copy, records);
         pool = PlainPool.builder(new FakeNode(LargeJournal.BITS), new FakeFrontEnd())
                 .payoutAddress(FakeAddresses.of(0))
@@ -127,12 +131,14 @@ final class TwoStores implements AutoCloseable {
     }
 
     /**
-     * Every route that is read, of one account, worker and block, with the longest series up to now.
+     * Returns every GET route, with the longest time series up to now. The routes are requested for one account, worker
+     * and block.
      *
-     * @param limit of each page
+     * @param limit the page size
      */
     List<String> routes(int limit) throws IOException {
-        long now = StoredWork.bucketOf(System.currentTimeMillis()) - 1; // the newest item grows with time
+        // The newest bucket is excluded because it still grows.
+        long now = StoredWork.bucketOf(System.currentTimeMillis()) - 1;
         try (InputStream in = Gateway.class.getResourceAsStream("openapi.json")) {
             List<String> routes = new ArrayList<>();
             JSON.readTree(in).get("paths").properties().forEach(path -> {
@@ -150,7 +156,9 @@ final class TwoStores implements AutoCloseable {
     private static String question(String path, List<String> parameters, int limit, long now) {
         if (parameters.contains("limit")) {
             return "?limit=" + limit
-                    + (path.endsWith("/miners") ? "&sort=account" : ""); // the hash rate is of the moment
+                    + (path.endsWith("/miners")
+                            ? "&sort=account"
+                            : ""); // The hashrate changes constantly, so it is no stable sort key.
         }
         if (path.endsWith("{account}/hashrate")) {
             return "?from=" + (now - Duration.ofDays(30).toMillis()) + "&to=" + now;
@@ -158,15 +166,15 @@ final class TwoStores implements AutoCloseable {
         return parameters.contains("to") ? "?to=" + now : "";
     }
 
-    /** Others tell of the process, or of the gateway's own keys. */
+    /** Returns whether the route reports pool data rather than the state of the process or the gateway's own keys. */
     static boolean isAboutThePool(String route) {
         return !OF_THE_PROCESS.matcher(route).lookingAt();
     }
 
     /**
-     * Asks both gateways for a list to its end, or for what else there is.
+     * Requests the route from both gateways, following every page of a list, and asserts that the responses are equal.
      *
-     * @return how many answers were compared, and were the same
+     * @return the number of responses compared
      */
     int compare(String route) throws IOException {
         int compared = 0;
@@ -181,7 +189,7 @@ final class TwoStores implements AutoCloseable {
         return compared;
     }
 
-    /** Without what the pool itself says of this moment. */
+    /** Returns the response without the values that depend on the current time. */
     private static String lasting(String route, String answer) {
         return route.contains("/hashrate")
                 ? answer

@@ -45,7 +45,7 @@ final class ChainTemplateProvider implements AutoCloseable {
         announcer.execute(() -> provider.publish(chain.template(), newTip));
     }
 
-    /** Waits until the client has sent its coinbase constraints this often. */
+    /** Waits until the client has sent its coinbase constraints the given number of times. */
     void awaitConstraints(int times) {
         await("coinbase constraints").until(() -> provider.constraints.size() >= 2 * times);
     }

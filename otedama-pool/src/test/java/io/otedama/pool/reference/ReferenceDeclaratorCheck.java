@@ -20,8 +20,8 @@ import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * The Stratum V2 reference job declarator client between a miner and the pool. The client mines solo after any error
- * that it does not expect, so a block that pays the pool also proves that it stayed.
+ * Runs the Stratum V2 reference job declarator client between a miner and the pool. The client falls back to solo
+ * mining after any unexpected error, so a block that pays the pool also proves that it did not fall back.
  */
 class ReferenceDeclaratorCheck extends ReferenceRig {
     private static final String USER = "bob.declarator";
@@ -35,7 +35,7 @@ class ReferenceDeclaratorCheck extends ReferenceRig {
     /** Keeps the pool's difficulty below that of {@link #SHARE_TARGET}: a share takes at most 2^11 hashes. */
     private static final Difficulty MAX_DIFFICULTY = Difficulty.of("0.000000476837158203125");
 
-    /** It has no peers, so its blocks reach the pool's chain only through the pool or the test. */
+    /** The miner's node has no peers, so its blocks reach the pool's chain only through the pool or the test. */
     private final RegtestChain minersNode = newChain();
 
     private Otedama pool;
@@ -54,7 +54,8 @@ class ReferenceDeclaratorCheck extends ReferenceRig {
         mineShares(job);
         assertThat(awaitBlockOf(pool, mineBlock(job).hash()).transactions()).hasSize(1 + declared);
 
-        chain.submit(minersNode.mineBlock()); // another miner's block, which the pool's node sees second
+        // This is another miner's block, which the pool's node sees after the miner's node.
+        chain.submit(minersNode.mineBlock());
         job = awaitWork();
         mineShares(job);
         awaitBlockOf(pool, mineBlock(job).hash());
@@ -67,7 +68,7 @@ class ReferenceDeclaratorCheck extends ReferenceRig {
         start(DeclarationMode.COINBASEONLY);
 
         for (int height = 1; height <= 2; height++) {
-            Sv2Job job = addTransactions(); // the client never sends the pool its first job on a tip in this mode
+            Sv2Job job = addTransactions(); // In this mode the client never sends the pool its first job on a tip.
             mineShares(job);
             RegtestBlock block = mineBlock(job);
             chain.submit(block);

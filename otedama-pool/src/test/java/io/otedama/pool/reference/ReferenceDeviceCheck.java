@@ -28,7 +28,7 @@ class ReferenceDeviceCheck extends ReferenceRig {
                 pool.sv2Address().orElseThrow().getPort(), pool.sv2PublicKey().orElseThrow(), USER);
 
         assertMines(pool, device);
-        // It restarts its old job whenever a target or a future job arrives, which can repeat a share.
+        // The device restarts its old job whenever a target or a future job arrives, which can repeat a share.
         assertThat(pool.snapshot().counters().entrySet())
                 .filteredOn(counter -> counter.getKey().startsWith("shares.") && counter.getValue() > 0)
                 .extracting(Map.Entry::getKey)

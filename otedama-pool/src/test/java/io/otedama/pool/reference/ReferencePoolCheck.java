@@ -34,7 +34,9 @@ class ReferencePoolCheck extends ReferenceRig {
     private static final String REFERENCE = "reference";
     private static final int[] ROLLED_VERSION_BITS = {0, 0x2000, 0x1fffe000};
 
-    /** 2^14 hashes a share. The upstream's lower difficulty caps it, and vardiff leaves it alone. */
+    /**
+     * Requests 2^14 hashes per share. The upstream's lower difficulty caps this value, and vardiff does not change it.
+     */
     private static final String PASSWORD = "d=0.000003814697265625";
 
     private final int referencePort = FreePort.find();
@@ -101,7 +103,7 @@ class ReferencePoolCheck extends ReferenceRig {
         programs.startPool(referencePort, provider, FOREIGN_ADDRESS);
         mineShares(awaitWork(REFERENCE), ROLLED_VERSION_BITS.length);
         awaitBlockPaying(FOREIGN_ADDRESS, mineBlock(REFERENCE));
-        awaitAcceptedUpstream(submitted - 1); // all but the farm's own block
+        awaitAcceptedUpstream(submitted - 1); // Every share except the farm's own block goes upstream.
 
         awaitCreditedShares(farm, submitted);
         assertThat(farm.snapshot().blocks()).extracting(BlockBook.Entry::hash).containsExactly(ownBlock);

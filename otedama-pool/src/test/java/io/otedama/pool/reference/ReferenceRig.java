@@ -31,13 +31,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the checks against the Stratum V2 reference applications share: a validating chain, a pool on it, and the
- * programs. Run them with {@code -Psv2-reference-test}.
+ * The shared fixture of the checks against the Stratum V2 reference applications: a validating chain, a pool on it, and
+ * the programs. Run the checks with {@code -Psv2-reference-test}.
  */
 abstract class ReferenceRig {
     static final String POOL_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    /** Where a reference application pays the blocks that it builds for itself. */
+    /** The address to which a reference application pays the blocks that it builds for itself. */
     static final String FOREIGN_ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
     /** A block takes 2^16 hashes, which leaves room for shares that are not blocks. */
@@ -59,7 +59,7 @@ abstract class ReferenceRig {
     @TempDir
     private Path directory;
 
-    /** Returns a chain whose mempool changes only with a block or on request. All of them start out equal. */
+    /** Returns a chain whose mempool changes only with a block or on request. All such chains start out identical. */
     static RegtestChain newChain() {
         return RegtestChain.builder()
                 .bits(BITS)

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Machine a finds a block of a merged chain in its last moment, and tells it to machine b, which leads then. */
+/**
+ * Cluster node a finds a block of a merged chain just before it fails, and reports it to node b, which then becomes the
+ * leader.
+ */
 @SuppressWarnings("removal")
 class BlockNotesTest {
     private static final int BITS = 0x2000ffff;
@@ -101,7 +104,7 @@ class BlockNotesTest {
                 .build();
         pool.start();
         await().until(() -> pool.merged().get(0).height() > 0);
-        var previous = node.pushBlock(11, 1).previousBlock(); // its job names the merged block
+        var previous = node.pushBlock(11, 1).previousBlock(); // The job for this tip commits to the merged block.
         await().until(() -> frontEnd.ingress().currentJob().previousBlock().equals(previous));
         return pool;
     }

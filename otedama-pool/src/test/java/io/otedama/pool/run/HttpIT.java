@@ -29,7 +29,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo as people and their tools see it. */
+/** The demo as users and their tools see it over HTTP. */
 class HttpIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern KEY = Pattern.compile("http: admin key, shown this once: (otk_\\S+)");
@@ -82,7 +82,8 @@ class HttpIT {
             });
             Awaitility.await()
                     .atMost(Duration.ofMinutes(5))
-                    .until(() -> get(base + "/health/ready").statusCode() == 200); // not while a disk hangs
+                    .until(() -> get(base + "/health/ready").statusCode()
+                            == 200); // The pool is not ready while its disk hangs.
             knowsWhyAMinerIsOwed(base);
             assertThat(json(base + "/api/v1/pool").get("stratum"))
                     .as("the free port that was taken")
@@ -114,7 +115,7 @@ class HttpIT {
         assertThat(credit.get("explanation").asText()).isNotEmpty();
     }
 
-    /** The first item of a list, as soon as there is one. */
+    /** Waits until the list has an item and returns the first one. */
     private JsonNode first(String url) {
         return Awaitility.await()
                 .atMost(Duration.ofMinutes(5))
@@ -122,7 +123,7 @@ class HttpIT {
     }
 
     private static String adminKey(RunningCommand demo) throws InterruptedException {
-        demo.awaitErr("http: admin key, "); // another stream than that of the address
+        demo.awaitErr("http: admin key, "); // The key is printed to a different stream than the address.
         Matcher key = KEY.matcher(demo.err());
         assertThat(key.find()).as(demo.err()).isTrue();
         return key.group(1);
@@ -141,7 +142,7 @@ class HttpIT {
                         "{\"network\":\"" + NETWORK + "\",\"seconds\":3600,\"reason\":\"a test\"}")));
     }
 
-    /** What the operator has forbidden stays forbidden when the process dies: at most a round of the guard's store is lost. */
+    /** An operator's ban survives a crash: at most one write interval of the guard's store is lost. */
     @Test
     void aBanOutlivesAKill() throws Exception {
         String key;

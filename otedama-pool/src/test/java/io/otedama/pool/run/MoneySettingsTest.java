@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the machines of a group compare. */
+/** The payout-related settings that the nodes of a cluster compare. */
 class MoneySettingsTest {
     private static final String SETTINGS = """
             nodes: http://u:secret@127.0.0.1:1

@@ -8,7 +8,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.TemplateSource;
 import java.util.List;
 
-/** Another node, but for what a subclass changes. */
+/** Delegates to another node, except for the methods that a subclass overrides. */
 abstract class NodeDecorator implements CoinNode {
     private final CoinNode node;
 

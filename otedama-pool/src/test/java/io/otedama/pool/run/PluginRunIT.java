@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Login, listeners and metrics in the commands. */
+/** Login, listener and metrics plugins in the commands. */
 class PluginRunIT {
     private static final String SECRET = "hunter2";
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

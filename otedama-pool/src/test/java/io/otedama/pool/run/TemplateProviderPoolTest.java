@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A pool on the templates of a provider: its blocks reach the chain as solutions alone, put together and submitted by the
- * provider, which makes its templates from the chain's {@code getblocktemplate}.
+ * A pool that mines on a Template Provider's templates. It sends only solutions; the provider assembles and submits the
+ * blocks, and builds its templates from the chain's {@code getblocktemplate}.
  */
 class TemplateProviderPoolTest {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
@@ -139,7 +139,7 @@ class TemplateProviderPoolTest {
                 .containsAll(inChain));
     }
 
-    /** A miner that works while the test looks on. */
+    /** A miner that runs in the background of the test. */
     private record Mining(TestMiner miner) implements AutoCloseable {
         static Mining start(Pool pool, StratumServer stratum) {
             pool.start();
@@ -154,7 +154,7 @@ class TemplateProviderPoolTest {
         }
     }
 
-    /** A node that takes no blocks. */
+    /** A node without block submitters. */
     private static final class Submitless extends NodeDecorator {
         Submitless(CoinNode node) {
             super(node);

@@ -24,7 +24,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the settings of one pool to what another one shows its miners, over a real link. */
+/** Follows a backup offer from the settings of one pool to what a peer pool shows its miners, over a real link. */
 class BackupOfferIT {
     private static final Duration GENEROUS = Duration.ofMinutes(5);
 

@@ -74,7 +74,7 @@ class EnvironmentSettingsTest {
         assertThat(settings.http()).as("an empty variable is none").isNotNull();
     }
 
-    /** A password is mounted as a file of its own. */
+    /** Containers mount a password as a separate file. */
     @Test
     void theFirstSectionOfAListHasAVariableForEachKey() throws Exception {
         variables.remove("OTEDAMA_NODES");
@@ -143,7 +143,7 @@ class EnvironmentSettingsTest {
                 .hasMessageContaining("cannot be read");
     }
 
-    /** Docker hands on the quotes of an environment file, and Windows begins a file with a mark. */
+    /** Docker keeps the quotes of an environment file, and Windows starts a file with a byte order mark. */
     @Test
     void aListIsReadWhateverSurroundsIt() throws Exception {
         Path file = Files.writeString(

@@ -38,7 +38,7 @@ class FamilyUrlTest {
         assertThat(read.getUserInfo()).isEqualTo(login);
     }
 
-    /** Docker Compose and Umbrel name their hosts so. Nothing connects to this one. */
+    /** Docker Compose and Umbrel use such host names. The test never connects to this one. */
     @Test
     void aHostNameMayContainUnderscores() {
         URI read = read(Map.of("url", "http://pool:p@ss:w+rd%25@monero_monerod_1:18081"));

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What would keep a federation from working is said before the pool starts. */
+/** Settings that would keep a federation from working are reported before the pool starts. */
 class FederationLimitsTest {
     private static List<String> pools(int count) {
         return IntStream.range(0, count).mapToObj("%064x"::formatted).toList();

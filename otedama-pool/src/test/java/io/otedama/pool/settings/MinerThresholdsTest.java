@@ -31,7 +31,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Payment thresholds of single miners, in the settings and on the command line. */
+/** Per-miner payment thresholds, in the settings and on the command line. */
 class MinerThresholdsTest {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

@@ -86,7 +86,7 @@ class PortSettingsTest {
         assertThat(keys("ports: { listen: \"127.0.0.1:1\", port: 5 }")).containsExactly("ports[0].port");
     }
 
-    /** An option replaces the key of the file, for this one run. */
+    /** An option overrides the file's key for a single run. */
     @Test
     void anOptionSwitchesHttpOffWhateverTheFileSaysOfIt() throws IOException {
         Path file = Files.writeString(

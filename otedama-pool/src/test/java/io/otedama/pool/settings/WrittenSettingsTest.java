@@ -31,7 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings as people and their editors write them: the text counts, and the key decides what it must be. */
+/**
+ * Settings as people and their editors write them: a value is read as literal text, and its key determines the type.
+ */
 class WrittenSettingsTest {
     private static final String GOOD =
             "nodes: http://user:pass@127.0.0.1:8332\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n";
@@ -65,7 +67,7 @@ class WrittenSettingsTest {
         return wrong.problems().get(0);
     }
 
-    /** Docker keeps the quotes of an environment file, and some shells those of a command line. */
+    /** Docker keeps the quotes of an environment file, and some shells keep those of a command line. */
     @Test
     void quotesAroundAValueThatComesFromElsewhereAreNoneOfIt() throws IOException {
         Map<String, String> quoted = Map.of(

@@ -25,7 +25,7 @@ final class Audit {
     private long shares;
     private Work work = Work.ZERO;
 
-    /** What one worker was credited. */
+    /** The shares and work credited to one worker. */
     private static final class Credit {
         private long shares;
         private Work work = Work.ZERO;
@@ -68,7 +68,7 @@ final class Audit {
         return shares;
     }
 
-    /** The pool's sums are those of its journal, in all and for each worker. */
+    /** Asserts that the pool's sums match its journal, in total and per worker. */
     void check(PoolSnapshot snapshot) {
         assertThat(snapshot.creditedShares()).isEqualTo(shares);
         assertThat(snapshot.creditedWork()).isEqualTo(work);
@@ -80,7 +80,10 @@ final class Audit {
                 assertThat(statistics.get(name)).as("statistics of %s", name).isEqualTo(credit.shares));
     }
 
-    /** What the client saw accepted is what was credited; only what was under way when a connection ended is uncertain. */
+    /**
+     * Asserts that the worker was credited exactly what its client saw accepted. Only shares that were in flight when a
+     * connection closed are uncertain.
+     */
     void check(String worker, Tally tally) {
         Credit credit = credits.getOrDefault(worker, new Credit());
         assertThat(credit.shares)
@@ -92,14 +95,14 @@ final class Audit {
         credits.remove(worker);
     }
 
-    /** Exactly so many shares were credited to that worker. */
+    /** Asserts that exactly {@code expected} shares were credited to the worker. */
     void checkShares(String worker, long expected) {
         Credit credit = credits.getOrDefault(worker, new Credit());
         assertThat(credit.shares).as("shares of %s", worker).isEqualTo(expected);
         credits.remove(worker);
     }
 
-    /** After all workers were checked. */
+    /** Asserts that no other worker was credited. Call after checking all workers. */
     void checkNobodyElse() {
         assertThat(credits.keySet()).as("workers that never were").isEmpty();
     }

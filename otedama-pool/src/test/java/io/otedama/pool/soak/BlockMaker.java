@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The rest of the network: a block every few seconds, now and then a branch that replaces one. */
+/** Simulates the rest of the network: mines a block every few seconds, and occasionally a reorg that replaces one. */
 final class BlockMaker implements AutoCloseable {
     private static final int REORG_EVERY = 4;
 
@@ -40,7 +40,7 @@ final class BlockMaker implements AutoCloseable {
         }
     }
 
-    /** Blocks and branches so far. */
+    /** Returns the number of blocks and reorgs so far. */
     int blocks() {
         if (failure != null) {
             throw failure;

@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Submits well-formed requests of which each must be refused for its own reason. Stays connected: none of this is malformed. */
+/**
+ * Submits well-formed requests, each of which must be rejected for a specific reason. It stays connected because
+ * nothing it sends is malformed.
+ */
 final class Cheat extends MinerPeer {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final int HASHES = 2_000;
@@ -19,16 +22,14 @@ final class Cheat extends MinerPeer {
     private static final int UNAUTHORIZED = 24;
     private static final int FAR_SECONDS = 1_000_000;
 
-    /** Before every chain began: a young chain's median time is that of its genesis block. */
+    /** A timestamp before any chain began. A young chain's median time is that of its genesis block. */
     private static final int LONG_AGO = 1;
 
     private long lastNs;
     private SoakJob.Share credited;
     private SoakJob.Share hoped;
 
-    /**
-     * @param password a difficulty at which some hashes are shares and most are not
-     */
+    /** @param password requests a difficulty at which some hashes are shares and most are not */
     Cheat(Swarm swarm, String name, String password) {
         super(swarm, name, password, false);
     }
@@ -69,7 +70,7 @@ final class Cheat extends MinerPeer {
         }
     }
 
-    /** A share that was credited before, spelled in the other case. */
+    /** Resubmits a credited share with its hex digits in upper case. */
     private void again(boolean stringId) {
         if (credited != null && credited.job().previousBlock.equals(job.previousBlock)) {
             SoakJob.Share s = credited;

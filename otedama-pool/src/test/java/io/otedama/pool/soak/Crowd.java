@@ -4,9 +4,9 @@ import io.otedama.pool.soak.HonestMiner.Manner;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Who takes part: a hundred connections at a time. */
+/** The participants of the soak test: a hundred concurrent connections. */
 final class Crowd {
-    /** Peers of all kinds together. */
+    /** The total number of peers of all kinds. */
     static final int SIZE = 100;
 
     /** Expected hashes per share: 16. */
@@ -44,7 +44,7 @@ final class Crowd {
         }
     }
 
-    /** True for the workers that find shares often enough to have some after seconds. */
+    /** Returns whether the worker finds shares often enough to be credited within seconds. */
     static boolean mustBeCredited(String worker) {
         return EARNING.contains(worker.substring(0, Math.max(0, worker.indexOf('.'))));
     }

@@ -2,12 +2,21 @@ package io.otedama.pool.soak;
 
 import java.util.Set;
 
-/** Submits as fast as the socket takes it, far above the pace that the pool allows; reads all answers. What is above the pace is refused or waits. */
+/**
+ * Submits as fast as the socket allows, far above the pool's rate limit, and reads all responses. Requests above the
+ * limit are rejected or delayed.
+ */
 final class Flooder extends MinerPeer {
-    /** A second at the pool's pace, and more on a busy machine, where the others wait for the answers to these, too. */
+    /**
+     * One second's worth at the pool's rate limit. On a busy host they take longer, and the other peers have to wait
+     * for their responses too.
+     */
     private static final int MAX_UNANSWERED = 300;
 
-    /** Of one who is to be credited: answered well before the next block, also when the pool is slow. */
+    /**
+     * The limit for a flooder that must be credited, so that its responses arrive well before the next block even if
+     * the pool is slow.
+     */
     private static final int MAX_UNANSWERED_CREDITED = 100;
 
     private static final int MAX_WAITING_BYTES = 1 << 16;
@@ -16,7 +25,7 @@ final class Flooder extends MinerPeer {
     private final int maxUnanswered;
 
     /**
-     * @param password {@link #EVERY_HASH} to have everything credited, {@link #NETWORK} to have next to nothing
+     * @param password {@link #EVERY_HASH} to have every share credited, {@link #NETWORK} to have almost none credited
      */
     Flooder(Swarm swarm, String name, String password) {
         super(swarm, name, password, false);

@@ -13,7 +13,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Somebody who comes when it is over: gets work and an accepted share, and that soon. */
+/** A miner that connects after the soak test and must promptly get work and have a share accepted. */
 final class FreshMiner {
     private static final String NAME = "fresh.miner";
     private static final int ATTEMPTS = 5;
@@ -23,8 +23,8 @@ final class FreshMiner {
     /**
      * Mines one share.
      *
-     * @param seconds time for each step
-     * @return the miner's name and what it is owed
+     * @param seconds the timeout of each step
+     * @return the tally of the accepted share
      */
     static Tally mineOne(int port, int seconds) throws Exception {
         BlockingQueue<StratumJob> jobs = new ArrayBlockingQueue<>(1_000);
@@ -42,7 +42,7 @@ final class FreshMiner {
                 .build()) {
             client.start().get(seconds, TimeUnit.SECONDS);
             Tally tally = new Tally();
-            for (int i = 0; i < ATTEMPTS && tally.accepted == 0; i++) { // a block may come in between
+            for (int i = 0; i < ATTEMPTS && tally.accepted == 0; i++) { // A new block may make the share stale.
                 StratumJob job = jobs.poll(seconds, TimeUnit.SECONDS);
                 assertThat(job).as("a job within %d s", seconds).isNotNull();
                 if (submit(client, job, seconds)) {

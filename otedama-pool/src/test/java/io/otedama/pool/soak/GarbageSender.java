@@ -4,7 +4,10 @@ import io.otedama.chain.Work;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Sends what is no Stratum, sometimes between requests that are; the pool answers, counts and in the end hangs up. */
+/**
+ * Sends data that is not Stratum, sometimes between valid requests. The pool responds, counts the errors and eventually
+ * disconnects it.
+ */
 final class GarbageSender extends Peer {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int NO_SUCH_METHOD = -3;

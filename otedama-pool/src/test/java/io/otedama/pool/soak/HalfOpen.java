@@ -2,7 +2,7 @@ package io.otedama.pool.soak;
 
 import java.util.concurrent.TimeUnit;
 
-/** Connects and never gets as far as being a miner; the pool has to end it. */
+/** Connects but never completes the handshake, so the pool has to close the connection. */
 final class HalfOpen extends Peer {
     private static final String LINE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"half/";
     private static final long DRIP_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -10,13 +10,13 @@ final class HalfOpen extends Peer {
     private final Manner manner;
     private long lastNs;
 
-    /** What it does instead. */
+    /** What the peer does instead of the handshake. */
     enum Manner {
-        /** Says nothing. */
+        /** Sends nothing. */
         SILENT,
         /** Sends half a line. */
         HALF_A_LINE,
-        /** Sends one byte at a time, never an end of line. */
+        /** Sends one byte at a time and never a line terminator. */
         DRIPPING
     }
 

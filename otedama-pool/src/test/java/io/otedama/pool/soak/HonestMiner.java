@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Mines and submits as a good miner does, in one of several manners, and never disconnects. The only thing that may go wrong
- * for it is that a block comes while its share is on the way.
+ * Mines and submits correctly, with one of several behaviours, and never disconnects. Its only acceptable rejection is
+ * a stale share, when a block arrives while the share is in flight.
  */
 final class HonestMiner extends MinerPeer {
     private static final int STALE = 21;
@@ -14,7 +14,10 @@ final class HonestMiner extends MinerPeer {
     private static final int MAX_WAITING_BYTES = 1 << 14;
     private static final int MAX_FRAGMENT = 60;
 
-    /** Answered within seconds also where the pool is slow: else a block comes first, and every share is stale. */
+    /**
+     * Small enough for responses to arrive within seconds even if the pool is slow. Otherwise a block would arrive
+     * first and every share would be stale.
+     */
     private static final int MAX_UNANSWERED = 100;
 
     private final Manner manner;
@@ -22,17 +25,20 @@ final class HonestMiner extends MinerPeer {
     private long lastNs = System.nanoTime();
     private double credit;
 
-    /** Halved when a block comes before it is full: on a fast machine the others find several a second. */
+    /**
+     * The current batch size. It is halved when a block arrives before the batch is full, because on a fast host the
+     * other miners find several blocks a second.
+     */
     private int batch;
 
     /**
      * How a miner behaves.
      *
-     * @param password difficulty options
-     * @param hashesPerSecond its hash rate
-     * @param batch shares that are gathered and then sent in one write; 1 with at most one unanswered
+     * @param password the difficulty options
+     * @param hashesPerSecond its hashrate
+     * @param batch the number of shares sent in one write; with 1, at most one request is pending
      * @param stringIds whether request ids are strings
-     * @param fragmented whether its bytes leave in many small segments
+     * @param fragmented whether it writes in many small segments
      * @param rollsVersion whether it uses version rolling
      */
     record Manner(
@@ -99,7 +105,7 @@ final class HonestMiner extends MinerPeer {
         credit += (nowNs - lastNs) * (double) manner.hashesPerSecond / TimeUnit.SECONDS.toNanos(1);
         credit = Math.min(credit, manner.hashesPerSecond);
         lastNs = nowNs;
-        // a share ends the search early; the rest of the hashes is lost, which is no harm
+        // Finding a share ends the search early. The remaining hashes are dropped, which is harmless.
         while (credit >= 1 && found.size() < manner.batch) {
             int hashes = (int) Math.min(credit, 16);
             credit -= hashes;

@@ -15,8 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches every Netty buffer while it is open, and what is logged as an error. Set here and not for the whole test JVM: other
- * tests measure allocation.
+ * While open, tracks every Netty buffer for leaks and collects logged errors. Leak detection is enabled here rather
+ * than for the whole test JVM because other tests measure allocation.
  */
 final class LeakWatch extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private static final int ROUNDS = 5;
@@ -42,18 +42,19 @@ final class LeakWatch extends AppenderBase<ILoggingEvent> implements AutoCloseab
         }
     }
 
-    /** Fails when a buffer was collected that nobody had released, or an error was logged. */
+    /** Fails if a buffer was garbage-collected without being released, or if an error was logged. */
     void check() throws InterruptedException {
         for (int i = 0; i < ROUNDS; i++) {
             collect();
             for (int j = 0; j < BUFFERS; j++) {
-                PooledByteBufAllocator.DEFAULT.directBuffer().release(); // makes the leak detector look
+                // Allocating makes the leak detector poll for collected buffers.
+                PooledByteBufAllocator.DEFAULT.directBuffer().release();
             }
         }
         assertThat(errors).as("leaks and errors in the log").isEmpty();
     }
 
-    /** The collector tells of what it has found on a thread of its own: returns when it has told of something. */
+    /** Runs the garbage collector and waits until it has enqueued a reference, which it does on a separate thread. */
     private static void collect() throws InterruptedException {
         ReferenceQueue<Object> found = new ReferenceQueue<>();
         WeakReference<Object> garbage = new WeakReference<>(new Object(), found);

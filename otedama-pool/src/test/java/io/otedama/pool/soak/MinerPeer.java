@@ -7,12 +7,14 @@ import io.otedama.chain.Work;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** A peer that gets as far as having work: subscribes, authorizes under its own name, follows jobs and difficulty. */
+/**
+ * A peer that completes the handshake: it subscribes, authorizes under its own name, and tracks jobs and difficulty.
+ */
 abstract class MinerPeer extends Peer {
-    /** Password for shares of which every hash is one. */
+    /** The password that requests a difficulty at which every hash is a share. */
     static final String EVERY_HASH = "d=1e-18";
 
-    /** Password for shares as hard as blocks. */
+    /** The password that requests shares as hard as blocks. */
     static final String NETWORK = "d=1";
 
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(2);
@@ -21,7 +23,7 @@ abstract class MinerPeer extends Peer {
     /** The newest job; null before the first. */
     protected SoakJob job;
 
-    /** The last job on another previous block; null before there is one. */
+    /** The last job on an earlier tip; null until the tip has changed. */
     protected SoakJob staleJob;
 
     private final String password;
@@ -38,10 +40,10 @@ abstract class MinerPeer extends Peer {
         this.rollsVersion = rollsVersion;
     }
 
-    /** Each tick while there is work. */
+    /** Called on each tick while the peer has a job. */
     abstract void mine(long nowNs);
 
-    /** The first job of a connection has come. */
+    /** Called when a connection receives its first job. */
     void onFirstJob() {}
 
     @Override
@@ -99,7 +101,7 @@ abstract class MinerPeer extends Peer {
         }
     }
 
-    /** From now on somebody else may be given this extranonce1: the pool may have ended the connection unheard. */
+    /** Releases this peer's extranonce1, because the pool may close the connection unnoticed and reassign it. */
     final void forgoClaim() {
         if (extranonce1 != null) {
             swarm.unclaim(this, extranonce1);
@@ -121,7 +123,7 @@ abstract class MinerPeer extends Peer {
         versionMask = 0;
     }
 
-    /** Keeps a connection that mines little from looking idle. */
+    /** Pings periodically so that a connection with few shares does not look idle. */
     final void pingIfQuiet(long nowNs) {
         if (nowNs - lastPingNs > PING_NS) {
             lastPingNs = nowNs;
@@ -141,7 +143,7 @@ abstract class MinerPeer extends Peer {
         request(newId(stringId), "mining.submit", params, new Requests.Request(what, answers, work));
     }
 
-    /** The mask that holds, 0 when none was agreed on. */
+    /** Returns the negotiated version mask, or 0 if there is none. */
     final int versionMask() {
         return versionMask;
     }

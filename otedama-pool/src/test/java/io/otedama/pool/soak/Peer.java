@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One place in the swarm: a connection, and the next one when it ends. Subclasses say what it does. The swarm's thread only.
+ * One client in the swarm, which reconnects whenever its connection closes. Subclasses define its behaviour.
+ * Confined to the swarm's thread.
  *
  * <pre>
  *   open -&gt; onConnected -&gt; onTick … onAnswer/onNotice … -&gt; end, by either side -&gt; after a pause open
@@ -42,26 +43,26 @@ abstract class Peer {
         this.random = swarm.newRandom();
     }
 
-    // ---- what a subclass does
+    // ---- Subclass hooks
 
     abstract void onConnected();
 
-    /** About every 10 ms while connected and the soak runs. */
+    /** Called about every 10 ms while the peer is connected and the soak test runs. */
     abstract void onTick(long nowNs);
 
-    /** A notification from the pool. */
+    /** Handles a notification from the pool. */
     void onNotice(String method, JsonNode params) {}
 
-    /** The one answer to a request; code 0 is yes. */
+    /** Handles the single response to a request; code 0 means success. */
     void onAnswer(Requests.Request request, int code, JsonNode result) {}
 
-    /** The connection has ended. */
+    /** Called when the connection has closed. */
     void onEnd() {}
 
-    /** True for those whom the pool must never disconnect. */
+    /** Returns whether the pool must never disconnect this peer. */
     abstract boolean stays();
 
-    /** True for those who send what the pool can only answer without an id. */
+    /** Returns whether this peer sends data to which the pool can respond only without an id. */
     boolean sendsGarbage() {
         return false;
     }
@@ -70,17 +71,17 @@ abstract class Peer {
         return 0;
     }
 
-    /** Most bytes of one write. */
+    /** Returns the maximum number of bytes per write. */
     int writeBytes() {
         return Integer.MAX_VALUE;
     }
 
-    /** What its name begins with. */
+    /** Returns the prefix of the peer's name. */
     final String kind() {
         return name.substring(0, name.indexOf('.'));
     }
 
-    // ---- what the swarm does
+    // ---- Called by the swarm
 
     final void tick(long nowNs) {
         if (wire == null) {
@@ -116,7 +117,7 @@ abstract class Peer {
         }
     }
 
-    /** The soak is over: no new requests; false when something is still to be answered. */
+    /** Stops sending new requests at the end of the soak test. Returns false while a response is still pending. */
     final boolean settle() {
         if (!quiet) {
             quiet = true;
@@ -135,9 +136,9 @@ abstract class Peer {
         hangUp(false);
     }
 
-    // ---- for subclasses
+    // ---- Helpers for subclasses
 
-    /** Sends a request and expects one of these answers. */
+    /** Sends a request and records which response codes are acceptable. */
     final void request(String id, String method, String params, Requests.Request expected) {
         requests.sent(id, expected);
         raw("{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}\n");
@@ -170,7 +171,7 @@ abstract class Peer {
         wire.stopReading();
     }
 
-    /** Writes what was sent so far in one go, then ends the connection from this side. */
+    /** Writes all queued bytes at once, then closes the connection from this side. */
     final void sendAndHangUp(boolean reset) {
         try {
             if (wire != null) {
@@ -182,7 +183,7 @@ abstract class Peer {
         hangUp(reset);
     }
 
-    // ---- inside
+    // ---- Internals
 
     private void open() {
         tally.opened++;
@@ -205,7 +206,7 @@ abstract class Peer {
 
     private void line(String text) {
         if (wire == null) {
-            return; // ended by an earlier line of the same read
+            return; // An earlier line of the same read closed the connection.
         }
         try {
             JsonNode node = JSON.readTree(text);
@@ -216,7 +217,7 @@ abstract class Peer {
             }
         } catch (JsonProcessingException e) {
             if (sendsGarbage() && !text.startsWith("{")) {
-                return; // 64 bytes of it are a key of Stratum V2 to the server, which answers with its own
+                return; // The server takes 64 bytes of garbage for a Stratum V2 key and responds with its own.
             }
             swarm.violation(this, "got what is no JSON: " + text);
         }
@@ -246,7 +247,7 @@ abstract class Peer {
         return false;
     }
 
-    /** The pool ended the connection. */
+    /** Handles a connection that the pool closed. */
     private void ended(IOException cause) {
         tally.closedByPool++;
         tally.closedWithWork += hasWork() ? 1 : 0;

@@ -7,18 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The requests of one connection that wait for their one answer, by id as JSON. The swarm's thread only. */
+/**
+ * The requests of one connection that await their single response, keyed by their id as JSON. Confined to the swarm's
+ * thread.
+ */
 final class Requests {
-    /** Code of a positive answer, beside the error codes of the protocol. */
+    /** The code of a successful response, as opposed to the protocol's error codes. */
     static final int OK = 0;
 
     private final Map<String, Request> open = new LinkedHashMap<>();
 
     /**
-     * What was asked.
+     * A pending request.
      *
-     * @param answers codes of the answers that are right
-     * @param work what is credited when the answer is yes; zero when it is no share
+     * @param answers the acceptable response codes
+     * @param work the work credited on success; zero if the request is not a share
      */
     record Request(String what, Set<Integer> answers, Work work) {
         boolean mayBeCredited() {
@@ -32,7 +35,10 @@ final class Requests {
         }
     }
 
-    /** The request that is answered; null when none of that id is open: then the answer is one too many. */
+    /**
+     * Removes and returns the request with this id, or null if none is pending, which means that the response is
+     * unexpected.
+     */
     Request answered(String id) {
         return open.remove(id);
     }
@@ -45,7 +51,7 @@ final class Requests {
         return open.keySet();
     }
 
-    /** The connection is gone: what was under way, of which nobody knows how it ended. */
+    /** Removes and returns the requests that were in flight when the connection closed; their outcome is unknown. */
     Collection<Request> abandon() {
         List<Request> left = List.copyOf(open.values());
         open.clear();

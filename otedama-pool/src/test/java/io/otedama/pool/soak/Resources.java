@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What this process holds at one moment: file descriptors, heap, threads.
+ * The file descriptors, heap and threads that this process holds at one moment.
  *
- * @param files open file descriptors, -1 where the system does not tell
- * @param heapBytes in use after a collection
+ * @param files the number of open file descriptors, or -1 if the system does not report it
+ * @param heapBytes the heap in use after a garbage collection
  */
 record Resources(long files, long heapBytes, Set<String> threads) {
-    /** What class loading, caches and the test's own books may keep. */
+    /** The heap that class loading, caches and the test's own records may retain. */
     private static final long HEAP_SLACK_BYTES = 24L << 20;
 
     /** Jars and other files that the JVM itself opens once and keeps. */
@@ -41,11 +41,12 @@ record Resources(long files, long heapBytes, Set<String> threads) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Fails unless everything soon is back where it was in {@code before}. */
+    /** Fails unless all resources return to their levels in {@code before} within the timeout. */
     static void awaitBackAt(Resources before) {
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
             Resources now = now();
-            assertThat(now.threads).as("threads").isSubsetOf(before.threads); // one may have been ending then
+            // A thread may have been terminating when the baseline was taken.
+            assertThat(now.threads).as("threads").isSubsetOf(before.threads);
             assertThat(now.files).as("file descriptors").isLessThanOrEqualTo(before.files + FILE_SLACK);
             assertThat(now.heapBytes).as("heap").isLessThanOrEqualTo(before.heapBytes + HEAP_SLACK_BYTES);
         });

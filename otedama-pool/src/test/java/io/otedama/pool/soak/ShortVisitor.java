@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connects, gets work, and leaves again in one of several manners.
+ * Connects, gets work, and disconnects in one of several ways.
  *
  * <pre>
  *   STORMING   leaves as soon as it has work and comes back at once
@@ -20,7 +20,7 @@ final class ShortVisitor extends MinerPeer {
     private long leaveNs;
     private boolean leaving;
 
-    /** How it leaves. */
+    /** How the peer disconnects. */
     enum Manner {
         STORMING,
         IN_FLIGHT,

@@ -2,7 +2,7 @@ package io.otedama.pool.soak;
 
 import java.util.Set;
 
-/** Gets work, then submits without end and reads no answer, until the pool ends it. */
+/** Gets work, then submits continuously without reading any response, until the pool disconnects it. */
 final class SlowReader extends MinerPeer {
     private static final int RECEIVE_BYTES = 4_096;
     private static final int MAX_WAITING_BYTES = 1 << 14;
@@ -29,7 +29,8 @@ final class SlowReader extends MinerPeer {
         if (!deaf) {
             deaf = true;
             stopReading();
-            forgoClaim(); // will not hear when the pool closes it and gives its extranonce1 to others
+            // This peer will not notice when the pool closes the connection and reassigns its extranonce1.
+            forgoClaim();
         }
         while (requests.count() < MAX_UNANSWERED && waiting() < MAX_WAITING_BYTES) {
             submit("unheard", job.search(1), false, Set.of(Requests.OK, 21));

@@ -36,10 +36,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A hundred connections of every kind against a whole pool for a while; afterwards every request was answered once, the ledger
- * says what the miners say, newcomers are served, and nothing is left behind.
+ * Runs a hundred connections of every kind against a complete pool. Afterwards every request has had exactly one
+ * response, the ledger agrees with the miners, new miners are served, and no resources have leaked.
  *
- * <p>{@code -Dotedama.soak.seconds=N} makes it longer, {@code -Dotedama.seed=N} repeats the choices of a run.
+ * <p>{@code -Dotedama.soak.seconds=N} makes the run longer, and {@code -Dotedama.seed=N} repeats the random choices of
+ * a run.
  */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class SoakIT {
@@ -49,7 +50,7 @@ class SoakIT {
     private static final int SETTLE_SECONDS = 60;
     private static final int FRESH_SECONDS = 60;
 
-    /** How much longer an overloaded machine may take to have seen everything once. */
+    /** The extra time that an overloaded host may take until every expected event has occurred once. */
     private static final int EXTRA_SECONDS = 300;
 
     /** 2^16 expected hashes per block. */
@@ -58,7 +59,7 @@ class SoakIT {
     private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(3);
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
 
-    /** Small enough to be handed out more than once in a long run: 4 + 12 bits. */
+    /** Small enough for values to be reused in a long run: 4 + 12 bits. */
     private static final ExtranonceLayout EXTRANONCE = new ExtranonceLayout(2, 8, 4, 5);
 
     private static final StratumLimits LIMITS = StratumLimits.builder()
@@ -71,7 +72,10 @@ class SoakIT {
             .idleMillis(8_000)
             .build();
 
-    /** What a soak has moved in any case: the limits, and each reason to refuse a share that the cheats give. */
+    /**
+     * The counters that every run must increment: the limits, and each share rejection reason that the cheating miners
+     * provoke.
+     */
     private static final Set<String> MOVING = Set.of(
             "stratum.connections.slow",
             "stratum.requests.malformed",
@@ -86,7 +90,10 @@ class SoakIT {
             "shares.time_too_new",
             "shares.time_too_old");
 
-    /** Kinds that the pool closes; the slow ones do not listen any more, what became of them its own counter says. */
+    /**
+     * The kinds of peer that the pool disconnects. Slow readers do not notice a disconnect, so the pool's own counter
+     * covers them.
+     */
     private static final List<String> CLOSED = List.of("garbage", "silent", "half", "drip");
 
     private static final AuthorityKeyPair AUTHORITY = AuthorityKeyPair.generate(new SecureRandom());
@@ -96,7 +103,7 @@ class SoakIT {
     @Test
     void everythingIsAnsweredCreditedAndReleased() throws Exception {
         System.err.printf("soak of %d s, seed %d%n", SECONDS, SEED);
-        soak(1, false); // loads classes and fills caches
+        soak(1, false); // This warm-up run loads classes and fills caches.
         Resources before = Resources.now();
         try (LeakWatch leaks = new LeakWatch()) {
             soak(Math.min(SECONDS, MAX_SECONDS), true);
@@ -154,7 +161,8 @@ class SoakIT {
         Tally fresh;
         V2Team team = new V2Team();
         try (swarm) {
-            team.start(port, AUTHORITY.publicKey()); // first: their handshakes take many steps, each slower in a crowd
+            // These start first because their handshakes take many steps, each of which is slower under load.
+            team.start(port, AUTHORITY.publicKey());
             Crowd.join(swarm);
             swarm.start();
             assertThat(swarm.awaitSettled(seconds, TimeUnit.SECONDS)).isFalse();
@@ -184,7 +192,7 @@ class SoakIT {
         }
     }
 
-    /** Names of what must have happened once and has not. */
+    /** Returns the names of the expected events that have not occurred yet. */
     private static List<String> notSeen(PoolSnapshot snapshot, Swarm swarm, V2Team team) {
         List<String> missing = new ArrayList<>(MOVING);
         missing.removeIf(name -> snapshot.counters().get(name) > 0);

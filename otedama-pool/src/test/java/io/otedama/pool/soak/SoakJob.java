@@ -11,8 +11,9 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 /**
- * A job as one connection received it, and the search for its shares. Built from the line alone, with none of the pool's own
- * job or client code. The search always starts at zero: were the same work ever sent twice, duplicates would show it.
+ * A job as one connection received it, and the search for its shares. It is built from the notification alone, without
+ * the pool's job or client code. The search always starts at zero, so that work sent twice would show up as duplicate
+ * shares.
  */
 final class SoakJob {
     private static final int NONCES_PER_EXTRANONCE2 = 4_096;
@@ -38,13 +39,11 @@ final class SoakJob {
     /**
      * A share as it is submitted.
      *
-     * @param versionBits empty when none were agreed on
+     * @param versionBits empty if version rolling was not negotiated
      */
     record Share(SoakJob job, String extranonce2, String time, String nonce, String versionBits) {}
 
-    /**
-     * @param versionBits rolled within the agreed mask; 0 when none was agreed
-     */
+    /** @param versionBits the bits to roll within the negotiated mask; 0 if none was negotiated */
     SoakJob(
             JsonNode params,
             String extranonce1,
@@ -73,7 +72,7 @@ final class SoakJob {
         fields.putInt(BlockHeader.BITS_OFFSET, bits);
     }
 
-    /** Tries at most so many hashes; the next share, or null when none was among them. */
+    /** Tries at most {@code hashes} hashes and returns the next share, or null if none was found. */
     Share search(int hashes) {
         for (int i = 0; i < hashes; i++) {
             advance();
@@ -84,7 +83,7 @@ final class SoakJob {
         return null;
     }
 
-    /** The next share of this job that must be refused because its hash is too large, or null. */
+    /** Returns the next share that must be rejected because its hash is above the target, or null if none was found. */
     Share searchTooEasy(int hashes) {
         for (int i = 0; i < hashes; i++) {
             advance();
@@ -105,7 +104,7 @@ final class SoakJob {
         sha.hash(header, 0, header.length, hash, 0);
     }
 
-    /** What was tried last, whatever its hash. */
+    /** Returns the last candidate tried, whatever its hash. */
     Share current() {
         return new Share(
                 this,

@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All peers, on one thread with one selector. Ends by itself at its deadline whatever happens.
+ * Runs all peers on one thread with one selector. The thread always stops at its deadline.
  *
  * <pre>
  *   start -&gt; soaking … settle() -&gt; peers stop asking; awaitSettled() -&gt; all is answered -&gt; close()
@@ -39,9 +39,7 @@ final class Swarm implements AutoCloseable {
     private volatile boolean settling;
     private volatile boolean ending;
 
-    /**
-     * @param most the thread lives no longer than this
-     */
+    /** @param most the maximum lifetime of the thread */
     Swarm(InetSocketAddress pool, long seed, long most, TimeUnit unit) throws IOException {
         this.pool = pool;
         this.seeds = new Random(seed);
@@ -53,7 +51,7 @@ final class Swarm implements AutoCloseable {
         return new Random(seeds.nextLong());
     }
 
-    /** Before the start. */
+    /** Adds a peer. Call before starting the swarm. */
     void add(Peer peer) {
         peers.add(peer);
     }
@@ -62,12 +60,12 @@ final class Swarm implements AutoCloseable {
         thread.start();
     }
 
-    /** Everybody stops asking. */
+    /** Makes all peers stop sending new requests. */
     void settle() {
         settling = true;
     }
 
-    /** True when every request of the connections that stayed has been answered. */
+    /** Waits until every request on the remaining connections has a response, and returns false on timeout. */
     boolean awaitSettled(long timeout, TimeUnit unit) throws InterruptedException {
         return settled.await(timeout, unit);
     }
@@ -84,27 +82,27 @@ final class Swarm implements AutoCloseable {
         selector.close();
     }
 
-    /** True once the pool has ended a connection of that kind. */
+    /** Returns whether the pool has closed a connection of this kind. */
     boolean hasClosed(String kind) {
         return closedKinds.contains(kind);
     }
 
-    /** After the end. */
+    /** Returns the peers. Call after closing the swarm. */
     List<Peer> peers() {
         return peers;
     }
 
-    /** After the end: the longest time between two looks at all peers, a hint at an overloaded machine. */
+    /** Returns the longest delay of a tick, which indicates an overloaded host. Call after closing the swarm. */
     long longestPauseMs() {
         return TimeUnit.NANOSECONDS.toMillis(longestPauseNs);
     }
 
-    /** After the end: everything that was not as it must be. */
+    /** Returns the violations that were observed. Call after closing the swarm. */
     List<String> violations() {
         return violations;
     }
 
-    // ---- for peers
+    // ---- Called by peers
 
     Wire connect(Peer peer, int receiveBufferBytes) throws IOException {
         return new Wire(selector, pool, receiveBufferBytes, peer);
@@ -116,7 +114,7 @@ final class Swarm implements AutoCloseable {
         }
     }
 
-    /** A connection has been given an extranonce1: nobody else may have it now. */
+    /** Records that a connection was assigned an extranonce1, which no other connection may now have. */
     void claim(Peer peer, String extranonce1) {
         Peer other = extranonces.putIfAbsent(extranonce1, peer);
         if (other != null) {
@@ -124,7 +122,7 @@ final class Swarm implements AutoCloseable {
         }
     }
 
-    /** The pool has ended a connection. */
+    /** Records that the pool closed a connection. */
     void closedByPool(Peer peer) {
         closedKinds.add(peer.kind());
     }
@@ -133,7 +131,7 @@ final class Swarm implements AutoCloseable {
         extranonces.remove(extranonce1, peer);
     }
 
-    // ---- the thread
+    // ---- The swarm's thread
 
     private void run() {
         long nextTickNs = System.nanoTime();

@@ -4,12 +4,14 @@ import io.otedama.chain.Work;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What one worker saw over all its connections. Written by the swarm's thread, read after its end. */
+/** What one worker observed over all its connections. Written by the swarm's thread and read after it has stopped. */
 final class Tally {
     long accepted;
     Work acceptedWork = Work.ZERO;
 
-    /** Shares whose connection ended before their answer: each may have been credited or not. */
+    /**
+     * The number of shares whose connection closed before the response arrived. Each may or may not have been credited.
+     */
     long uncertain;
 
     Work uncertainWork = Work.ZERO;
@@ -17,10 +19,13 @@ final class Tally {
     long opened;
     long closedByPool;
 
-    /** Leaves out the connections that a busy host kept from logging in before the handshake timeout. */
+    /**
+     * The number of connections that the pool closed after they had received a job. Excludes those that a busy host
+     * kept from logging in before the handshake timeout.
+     */
     long closedWithWork;
 
-    /** Answers to submits by code. */
+    /** The number of responses to submissions, by code. */
     final Map<Integer, Long> codes = new TreeMap<>();
 
     void answered(Requests.Request request, int code) {

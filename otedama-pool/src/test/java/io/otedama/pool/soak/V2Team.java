@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Stratum V2 miners beside the swarm, each on a thread of its own: every kind of channel, encrypted and not. */
+/**
+ * Stratum V2 miners that run alongside the swarm, each on its own thread, covering every channel kind with and without
+ * encryption.
+ */
 final class V2Team {
     private static final long PATIENCE_S = 60;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -29,7 +32,7 @@ final class V2Team {
     private final List<CompletableFuture<Void>> miners = new ArrayList<>();
     private volatile boolean ending;
 
-    /** They mine from now on; returns when the pool has acknowledged a share of each. */
+    /** Starts the miners and returns once the pool has acknowledged a share from each. */
     void start(int port, AuthorityKey authority) {
         for (Kind kind : List.of(Kind.STANDARD, Kind.EXTENDED, Kind.GROUP)) {
             add(port, authority, kind, "v2-noise." + kind);
@@ -52,13 +55,13 @@ final class V2Team {
                 task -> new Thread(task, name).start()));
     }
 
-    /** Asked between two shares: they leave the processors to the others. */
+    /** Returns whether to stop. Called between shares, it also pauses to leave CPU time for the other peers. */
     private boolean isOver() {
         LockSupport.parkNanos(PAUSE_NS);
         return ending;
     }
 
-    /** Names of those who have no acknowledged share yet. */
+    /** Returns the names of the miners that have no acknowledged share yet. */
     List<String> waiting() {
         return acknowledged.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty())
@@ -66,7 +69,7 @@ final class V2Team {
                 .toList();
     }
 
-    /** Ends them; whatever they have sent has been answered then. */
+    /** Stops the miners. On return, every request they sent has had a response. */
     void settle() throws Exception {
         ending = true;
         for (CompletableFuture<Void> miner : miners) {
@@ -74,7 +77,7 @@ final class V2Team {
         }
     }
 
-    /** Each was credited what it was told, no more and no less. */
+    /** Asserts that each miner was credited exactly the shares that the pool acknowledged. */
     void check(Audit audit) {
         acknowledged.forEach((name, headers) -> {
             assertThat(headers).as(name).isNotEmpty();

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** One non-blocking socket that sends bytes and receives lines. The swarm's thread only. */
+/** A non-blocking socket that sends bytes and receives lines. Confined to the swarm's thread. */
 final class Wire {
     private static final int MAX_LINE = 1 << 16;
     private static final ByteBuffer READ = ByteBuffer.allocate(1 << 16);
@@ -24,9 +24,7 @@ final class Wire {
     private byte[] line = new byte[512];
     private int lineLength;
 
-    /**
-     * @param receiveBufferBytes 0 for the system's choice
-     */
+    /** @param receiveBufferBytes the socket's receive buffer size, or 0 for the system default */
     Wire(Selector selector, InetSocketAddress target, int receiveBufferBytes, Peer owner) throws IOException {
         channel = SocketChannel.open();
         channel.configureBlocking(false);
@@ -42,7 +40,7 @@ final class Wire {
         return channel.isConnected();
     }
 
-    /** The selector says that the connection is made, or has failed. */
+    /** Completes the connection once the selector reports that it has succeeded or failed. */
     void finishConnect() throws IOException {
         if (channel.finishConnect()) {
             key.interestOps(SelectionKey.OP_READ);
@@ -53,7 +51,7 @@ final class Wire {
         key.interestOps(0);
     }
 
-    /** Gathers bytes until {@link #flush}. */
+    /** Queues bytes until {@link #flush}. */
     void send(byte[] bytes) {
         if (from == to) {
             from = 0;
@@ -68,19 +66,19 @@ final class Wire {
         to += bytes.length;
     }
 
-    /** Bytes that wait to be written. */
+    /** Returns the number of queued bytes. */
     int waiting() {
         return to - from;
     }
 
-    /** Writes what the socket takes, at most so many bytes. */
+    /** Writes as much as the socket accepts, up to {@code maxBytes}. */
     void flush(int most) throws IOException {
         if (from < to) {
             from += channel.write(ByteBuffer.wrap(out, from, Math.min(most, to - from)));
         }
     }
 
-    /** Reads what is there; false at the end of the stream. */
+    /** Reads the available bytes and passes on each complete line. Returns false at the end of the stream. */
     boolean read(Consumer<String> lines) throws IOException {
         READ.clear();
         int count = channel.read(READ);
@@ -107,9 +105,7 @@ final class Wire {
         line[lineLength++] = b;
     }
 
-    /**
-     * @param reset true to end without a farewell (RST), false in order (FIN)
-     */
+    /** @param reset true to abort the connection (RST), false to close it gracefully (FIN) */
     void close(boolean reset) {
         try {
             if (reset && channel.isConnected()) {

@@ -1,6 +1,6 @@
 /**
- * A whole pool under mixed traffic on real sockets: honest miners beside floods, cheats, garbage and connections that come,
- * go, hang and do not read.
+ * Soak test of a complete pool under mixed traffic on real sockets: honest miners alongside floods, invalid shares,
+ * garbage, and connections that churn, hang or stop reading.
  *
  * <pre>
  *   SoakIT -&gt; Pool + StratumServer + CoreNode -&gt; RegtestServer &lt;- BlockMaker

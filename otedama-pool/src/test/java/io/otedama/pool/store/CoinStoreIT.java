@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands find the store of a merged coin where a running pool fills it, in every kind of store. */
+/** Commands find the store of a merged coin in the place where a running pool writes it, for every kind of store. */
 class CoinStoreIT {
     private static final OfflineCoin COIN = new OfflineCoin("namecoin", "NMC");
 

@@ -12,7 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Sends each new connection to a server of this machine that lives; those of one that died break off. */
+/**
+ * A TCP load balancer that forwards each new connection to a live local server. Connections to a server that has died
+ * are closed.
+ */
 public final class Balancer implements AutoCloseable {
     private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -31,7 +34,7 @@ public final class Balancer implements AutoCloseable {
         ports.add(port);
     }
 
-    /** As when the machine of that server is gone. */
+    /** Removes a server and closes its connections, as if its host had failed. */
     public void remove(int port) {
         ports.remove((Integer) port);
         connections.getOrDefault(port, Set.of()).forEach(Balancer::cut);
@@ -43,7 +46,7 @@ public final class Balancer implements AutoCloseable {
                 Socket visitor = door.accept();
                 threads.execute(() -> connect(visitor));
             } catch (IOException e) {
-                return; // closed
+                return; // The balancer was closed.
             }
         }
     }
@@ -59,7 +62,7 @@ public final class Balancer implements AutoCloseable {
                 pass(visitor, server);
                 return;
             } catch (IOException e) {
-                ports.remove((Integer) port); // the next one may live
+                ports.remove((Integer) port); // The next server may be up.
             }
         }
         cut(visitor);

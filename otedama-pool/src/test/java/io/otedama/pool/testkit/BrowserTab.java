@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A page in chromium without a window, which is asked by script over its debugging port. One thread. */
+/** A page in headless Chromium, queried with scripts over its debugging port. Not thread-safe. */
 public final class BrowserTab implements AutoCloseable {
     private static final String LISTENS = "DevTools listening on ws://";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,7 +34,10 @@ public final class BrowserTab implements AutoCloseable {
                 .join();
     }
 
-    /** Without a browser the calling test is skipped, or fails when the environment says {@code CI=true}. */
+    /**
+     * Starts the browser. If none is installed, skips the calling test, or fails it if the environment has
+     * {@code CI=true}.
+     */
     private static PoolProcess startOrSkip(List<String> command) {
         try {
             return PoolProcess.startProgram(command);
@@ -78,7 +81,7 @@ public final class BrowserTab implements AutoCloseable {
         }
     }
 
-    /** The value of an expression, as text. */
+    /** Evaluates an expression and returns its value as text. */
     public String value(String expression) {
         try {
             String question = JSON.writeValueAsString(
@@ -95,7 +98,9 @@ public final class BrowserTab implements AutoCloseable {
         }
     }
 
-    /** In order: the helpers of a browser that is killed go on writing into its profile. */
+    /**
+     * Shuts the browser down gracefully, because the helper processes of a killed browser keep writing to its profile.
+     */
     @Override
     public void close() {
         try (browser) {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a JVM has learnt about the classes of a pool, in a file under {@code target}: a process that starts with it has half the
- * work. One demo makes it, once per build. It knows classes in jars only, and these must come first on the class path.
+ * A class data sharing archive of a pool's classes, under {@code target}, which halves the startup work of a process.
+ * One demo run creates it, once per build. It covers only classes in jars, and these must come first on the class path.
  */
 final class ClassArchive {
     private static final List<String> CLASS_PATH =
@@ -40,7 +40,7 @@ final class ClassArchive {
         return entries.filter(entry -> !entry.isEmpty()).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The class path of the tests, with the archive. */
+    /** Returns the JVM options for the test class path and the archive. */
     static synchronized List<String> options() {
         if (!isMade) {
             try {
@@ -50,13 +50,14 @@ final class ClassArchive {
             }
             isMade = true;
         }
-        // without a word, here on standard output, when the archive does not fit: then classes are read from the jars
+        // If the archive does not match, classes are read from the jars. Logging is disabled so that this prints
+        // nothing to standard output.
         return List.of("-XX:SharedArchiveFile=" + FILE, "-Xlog:disable", "-cp", ALL);
     }
 
     private static void makeOnce() throws IOException {
         Files.createDirectories(FILE.getParent());
-        Path lock = FILE.resolveSibling(FILE.getFileName() + ".lock"); // tests run in several JVMs
+        Path lock = FILE.resolveSibling(FILE.getFileName() + ".lock"); // Tests run in several JVMs.
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = channel.lock()) {
             if (held.isValid() && !isFresh()) {

@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A command that ran to its end inside this process. */
+/** The result of a command that ran to completion in this process. */
 public record CommandRun(int exitCode, List<String> out, String err) {
     public static CommandRun of(String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * A command that runs inside this process, which costs a tenth of a process of its own. What is logged meanwhile is on its standard
- * error, whoever logs it.
+ * A command that runs in this process, at a tenth of the cost of a separate process. Everything logged while it runs,
+ * from any thread, appears on its standard error.
  */
 public final class CommandThread extends RunningCommand {
     private final StopSignal stop = new StopSignal();
@@ -44,12 +44,12 @@ public final class CommandThread extends RunningCommand {
         return new PrintStream(new LineStream(lines), true, StandardCharsets.UTF_8);
     }
 
-    /** What follows on the line that begins so, as soon as it is there. */
+    /** Waits for a line that starts with the prefix and returns the rest of that line. */
     public String awaitLine(String beginning) throws InterruptedException {
         return awaitLine(line -> line.startsWith(beginning)).substring(beginning.length());
     }
 
-    /** Everything that it has printed for scripts, to its end. */
+    /** Stops the command and returns its complete standard output. */
     public List<String> end() {
         close();
         return out();
@@ -76,7 +76,7 @@ public final class CommandThread extends RunningCommand {
         code.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    /** One line after the other. */
+    /** Splits the output into lines. */
     private static final class LineStream extends ByteArrayOutputStream {
         private final List<String> lines;
 

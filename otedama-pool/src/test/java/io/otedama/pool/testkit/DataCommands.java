@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Commands about one data directory. */
+/** Runs commands on one data directory. */
 public record DataCommands(Path data) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What a command of {@code payout} answers. */
+    /** Runs a {@code payout} subcommand and returns its JSON output. */
     public JsonNode payout(String command, String... more) throws IOException {
         List<String> words = new ArrayList<>(List.of("payout", command, "--json"));
         words.addAll(Arrays.asList(more));
@@ -31,14 +31,14 @@ public record DataCommands(Path data) {
         return CommandRun.of(all.toArray(String[]::new));
     }
 
-    /** {@code backup} or {@code restore}, with the backups and their key in one folder. */
+    /** Runs {@code backup} or {@code restore}, with the backups and their key in one folder. */
     public void copy(String command, Path folder) {
         String backups = folder.resolve("backups").toString();
         CommandRun run = run(command, backups, "--key", folder.resolve("key").toString());
         assertThat(run.exitCode()).as(run.err()).isZero();
     }
 
-    /** What each account has earned: still owed, on its way or paid. The books must be in order. */
+    /** Verifies the ledger and returns what each account has earned, whether still owed, in flight or paid. */
     public Map<String, Long> earned() throws IOException {
         CommandRun verify = run("ledger", "verify");
         assertThat(verify.exitCode()).as(verify.err()).isZero();

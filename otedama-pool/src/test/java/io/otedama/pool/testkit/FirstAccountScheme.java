@@ -9,7 +9,7 @@ import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.SchemeContext;
 import io.otedama.payout.SchemeParameters;
 
-/** A third party's scheme: who finds a block has it all. */
+/** A third-party payout scheme that gives the whole block to its finder. */
 public final class FirstAccountScheme implements PayoutScheme, PayoutBook {
     public static final String NAME = "finder-takes-all";
 

@@ -7,16 +7,16 @@ import ch.qos.logback.core.read.ListAppender;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** What an operator reads in the log. */
+/** Captures what an operator would read in the log. */
 public final class LoggedLines {
     private LoggedLines() {}
 
-    /** What this thread logs from INFO on while it runs the action. */
+    /** Runs the action and returns what this thread logs at INFO or above. */
     public static String of(Runnable action) {
         return of(Thread.currentThread().getName(), action);
     }
 
-    /** What the threads of this name log from INFO on while this thread runs the action. */
+    /** Runs the action and returns what threads with the given name log at INFO or above in the meantime. */
     public static String of(String thread, Runnable action) {
         Logger ours = (Logger) LoggerFactory.getLogger("io.otedama");
         ListAppender<ILoggingEvent> logged = new ListAppender<>() {

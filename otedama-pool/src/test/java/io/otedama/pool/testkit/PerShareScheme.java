@@ -9,7 +9,7 @@ import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.SchemeContext;
 import io.otedama.payout.SchemeParameters;
 
-/** A plug-in that says it pays for shares itself, and nothing about how it weighs them. */
+/** A plugin scheme that declares that it pays per share, but not how it weighs shares. */
 public final class PerShareScheme implements PayoutScheme {
     public static final String NAME = "per-share";
 

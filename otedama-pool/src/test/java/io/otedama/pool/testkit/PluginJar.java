@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A jar of a third party, with {@link FirstAccountScheme} in it. */
+/** Writes a third-party plugin jar that contains {@link FirstAccountScheme}. */
 public final class PluginJar {
     private PluginJar() {}
 

@@ -13,19 +13,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A program of this module in a process of its own, killed at the latest when the test ends. */
+/** A program of this module in a separate process, which is killed at the latest when the test ends. */
 public final class PoolProcess extends RunningCommand {
     public static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-    /** As the tests themselves run: starts sooner. */
+    /** The JVM options that the tests themselves use, for a faster startup. */
     static final List<String> QUICK_START = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote");
 
-    /** The build sets it, so that the files of chains do not grow old in tests. */
+    /** The build sets this property so that the chain definitions do not expire in tests. */
     private static final String LAST_DAY = "otedama.lastDay";
 
     private final Process process;
@@ -38,7 +38,7 @@ public final class PoolProcess extends RunningCommand {
                 reader(() -> read(process.errorReader(StandardCharsets.UTF_8), err)));
     }
 
-    /** On a thread of its own: it waits all the time, and the common ones are few. */
+    /** Runs the reader on its own thread, because it blocks constantly and the common pool has few threads. */
     private static CompletableFuture<Void> reader(Runnable reading) {
         return CompletableFuture.runAsync(reading, task -> new Thread(task, "process-output").start());
     }
@@ -54,7 +54,7 @@ public final class PoolProcess extends RunningCommand {
         return launch(command, environment);
     }
 
-    /** Up to the class: a JVM that starts quickly, with the class path of the tests. */
+    /** Returns the command line up to the main class: a fast-starting JVM with the test class path. */
     public static List<String> java() {
         List<String> command = quickJava();
         command.addAll(ClassArchive.options());
@@ -68,7 +68,7 @@ public final class PoolProcess extends RunningCommand {
         return command;
     }
 
-    /** As users start it. */
+    /** Starts a runnable jar, as users do. */
     public static PoolProcess startJar(Path jar, String... args) {
         return startJar(List.of(), jar, args);
     }
@@ -118,13 +118,16 @@ public final class PoolProcess extends RunningCommand {
         return !process.isAlive() && readers.get(0).isDone();
     }
 
-    /** SIGTERM, by its own process id; {@code Process.destroy} would also close the streams that are being read. */
+    /**
+     * Sends SIGTERM through the process handle, because {@code Process.destroy} would also close the streams that are
+     * being read.
+     */
     @Override
     public void terminate() {
         process.toHandle().destroy();
     }
 
-    /** SIGKILL, and waits until it is gone and all that it has said is read. */
+    /** Sends SIGKILL and waits until the process has exited and all its output has been read. */
     public void kill() throws InterruptedException {
         process.toHandle().destroyForcibly();
         process.waitFor();

@@ -9,11 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A demo whose blocks take less than a tenth of a second. Left to itself it measures the machine first, and then mines with all
- * processors for more than a second per block.
+ * A demo whose blocks take less than a tenth of a second. By default the demo first benchmarks the host, and then mines
+ * on all CPUs for more than a second per block.
  */
 public final class QuickDemo {
-    /** So many hashes are in a block on average. */
+    /** The expected number of hashes per block. */
     private static final long HASHES_PER_BLOCK = 1 << 13;
 
     private static final long SCRYPT_HASHES_PER_BLOCK = 1 << 8;
@@ -21,9 +21,9 @@ public final class QuickDemo {
     private QuickDemo() {}
 
     /**
-     * The words of the command, with a free port.
+     * Returns the command's arguments, with a free port.
      *
-     * @param data where its chain is, or will be
+     * @param data the directory that holds, or will hold, the demo's chain
      */
     public static List<String> words(Path data, String... options) {
         List<String> words = new ArrayList<>(List.of("demo", "--listen", "127.0.0.1:0", "--data", data.toString()));
@@ -32,17 +32,17 @@ public final class QuickDemo {
         return words;
     }
 
-    /** The same, begun inside this process. */
+    /** Starts the demo in this process. */
     public static CommandThread start(Path data, String... options) {
         return CommandThread.start(words(data, options).toArray(String[]::new));
     }
 
-    /** In one of its own: who kills it, or asks what only a whole process has. */
+    /** Starts the demo in a separate process, for tests that kill it or depend on process-level behaviour. */
     public static PoolProcess startProcess(Path data, String... options) {
         return PoolProcess.start(PoolMain.class, words(data, options).toArray(String[]::new));
     }
 
-    /** Begins the chain of a demo that is called with these words, unless there is one. */
+    /** Creates the chain for a demo with these arguments, unless it already exists. */
     public static void makeChain(Path data, List<String> words) {
         int maturity = words.indexOf("--maturity") + 1;
         long hashes = words.contains("scrypt") ? SCRYPT_HASHES_PER_BLOCK : HASHES_PER_BLOCK;

@@ -5,13 +5,11 @@ import io.otedama.PoolBuilder;
 import io.otedama.node.CoreNode;
 import io.otedama.session.FrontEnd;
 
-/** What every pool with a daemon needs, so that a test says only what it is about. */
+/** The setup common to every pool with a daemon, so that a test specifies only what it is about. */
 public final class RegtestPool {
     private RegtestPool() {}
 
-    /**
-     * @param url of the daemon, with its login
-     */
+    /** @param url the daemon's URL, including its credentials */
     public static PoolBuilder builder(String url, String payoutAddress, FrontEnd frontEnd) {
         return Pool.builder()
                 .node(CoreNode.builder().endpoint(url).build())

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A command while it runs, and what it says. Ends at the latest with the test. */
+/** A running command and its output. It is stopped at the latest when the test ends. */
 public abstract class RunningCommand implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -19,19 +19,19 @@ public abstract class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** Whether it will say nothing more. */
+    /** Returns whether the command will produce no more output. */
     abstract boolean isSilent();
 
-    /** Asks it to end in order. */
+    /** Requests a graceful shutdown. */
     public abstract void terminate();
 
-    /** Waits for the end and returns the exit code. */
+    /** Waits for the command to exit and returns its exit code. */
     public abstract int awaitExit() throws Exception;
 
     @Override
     public abstract void close();
 
-    /** The first line of standard output that fits. */
+    /** Waits for the first matching line of standard output and returns it. */
     public String awaitLine(Predicate<String> wanted) throws InterruptedException {
         return await(out, wanted);
     }
@@ -55,7 +55,7 @@ public abstract class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** The port of {@code stratum: listening on}. */
+    /** Waits for the {@code stratum: listening on} line and returns its port. */
     public int awaitPort() throws InterruptedException {
         String line = awaitLine(l -> l.startsWith("stratum: listening on "));
         return Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));

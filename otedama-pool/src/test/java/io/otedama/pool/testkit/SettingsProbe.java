@@ -19,11 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Asks the reader of {@code pool.yaml} what it knows, as a user does: with a key that does not exist, it names those that do; with a
- * value of the wrong kind, it names the right kind and the default.
+ * Discovers the schema of {@code pool.yaml} from the reader's error messages, as a user would: an unknown key makes it
+ * list the known keys, and a value of the wrong type makes it name the expected type and the default.
  */
 public final class SettingsProbe {
-    /** No key is like it. */
+    /** A key that resembles no real key. */
     private static final String NO_KEY = "qqqqqqqqqqqqqqqqqqqq";
 
     private static final String KNOWN = "Known here: ";
@@ -31,7 +31,7 @@ public final class SettingsProbe {
             "Write (?:(?:seconds|base units) in )?(?<how>digits alone, such as|BURST/PER_SECOND, default)"
                     + " (?<unset>[^\\s,]+)(?:, or a duration .*)?");
 
-    /** Everything that another key needs beside it. No node: each reading would open a client for it. */
+    /** Every setting that another key may depend on. It has no node, because each read would open a client for it. */
     private static final Map<String, Object> WHOLE = Map.of(
             "address", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
             "wallet", "http://user:password@127.0.0.1:8332/wallet/pool",
@@ -40,11 +40,11 @@ public final class SettingsProbe {
             "payout", "solo",
             "tls", Map.of("certificate", "certificate.pem", "key", "key.pem"));
 
-    /** What may stand where a section may stand too. */
+    /** The scalar values that some keys accept in place of a section. */
     private static final Map<String, String> SHORT_FORMS =
             Map.of("a number", "1", "a URL", "http://user:password@127.0.0.1:1");
 
-    /** For tests of the pool; {@code --help} does not show them either. */
+    /** Keys meant for tests of the pool; {@code --help} does not show them either. */
     private static final Set<String> HIDDEN = Set.of("sv2Acknowledge");
 
     private static final SortedMap<String, Leaf> KEYS = Collections.unmodifiableSortedMap(ask());
@@ -54,14 +54,14 @@ public final class SettingsProbe {
     private SettingsProbe() {}
 
     /**
-     * What one key takes.
+     * The type and default of one key.
      *
-     * @param kind as the reader names it
-     * @param unset what holds without it; empty when the reader does not say
+     * @param kind the type, as the reader names it
+     * @param unset the default value; empty if the reader does not report one
      */
     public record Leaf(String kind, String unset) {}
 
-    /** Every key, such as {@code limits.idleMillis} or {@code ports[].tls}. */
+    /** Returns every key, such as {@code limits.idleMillis} or {@code ports[].tls}. */
     public static SortedMap<String, Leaf> keys() {
         return KEYS;
     }
@@ -73,7 +73,7 @@ public final class SettingsProbe {
         return probe.found;
     }
 
-    /** True when the reader finds nothing wrong with that value. */
+    /** Returns whether the reader accepts the value for the key. */
     public static boolean accepts(String key, Object value) {
         String place = key.replace("[]", "[0]");
         return problems(under(key).apply(value)).stream()
@@ -84,7 +84,7 @@ public final class SettingsProbe {
                         || place.startsWith(wrong + "."));
     }
 
-    /** The document with something at a key. */
+    /** Returns a function that builds a document with its argument at the key. */
     private static UnaryOperator<Object> under(String key) {
         UnaryOperator<Object> wrapped = value -> value;
         for (String part : key.split("\\.")) {
@@ -96,8 +96,10 @@ public final class SettingsProbe {
     }
 
     /**
-     * @param path with a dot at its end
-     * @param place puts a section where it belongs in the document
+     * Probes all keys of a section, recursively.
+     *
+     * @param path the section's path, ending with a dot
+     * @param place puts a section at its position in the document
      */
     private void section(String path, UnaryOperator<Object> place) {
         for (String name : known(path, place).orElseThrow()) {
@@ -115,7 +117,7 @@ public final class SettingsProbe {
         }
     }
 
-    /** Empty where there is no section. */
+    /** Returns the keys of the section at the path, or empty if it is not a section. */
     private static Optional<List<String>> known(String path, UnaryOperator<Object> place) {
         String wrong = path.replace("[]", "[0]") + NO_KEY;
         return problems(place.apply(Map.of(NO_KEY, 1))).stream()
@@ -154,7 +156,7 @@ public final class SettingsProbe {
         return new Leaf(remedy.startsWith("Write a decimal number") ? "a number" : "a text", "");
     }
 
-    /** Empty when nothing is wrong there. */
+    /** Returns the remedy reported for the key, or an empty string if the key has no problem. */
     private static String remedy(String key, Object document) {
         String place = key.replace("[]", "[0]");
         return problems(document).stream()
@@ -164,7 +166,7 @@ public final class SettingsProbe {
                 .orElse("");
     }
 
-    /** The reader gets every value as the text that was written. */
+    /** Converts every value to a string, which is how the reader receives values from a file. */
     private static Object written(Object value) {
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> all = new HashMap<>();
@@ -176,7 +178,7 @@ public final class SettingsProbe {
                 : value.toString();
     }
 
-    /** Terms of payments are of no use without one, there as at the root. */
+    /** Adds a wallet to each merged coin, because payment settings require one there, as they do at the root. */
     private static Object withWallet(List<?> coins) {
         return coins.stream()
                 .map(coin -> {

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The disk of one process, which can fill up and can hang. Needs Linux and a C compiler. Where user namespaces are allowed it is a small file
- * system of its own; elsewhere the C library says that it is full.
+ * The disk of one process, which can fill up or hang. Requires Linux and a C compiler. Where user namespaces are
+ * allowed it is a small private file system; elsewhere a preloaded C library reports that it is full.
  */
 public final class SmallDisk {
     private static final int MIB = 1 << 20;
 
-    /** Forcing a file does not return while the switch is there, as on a network volume that has stalled. */
+    /** The preloaded library. While the marker file exists, syncing a file blocks, as on a stalled network volume. */
     private static final String LIBRARY = """
             #define _GNU_SOURCE
             #include <dlfcn.h>
@@ -42,9 +42,10 @@ public final class SmallDisk {
     private final boolean isOwn;
 
     /**
-     * Without a C compiler the calling test is skipped, or fails when the environment says {@code CI=true}.
+     * Creates the disk. Without a C compiler the calling test is skipped, or fails if the environment has
+     * {@code CI=true}.
      *
-     * @param data a directory that is there; the disk takes its place, with what it has
+     * @param data an existing directory; the disk replaces it and keeps its contents
      */
     public SmallDisk(Path data) throws IOException, InterruptedException {
         this.data = data;
@@ -65,7 +66,7 @@ public final class SmallDisk {
         }
     }
 
-    /** A program whose data directory is this disk. */
+    /** Starts a program whose data directory is this disk. */
     public PoolProcess start(Class<?> program, String... args) {
         String mount = "cp -a \"$0\" \"$0.before\" && mount -t tmpfs -o size=1250m,mode=700 t \"$0\""
                 + " && cp -a \"$0.before/.\" \"$0\" && exec \"$@\"";
@@ -78,7 +79,7 @@ public final class SmallDisk {
         return PoolProcess.startProgram(command);
     }
 
-    /** Leaves less than a GiB of what is free. */
+    /** Fills the disk until less than one GiB is free. */
     public void fill(PoolProcess owner, long freeBytes) throws IOException {
         if (!isOwn) {
             Files.createFile(Path.of(data + ".full"));

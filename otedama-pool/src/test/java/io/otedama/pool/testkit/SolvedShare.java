@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A SHA-256d share that a test submits when it chooses to.
+ * A SHA-256d share that a test submits at a time of its choosing.
  *
- * @param extranonce the last byte of its extranonce2, which tells the shares of one job apart
+ * @param extranonce the last byte of its extranonce2, which distinguishes the shares of one job
  */
 public record SolvedShare(StratumJob job, int extranonce, int time, int nonce, int versionBits) {
 
@@ -33,7 +33,7 @@ public record SolvedShare(StratumJob job, int extranonce, int time, int nonce, i
         return Sha256d.of(header());
     }
 
-    /** Submits it and waits for the response. */
+    /** Submits the share and waits for the response. */
     public SubmitReply submit(StratumClient miner) {
         return miner.submit(job, extranonce2(), time, nonce, versionBits).join();
     }

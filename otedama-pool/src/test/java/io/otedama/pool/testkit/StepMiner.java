@@ -22,8 +22,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Mines one block at a time over TCP and says which: solves the newest job once, submits, waits for a job on another
- * previous block. So every block it finds is on the tip, and each must be accepted.
+ * Mines one block at a time over TCP and records its hash: solves the newest job once, submits, and waits for a job on
+ * a new tip. Every block that it finds therefore extends the tip and must be accepted.
  */
 public final class StepMiner implements AutoCloseable {
     private static final long WAIT_S = 120;
@@ -57,7 +57,10 @@ public final class StepMiner implements AutoCloseable {
         client.start().get(WAIT_S, TimeUnit.SECONDS);
     }
 
-    /** Waits for the pool's work on that block: a miner that connects earlier may begin with work on an older one. */
+    /**
+     * Waits until the pool's job builds on the block. A miner that connects earlier may start with a job on an older
+     * one.
+     */
     public static void awaitWorkOn(Pool pool, Hash256 block) {
         await().atMost(Duration.ofSeconds(WAIT_S)).until(() -> block.equals(newestTip(pool)));
     }
@@ -66,14 +69,14 @@ public final class StepMiner implements AutoCloseable {
         return Objects.requireNonNull(pool.snapshot().job()).previousBlock();
     }
 
-    /** Mines that many blocks, each on the one before; the replies must all be positive. */
+    /** Mines consecutive blocks and asserts that each is accepted. */
     public void mine(int blocks) throws Exception {
         for (int i = 0; i < blocks; i++) {
             mineOne();
         }
     }
 
-    /** Blocks found so far, in order. */
+    /** Returns the blocks found so far, in order. */
     public List<Hash256> found() {
         return found;
     }

@@ -4,7 +4,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.stratum.client.CpuMiner;
 import io.otedama.stratum.client.StratumClient;
 
-/** A CPU miner on a connection of its own. */
+/** A CPU miner with its own connection. */
 public final class TestMiner implements AutoCloseable {
     private final StratumClient client;
     private final CpuMiner miner;
@@ -32,7 +32,7 @@ public final class TestMiner implements AutoCloseable {
         return miner.counts().accepted();
     }
 
-    /** Hashes that were blocks. */
+    /** Returns the number of hashes that solved a block. */
     public long solutions() {
         return miner.counts().blocks();
     }

@@ -19,17 +19,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.DoubleSupplier;
 
-/** Plug-ins that write down what the pool does with them. A parameter {@code fail} says where one throws, with its URL in the message. */
+/**
+ * Plugins that record the pool's calls to them. The parameter {@code fail} selects where a plugin throws, with its URL
+ * in the message.
+ */
 public final class TestPlugins {
-    /** Of all that are open in this process. */
+    /** The calls to all plugins that are open in this process. */
     public static final List<String> CALLS = new CopyOnWriteArrayList<>();
 
-    /** A plug-in that hangs goes on with a permit, and not when it is interrupted. */
+    /** A hanging plugin resumes when it gets a permit; it ignores interrupts. */
     public static final Semaphore RELEASE = new Semaphore(0);
 
     private TestPlugins() {}
 
-    /** Admits {@code alice} with the password of its parameters. */
+    /** Admits {@code alice} with the password given in its parameters. */
     public static final class Login implements LoginPlugin {
         @Override
         public String name() {

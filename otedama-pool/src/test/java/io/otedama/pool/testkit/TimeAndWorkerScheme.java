@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keeps all that it is told of the last shares, in its state and in its weights, and fails when its tail tells it otherwise. */
+/**
+ * Keeps every field of the most recent shares, in its state and in its weights, and fails if its share tail returns
+ * different values.
+ */
 public final class TimeAndWorkerScheme implements PayoutScheme {
     public static final String NAME = "time-and-worker";
 
@@ -37,16 +40,14 @@ public final class TimeAndWorkerScheme implements PayoutScheme {
         return new Book(shares, context.openTail(), new ArrayList<>());
     }
 
-    /** What a scheme was told of a share. */
+    /** The fields of a share as the scheme received them. */
     public record Seen(long sequence, int account, String worker, long millis) {
         private static Seen of(CreditedShare share) {
             return new Seen(share.sequence(), share.account(), share.worker(), share.epochMillis());
         }
     }
 
-    /**
-     * @param last oldest first
-     */
+    /** @param last the most recent shares, oldest first */
     public record Book(long shares, ShareTail tail, List<Seen> last) implements PayoutBook {
         @Override
         public void onShare(CreditedShare share) {

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lists of payments as spreadsheets save them and people type them. In the texts ALICE and BOB stand for addresses. */
+/**
+ * Payment lists as spreadsheets save them and as people type them. In the inputs, ALICE and BOB are placeholders for
+ * addresses.
+ */
 class PaymentListTest {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";

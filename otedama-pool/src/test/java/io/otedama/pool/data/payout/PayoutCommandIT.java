@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Payments of a pool that does not run, as commands make them. */
+/** Payments made by the {@code payout} commands while the pool is stopped. */
 @Timeout(300)
 class PayoutCommandIT {
     private static final int MAX_DEMOS = 10;
@@ -30,7 +30,7 @@ class PayoutCommandIT {
     void aStoppedDemoPaysWhatItOwesAndOnce() throws Exception {
         long owed = 0;
         for (int demos = 0; demos < MAX_DEMOS && owed == 0; demos++) {
-            demo(8); // which may have paid everything itself
+            demo(8); // The demo may have paid everything itself.
             owed = payout("plan", "--threshold", "1").path("total").asLong();
         }
         assertThat(owed).isPositive();
@@ -52,8 +52,8 @@ class PayoutCommandIT {
         long before = payout("status").path("confirmed").asLong();
         long confirmed = before;
         for (int demos = 0; demos < MAX_DEMOS && confirmed == before; demos++) {
-            demo(4); // the payment is sent again to the chain, and gets into one of its blocks; this or the next one
-            // notices
+            demo(4); // The payment is rebroadcast and included in a block.
+            // This run or the next one detects the confirmation.
             confirmed = payout("status").path("confirmed").asLong();
         }
         assertThat(confirmed).isGreaterThan(before);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payments made by hand, told to the books of a stopped pool. */
+/** Records manual payments in the ledger of a stopped pool. */
 class PayoutPaidCommandTest {
     private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -38,7 +38,7 @@ class PayoutPaidCommandTest {
     @TempDir
     Path data;
 
-    /** Both are owed 1.5 of the pool's own coin, and of one that is mined along. */
+    /** Credits Alice and Bob with 1.5 coins each, in both the pool's own coin and a merge-mined one. */
     @BeforeEach
     void owe() {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
@@ -65,7 +65,7 @@ class PayoutPaidCommandTest {
         return balance(run("ledger", "show", miner, "--json"));
     }
 
-    /** What is owed, and what was paid. */
+    /** Returns the payable and the paid amount, separated by a space. */
     private static String balance(CommandRun show) throws Exception {
         JsonNode balance = new ObjectMapper().readTree(show.out().get(0));
         return balance.path("payable").asLong() + " " + balance.path("paid").asLong();
@@ -88,7 +88,7 @@ class PayoutPaidCommandTest {
         assertThat(balance(BOB)).isEqualTo("100000000 50000000");
     }
 
-    /** The shares of this fee round the other way when they are computed from the amounts received. */
+    /** The portions of this fee would round the other way if they were computed from the amounts received. */
     @Test
     void aDeductedFeeIsDebitedToo() throws Exception {
         CommandRun paid = run(
@@ -127,7 +127,7 @@ class PayoutPaidCommandTest {
                 .contains("One coin is 100000000 base units");
     }
 
-    /** As editors, spreadsheets and Windows save them. */
+    /** Uses the formats in which editors, spreadsheets and Windows save lists. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -160,7 +160,7 @@ class PayoutPaidCommandTest {
         assertThat(balance(ALICE)).isEqualTo("150000000 0");
     }
 
-    /** Whom the plan leaves out was not paid. */
+    /** A miner that the plan omits is not recorded as paid. */
     @ParameterizedTest
     @ValueSource(strings = {"--threshold=1000", "--json"})
     void thePlanIsTakenAsItIsPrinted(String form) throws Exception {
@@ -213,7 +213,7 @@ class PayoutPaidCommandTest {
         }
     }
 
-    /** In every delimiter and line ending: the text of a note is never a row, and never hides one. */
+    /** With every delimiter and line ending, the text of a note is never parsed as a row and never hides one. */
     @ParameterizedTest
     @ValueSource(strings = {",", ";", "\t", "|"})
     void aQuotedCellWithLineBreaksIsOneCell(String delimiter) throws Exception {
