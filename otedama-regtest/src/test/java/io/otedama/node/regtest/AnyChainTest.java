@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which chains can be tried without their daemon. */
+/** Tests which chains can be simulated without their daemon. */
 class AnyChainTest {
     private static final String COIN = """
             name: %s

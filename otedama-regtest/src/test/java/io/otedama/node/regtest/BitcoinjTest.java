@@ -17,7 +17,7 @@ import org.bitcoinj.core.VerificationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A second opinion: what this chain accepts or refuses, bitcoinj accepts or refuses. */
+/** Cross-checks the regtest chain against bitcoinj: both must accept and reject the same blocks. */
 class BitcoinjTest {
     private static final NetworkParameters REGTEST = NetworkParameters.of(BitcoinNetwork.REGTEST);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One good block, and each way to spoil it, with Bitcoin Core's word for it. */
+/** Tests one valid block and each way to make it invalid, with Bitcoin Core's rejection reason. */
 class BlockRulesTest {
     private final ManualClock clock = new ManualClock();
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Builds a block from a template, right unless a test says otherwise. */
+/** Builds a block from a template. The block is valid unless a test changes a field. */
 final class BlockWorkshop {
     private final ProofOfWork pow;
     final List<RegtestTransaction> others = new ArrayList<>();

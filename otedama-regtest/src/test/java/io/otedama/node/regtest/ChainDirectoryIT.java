@@ -140,7 +140,8 @@ class ChainDirectoryIT {
                 assertThat(chain.height()).isEqualTo(height + 1);
             }
         }
-        Files.write(file, Arrays.copyOf(whole, whole.length + 5_000)); // what a lost power leaves
+        // A power loss can leave such a zero-filled tail.
+        Files.write(file, Arrays.copyOf(whole, whole.length + 5_000));
         try (RegtestChain chain = builder().build()) {
             assertThat(chain.height()).isEqualTo(3);
         }
@@ -175,12 +176,12 @@ class ChainDirectoryIT {
                 .hasMessageContaining("coinbaseMaturity is 2 there, not 3, seed is 1 there, not 2");
     }
 
-    /** The system ends a process's lock as soon as that process closes the file anywhere. */
+    /** The operating system releases a process's lock as soon as that process closes any descriptor of the file. */
     @Test
     void aChainThatIsRefusedLeavesTheLockToTheFirst() throws IOException {
         try (RegtestChain chain = builder().build()) {
-            Optional<ProcessHandle> holder =
-                    HeldFile.holder(directory.resolve(ChainLog.FILE)); // where the system tells
+            Optional<ProcessHandle> holder = HeldFile.holder(
+                    directory.resolve(ChainLog.FILE)); // The holder is present only if the operating system reports it.
 
             assertThatThrownBy(() -> builder().build()).isInstanceOf(ConfigurationException.class);
 
@@ -205,7 +206,7 @@ class ChainDirectoryIT {
     void afterAFailedWriteNobodySeesWhatIsNotOnTheDisk() {
         RegtestChain chain = builder().build();
         chain.mineBlock();
-        chain.close(); // the file can no longer be written
+        chain.close(); // The file can no longer be written.
         assertThatThrownBy(chain::mineBlock).isInstanceOf(UncheckedIOException.class);
         assertThatThrownBy(chain::height).hasMessageContaining("could not be saved");
         try (RegtestChain again = builder().build()) {

@@ -17,7 +17,10 @@ final class ChainProcess {
         return RegtestChain.builder().directory(directory).coinbaseMaturity(1);
     }
 
-    /** What it does, over and over, it says once it is done: B and a block's hash, A and an address, T and a txid. */
+    /**
+     * Mines and pays in a loop, printing a line after each completed action: B with a block hash, A with an address, T
+     * with a txid.
+     */
     public static void main(String[] arguments) throws IOException {
         RegtestChain chain = builder(Path.of(arguments[0])).build();
         RpcCaller rpc = new RpcCaller(RegtestServer.start(chain));
@@ -37,7 +40,7 @@ final class ChainProcess {
         System.out.flush();
     }
 
-    /** Lets it work, kills it (SIGKILL) in the middle and returns what it had told of. */
+    /** Runs the process, kills it (SIGKILL) mid-work and returns the lines that it printed. */
     static List<String> runAndKill(Path directory, int lines) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -6,8 +6,8 @@ import io.otedama.pow.Sha256dProofOfWork;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 
-/** The two kinds of chain that every rule is tried on. */
-@SuppressWarnings("ImmutableEnumChecker") // networks and algorithms do not change
+/** The two kinds of chain on which every rule is tested. */
+@SuppressWarnings("ImmutableEnumChecker") // Networks and algorithms are immutable.
 enum Chains {
     SHA256D(Network.BITCOIN_REGTEST, new Sha256dProofOfWork()),
     SCRYPT(Network.LITECOIN_REGTEST, new TestScrypt());

@@ -4,7 +4,7 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Time that stands until a test moves it. */
+/** A clock that stands still until a test advances it. */
 final class ManualClock implements PoolClock {
     private static final long START_MILLIS = 1_800_000_000_000L;
 

@@ -254,7 +254,7 @@ class RegtestServerIT {
         request.put("longpollid", first.path("longpollid").textValue());
         Future<JsonNode> poll = pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
         await().until(() -> {
-            clock.advance(Duration.ofSeconds(61)); // again until the poll has begun
+            clock.advance(Duration.ofSeconds(61)); // Keep advancing, because the poll may not have started yet.
             return poll.isDone();
         });
         assertThat(poll.get().path("transactions").size()).isGreaterThan(5);
@@ -328,7 +328,7 @@ class RegtestServerIT {
                             .status())
                     .isEqualTo(413);
         } catch (IOException e) {
-            // the server may close before everything is sent
+            // The server may close the connection before the whole request is sent.
         }
         assertThat(rpc.result("getblockcount").intValue()).isZero();
     }
@@ -343,7 +343,7 @@ class RegtestServerIT {
         for (int i = 0; i < MiningCalls.MAX_LONG_POLLS; i++) {
             polls.add(pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request)));
         }
-        // one more than may wait is answered at once, but only after the others have begun to wait
+        // The poll that exceeds the limit gets an immediate response, but only after the others have started to wait.
         await().until(() -> {
             Future<JsonNode> more = pool.submit(() -> new RpcCaller(server).result("getblocktemplate", request));
             try {

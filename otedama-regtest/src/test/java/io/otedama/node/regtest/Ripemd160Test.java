@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class Ripemd160Test {
-    /** The examples that the algorithm's authors give. */
+    /** The test vectors published by the algorithm's authors. */
     @ParameterizedTest
     @CsvSource({
         "'', 1, 9c1185a5c5e9fc54612808977ee8f548b2258d31",

@@ -13,7 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Calls a server as a pool would: over a socket, by its URL alone. */
+/** Calls a server as a pool would: over a socket, knowing only its URL. */
 final class RpcCaller {
     private final URI url;
 

@@ -5,7 +5,7 @@ import io.otedama.pow.ProofOfWork;
 import java.util.Arrays;
 import org.bouncycastle.crypto.generators.SCrypt;
 
-/** Litecoin's proof of work on BouncyCastle. */
+/** Litecoin's proof of work, implemented with Bouncy Castle. */
 final class TestScrypt implements ProofOfWork {
     @Override
     public String name() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a payer must be able to rely on when things do not go the usual way. */
+/** Tests the regtest wallet's responses in the edge cases that a payer relies on. */
 class WalletAnswersTest {
     private static final String MINER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String NOBODY = "ff".repeat(32);
@@ -122,7 +122,7 @@ class WalletAnswersTest {
     void aConflictInABlockCountsBackwards() throws Exception {
         unlock();
         String hex = user.sign(MINER, "1");
-        String rival = user.sign(MINER, "2"); // the same largest coin
+        String rival = user.sign(MINER, "2"); // Both transactions spend the same largest UTXO.
         String txid = rpc.result("sendrawtransaction", hex).textValue();
         String other = rpc.result("decoderawtransaction", rival).path("txid").textValue();
         expect(-26, "txn-mempool-conflict", "sendrawtransaction", rival);

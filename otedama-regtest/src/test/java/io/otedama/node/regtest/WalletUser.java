@@ -14,7 +14,7 @@ final class WalletUser {
         this.rpc = rpc;
     }
 
-    /** A signed transaction that has not been sent, as hex. */
+    /** Returns a signed, unsent transaction as hex. */
     String sign(String address, String amount) throws IOException {
         ObjectNode outputs = Json.object().put(address, amount);
         String raw = rpc.result(
@@ -24,12 +24,12 @@ final class WalletUser {
         return rpc.result("signrawtransactionwithwallet", funded).path("hex").textValue();
     }
 
-    /** Sends and returns the id. */
+    /** Sends a payment and returns its txid. */
     String pay(String address, String amount) throws IOException {
         return rpc.result("sendrawtransaction", sign(address, amount)).textValue();
     }
 
-    /** One output as the lock calls name it. */
+    /** Returns the outpoint of a UTXO in the format that {@code lockunspent} takes. */
     static ObjectNode outPoint(JsonNode coin) {
         ObjectNode out = Json.object();
         out.set("txid", coin.path("txid"));
@@ -37,7 +37,7 @@ final class WalletUser {
         return out;
     }
 
-    /** Locks all that can be spent. */
+    /** Locks all spendable UTXOs. */
     void lockAll() throws IOException {
         ArrayNode all = Json.array();
         rpc.result("listunspent").forEach(coin -> all.add(outPoint(coin)));
