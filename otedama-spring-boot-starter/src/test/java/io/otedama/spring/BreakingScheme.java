@@ -9,7 +9,10 @@ import io.otedama.payout.PayoutScheme;
 import io.otedama.payout.SchemeContext;
 import io.otedama.payout.SchemeParameters;
 
-/** Stops its pool at the first share; with {@code at=open}, it lacks a library. */
+/**
+ * A scheme that stops its pool by throwing at the first share. With {@code at=open}, it fails on opening as if a
+ * library were missing.
+ */
 public final class BreakingScheme implements PayoutScheme {
     @Override
     public String name() {

@@ -84,7 +84,7 @@ public final class MetadataGenerator {
                 .filter(other -> other.startsWith(key + ELEMENT))
                 .map(other -> kebabCase(other.substring(key.length() + ELEMENT.length())))
                 .collect(Collectors.joining(", "));
-        if (!elementKeys.isEmpty()) { // the format cannot describe the keys of a list's elements
+        if (!elementKeys.isEmpty()) { // The metadata format cannot describe the keys of a list's elements.
             String description = plain(row.meaning()) + " Keys of an entry: " + elementKeys + ".";
             add(name, "java.util.List<java.lang.Object>", description.strip());
             return;
@@ -126,7 +126,7 @@ public final class MetadataGenerator {
         return key.endsWith("Millis") ? "ms" : "s";
     }
 
-    /** Offers those words of the description that the key accepts, unless it accepts any word. */
+    /** Adds as hints the words of the description that the key accepts, unless it accepts any word. */
     private void addHint(String name, String key, Row row) {
         List<String> words = code(row.meaning() + row.byDefault()).stream()
                 .filter(word -> word.matches("[a-z][a-z0-9-]*"))
@@ -137,7 +137,7 @@ public final class MetadataGenerator {
             ObjectNode hint = hints.addObject().put("name", name);
             ArrayNode values = hint.putArray("values");
             words.forEach(word -> values.addObject().put("value", word));
-            hint.putArray("providers").addObject().put("name", "any"); // parameters and plug-ins are valid too
+            hint.putArray("providers").addObject().put("name", "any"); // Parameters and plugin names are valid too.
         }
     }
 

@@ -53,8 +53,8 @@ class MetadataTest {
     void theStarterKnowsEveryCompletedName() {
         Map<String, Object> all = new HashMap<>(Map.of("otedama.no-such-key", "1"));
         PROPERTIES.keySet().forEach(name -> all.put(name, "1"));
-        all.remove("otedama.difficulty"); // it is either a number or a section
-        all.remove("otedama.family"); // the other keys are not read if the family is unknown
+        all.remove("otedama.difficulty"); // This key is either a number or a section.
+        all.remove("otedama.family"); // The other keys are not read if the family is unknown.
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("all", all));
 

@@ -32,7 +32,7 @@ class SpringSettingsTest {
     @TempDir
     Path directory;
 
-    /** Each has less precedence than those before. */
+    /** Adds a YAML property source with lower precedence than the earlier ones. */
     private void yaml(String text) throws IOException {
         Path file = Files.writeString(Files.createTempFile(directory, "application", ".yaml"), text);
         new YamlPropertySourceLoader()
@@ -153,7 +153,7 @@ class SpringSettingsTest {
         Pattern.compile("(?m)^(?:\\| `)?([\\w.]+)(?:\\[]| takes a list|`.*[,;] a list)")
                 .matcher(known)
                 .results()
-                // these name one plug-in each, although a list of one is accepted
+                // These name one plugin each, although a list of one is accepted.
                 .filter(list -> !List.of("login", "family").contains(list.group(1)))
                 .forEach(list -> variables.put(
                         "OTEDAMA_" + list.group(1).replace('.', '_').toUpperCase(Locale.ROOT) + "_0", "x"));

@@ -92,7 +92,7 @@ class StarterTest {
             };
         }
 
-        /** With the pool that it listens to. */
+        /** This listener depends on the pool that it listens to. */
         @Bean
         @Order(2)
         PoolListener blocks(Pool pool) {
@@ -173,7 +173,7 @@ class StarterTest {
         await().until(() -> keepingAlive().findAny().isEmpty());
     }
 
-    /** Has no {@code META-INF/services} entry. */
+    /** A scheme without a {@code META-INF/services} entry. */
     record BeanScheme() implements PayoutScheme {
         @Override
         public String name() {
@@ -410,7 +410,7 @@ class StarterTest {
                 .hasMessageContaining("${NOSUCH_URL} is not set");
     }
 
-    /** Refuses everybody with its parameter. */
+    /** Rejects every login, with its {@code url} parameter as the reason. */
     public static final class Echo implements LoginPlugin {
         @Override
         public String name() {
