@@ -104,7 +104,7 @@ class EncryptedDiskTest {
         assertThat(plain.path().resolve("back")).hasBinaryContent(text);
     }
 
-    /** A changed byte, a file that was cut, and blocks that have changed places. */
+    /** Covers a modified byte, a truncated file and reordered blocks. */
     @Test
     void whatSomebodyHasChangedIsRefused() throws IOException {
         write(3 * BLOCK);

@@ -22,7 +22,7 @@ class ChronicleFlagsTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isNotZero();
         assertThat(output).contains("needs the flag --add-opens java.base/java.lang=ALL-UNNAMED");
-        assertThat(directory).isEmptyDirectory(); // checked before any file is made
+        assertThat(directory).isEmptyDirectory(); // The flags are checked before any file is created.
     }
 
     static final class OpeningProcess {

@@ -16,17 +16,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What happens each day beside shares: a job every 30 seconds, another previous block every 10 minutes, one block of the pool's own and
- * one payment to everybody. Of each record the time when its slot begins.
+ * Generates a day's records other than shares: a job every 30 seconds, a new chain tip every 10 minutes, one block
+ * found by the pool, and one payment to all miners. Each record is timestamped with the start of its slot.
  */
 final class DayEvents {
-    /** The slot before ends with the share that is the block. Begins an hour. */
+    /**
+     * The slot in which the block is recorded as found; it starts on a full hour. The last share of the previous slot
+     * is the block.
+     */
     static final int FOUND = 360;
 
-    /** Number of the worker that finds it. */
+    /** The ID of the worker that finds the block. */
     static final int FINDER = 1;
 
-    /** Of the network, for each machine: a day's work is a block. */
+    /** The network difficulty per miner, chosen so that a day's work equals one block. */
     private static final long DIFFICULTY = 2_000_000_000L;
 
     private static final int IN_CHAIN = FOUND + 2;
@@ -41,10 +44,10 @@ final class DayEvents {
     private static final int FEE = 50;
     private static final int OUTPUT_BYTES = 34;
 
-    /** Of a full window's earnings, which differ with luck. */
+    /** The payment as a percentage of a full window's earnings, which vary with luck. */
     private static final int PAID_PERCENT = 90;
 
-    /** On the first day, when the window is not full. */
+    /** The percentage paid on the first day, when the window is not full. */
     private static final int FIRST_PAID_PERCENT = 20;
 
     private final int machines;
@@ -60,12 +63,12 @@ final class DayEvents {
         }
     }
 
-    /** Compact target of the network. */
+    /** Returns the network target in compact form. */
     int bits() {
         return bits;
     }
 
-    /** Records before the shares of a slot. */
+    /** Returns the number of records that precede the shares of a slot. */
     static int count(int slot) {
         return switch (slot) {
             case FOUND, IN_CHAIN, MATURE, PAID, SENT, CONFIRMED -> 2;
@@ -73,12 +76,12 @@ final class DayEvents {
         };
     }
 
-    /** The pool's block of a day. */
+    /** Returns the hash of the block that the pool finds on a day. */
     static Hash256 block(int day) {
         return SteadyJournal.hash(-1 - 2L * day);
     }
 
-    /** Of that block. */
+    /** Returns the height of the block that the pool finds on a day. */
     static int height(int day) {
         return day * BLOCKS + FOUND / SLOTS_PER_BLOCK;
     }

@@ -19,9 +19,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Shares of each machine in each five minutes of a day of {@link SteadyJournal}: all days are alike. One thread. */
+/**
+ * The share counts of each miner in each five-minute bucket of a {@link SteadyJournal} day; all days are identical. Not
+ * thread-safe.
+ */
 final class DaySums {
-    /** Of five minutes. */
+    /** The number of five-minute buckets in a day. */
     private static final int BUCKETS = 288;
 
     private static final int BUCKETS_PER_HOUR = 12;
@@ -55,7 +58,7 @@ final class DaySums {
         return Work.of(work.multiply(BigInteger.valueOf(count)));
     }
 
-    /** Of all machines on a day. */
+    /** Returns the number of shares of all miners in one day. */
     long shares() {
         long sum = 0;
         for (int worker = 1; worker <= names.size(); worker++) {
@@ -64,7 +67,7 @@ final class DaySums {
         return sum;
     }
 
-    /** Of all machines on a day. */
+    /** Returns the work of all miners in one day. */
     Work work() {
         return work(shares());
     }
@@ -78,9 +81,10 @@ final class DaySums {
     }
 
     /**
-     * Writes the history of all days into a store that nobody has open. The store's own way would take an hour for a year.
+     * Writes the history of all days directly into a store, which must be closed. Projecting a year through the store
+     * would take an hour.
      *
-     * @param toMillis end of the last bucket, which the store has seen already
+     * @param toMillis the end of the last bucket, which the store has already seen
      */
     void writeHistory(Path store, long toMillis) throws SQLException {
         long fromMillis = journal.millisOf(0, 0);
@@ -98,7 +102,10 @@ final class DaySums {
         }
     }
 
-    /** So that the store need not make hours of what {@link #writeHistory} writes again. */
+    /**
+     * Deletes the work history, so that the store does not roll up into hours the rows that {@link #writeHistory} will
+     * replace.
+     */
     static void clearHistory(Path store) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + store);
                 Statement statement = connection.createStatement()) {
@@ -125,7 +132,7 @@ final class DaySums {
         }
     }
 
-    /** Account 0 is all of them together. */
+    /** Fills the temporary table with one day's sums. Account 0 is the pool total. */
     private void fill(Connection connection, int length) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO sums SELECT ?, id, ?, ?, ? FROM"
                 + " (SELECT id, name FROM account UNION ALL SELECT 0, '') WHERE name = ?")) {
@@ -156,7 +163,10 @@ final class DaySums {
         }
     }
 
-    /** Adds so many days, of which the books have the blocks already, as shares without work. */
+    /**
+     * Credits the shares of the given number of days. The ledger already has the blocks of those days, as shares
+     * without work.
+     */
     void creditTo(CreditBook credits, int days) {
         StateWriter out = new StateWriter();
         int[] workers = credits.workers();

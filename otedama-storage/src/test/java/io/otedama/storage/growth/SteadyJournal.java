@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * A journal of the product has marks of the books beside, one for each snapshot.
  */
 public final class SteadyJournal implements JournalSource {
-    /** Of a day. */
+    /** The number of slots in a day. */
     public static final int SLOTS = 2_880;
 
     static final long SLOT_MS = Duration.ofDays(1).toMillis() / SLOTS;
@@ -41,7 +41,7 @@ public final class SteadyJournal implements JournalSource {
     private static final int SHARES_PER_MACHINE = 6;
     private static final int FIRST_RECORDS = 2;
 
-    /** What a machine of 100 TH/s is given. */
+    /** The share target of a 100 TH/s miner. */
     static final ShareTarget SHARE = ShareTarget.of(Difficulty.of(116_415), 1);
 
     private final int machines;
@@ -56,8 +56,8 @@ public final class SteadyJournal implements JournalSource {
     private volatile long skippedTo;
 
     /**
-     * @param machines each is an account
-     * @param beginMillis time of the first record
+     * @param machines the number of miners, each with its own account
+     * @param beginMillis the time of the first record
      */
     public SteadyJournal(int machines, long beginMillis) {
         this.machines = machines;
@@ -69,31 +69,31 @@ public final class SteadyJournal implements JournalSource {
         }
     }
 
-    /** From now on the journal ends where this slot begins. */
+    /** Makes the journal end just before the given slot. */
     public void endAt(int day, int slot) {
         end = firstOf(day, slot) - 1;
     }
 
     /**
-     * Leaves all shares out that come behind the block of one day and up to that of another; these blocks stay, as shares without work. Where
-     * windows are full, they are shared as before, since days are alike.
+     * Omits all shares after the block of one day, up to the block of another. The blocks themselves remain, as shares
+     * without work. As long as the windows are full, rewards are split as before, because all days are identical.
      */
     public void skipWork(int fromDay, int toDay) {
         skippedFrom = (long) fromDay * SLOTS + DayEvents.FOUND;
         skippedTo = (long) toDay * SLOTS + DayEvents.FOUND;
     }
 
-    /** Sequence of the first record of a slot. */
+    /** Returns the sequence of the first record of a slot. */
     public long firstOf(int day, int slot) {
         return FIRST_RECORDS + machines + 1 + day * slotStarts[SLOTS] + slotStarts[slot];
     }
 
-    /** When a slot begins. */
+    /** Returns the start time of a slot. */
     public long millisOf(int day, int slot) {
         return beginMillis + ((long) day * SLOTS + slot) * SLOT_MS;
     }
 
-    /** Milliseconds from the begin of a slot to its first share. */
+    /** Returns the milliseconds from the start of a slot to its first share. */
     public long firstDelay(int slot) {
         return delay(mix((long) slot * shares), 0);
     }
@@ -102,12 +102,12 @@ public final class SteadyJournal implements JournalSource {
         return number * SLOT_MS / shares + (((random >>> 48) * SLOT_MS / shares) >>> 16);
     }
 
-    /** Number of the job that a slot begins with. */
+    /** Returns the number of the job that starts a slot. */
     public static long job(int day, int slot) {
         return (long) day * SLOTS + slot + 1;
     }
 
-    /** What a slot begins with, before its shares. The view is valid during the call. */
+    /** Visits the records that precede the shares of a slot. The view is valid only during the callback. */
     public void forEachEvent(int day, int slot, Consumer<RecordView> use) {
         for (int i = 0; i < DayEvents.count(slot); i++) {
             RecordView event = events.encode(eventBytes, day, slot, i, millisOf(day, slot));
@@ -116,7 +116,7 @@ public final class SteadyJournal implements JournalSource {
         }
     }
 
-    /** Whether days differ in one of the shares of a slot: it is a block. */
+    /** Returns whether one of the slot's shares is a block, and therefore differs from day to day. */
     public static boolean hasBlock(int slot) {
         return slot == DayEvents.FOUND - 1;
     }
@@ -148,7 +148,7 @@ public final class SteadyJournal implements JournalSource {
         return new WorkerRecord().encode(bytes, beginMillis, worker, address + ".rig", address);
     }
 
-    /** The finaliser of SplitMix64: another number for each. */
+    /** Applies the SplitMix64 finaliser, which maps distinct inputs to distinct outputs. */
     static long mix(long number) {
         long z = number * 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -156,7 +156,7 @@ public final class SteadyJournal implements JournalSource {
         return z ^ (z >>> 31);
     }
 
-    /** A hash like no other number's. */
+    /** Returns a hash that is unique to the number. */
     static Hash256 hash(long number) {
         ByteBuffer filled = ByteBuffer.allocate(Hash256.BYTES);
         while (filled.hasRemaining()) {
@@ -265,7 +265,7 @@ public final class SteadyJournal implements JournalSource {
 
         @Override
         public void close() {
-            // nothing is open
+            // There is nothing to close.
         }
     }
 }

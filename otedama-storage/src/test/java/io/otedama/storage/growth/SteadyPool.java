@@ -23,19 +23,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The data directory that a pool leaves behind after so many days of {@link SteadyJournal}. One thread.
+ * Builds the data directory that a pool leaves after a given number of days of {@link SteadyJournal}. Not thread-safe.
  *
- * <p>Books and store take the shares of the first and the last days one by one. Of those between, whose days are alike, they are given the sums:
- * the result is the same, as a test with few machines holds.
+ * <p>The ledger and the store process the shares of the first and last days one by one. For the identical days in
+ * between they receive only the sums. A test with few miners verifies that the result is the same.
  */
 public final class SteadyPool {
-    /** A snapshot is so old when the pool ends. */
+    /** The age of the previous snapshot, in slots, when the pool stops. */
     private static final int LAST_SNAPSHOT_SLOTS = 60;
 
-    /** A start reads so far back from a snapshot: four blocks. */
+    /** How far before a snapshot the replay at startup begins: four blocks. */
     private static final int REPLAYED_SLOTS = 90;
 
-    /** Of payouts. */
+    /** The payout scheme and its parameters. */
     public static final String TERMS = SteadyJournal.TERMS;
 
     private static final int STATE_HEAD_BYTES = Integer.BYTES + Long.BYTES + Hash256.BYTES;
@@ -58,7 +58,7 @@ public final class SteadyPool {
         this.sums = new DaySums(journal, machines);
     }
 
-    /** Goes on up to the end of that day. */
+    /** Extends the data directory to the end of the given day. */
     public void growTo(int end) throws IOException, SQLException {
         archives.growTo(end);
         int from = Math.max(1, days);
@@ -69,7 +69,7 @@ public final class SteadyPool {
         }
         try (SqliteStore store = SqliteStore.open(file);
                 FileLedgerStore snapshots = FileLedgerStore.open(data.resolve("snapshots"))) {
-            if (end > 1) { // a pool has older ones, too: one for every day or so
+            if (end > 1) { // A real pool also keeps older snapshots, about one per day.
                 saveSnapshot(store, snapshots, end - 2, SteadyJournal.SLOTS);
             }
             saveSnapshot(store, snapshots, end - 1, SteadyJournal.SLOTS - LAST_SNAPSHOT_SLOTS);
@@ -79,7 +79,7 @@ public final class SteadyPool {
         days = end;
     }
 
-    /** Height of the block that the pool finds on a day. */
+    /** Returns the height of the block that the pool finds on a day. */
     public static int blockOf(int day) {
         return DayEvents.height(day);
     }
@@ -103,7 +103,7 @@ public final class SteadyPool {
         }
     }
 
-    /** Gives the books, as the store has kept them, the shares of so many days. */
+    /** Credits the shares of the given number of days to the ledger state saved in the store. */
     private void credit(SqliteStore store, int more) {
         byte[] kept = store.kept().orElseThrow();
         try (Accounting books = books(kept)) {

@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each operation of the disk fails in turn, then the power goes: what was kept last is there, or what was about to be. */
+/**
+ * Fails each disk operation in turn and then simulates a power loss. The file must hold either the last saved records
+ * or those that were being saved.
+ */
 class GuardDiskFaultTest {
     private static final int ROUNDS = 4;
 
@@ -45,7 +48,7 @@ class GuardDiskFaultTest {
         assertThat(n).as("operations of all rounds").isGreaterThan(4 * ROUNDS);
     }
 
-    /** Stops at the first failure; returns the last round that was kept. */
+    /** Saves rounds until the first failure and returns the last round that was saved. */
     private static int keepSome(FaultyDisk disk) {
         int kept = 0;
         try (FileGuardStore store = new FileGuardStore(disk)) {

@@ -16,8 +16,9 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /**
- * Any bytes where a guard's file should be: they are refused with a reason, or they are records that are written the same.
- * Input: pairs of three bytes, offset (2) and what is put there (1), in a good file whose checksum is then made right.
+ * Arbitrary bytes in a guard file must either be rejected with a reason or decode to records that encode to the same
+ * bytes. The input is a list of three-byte edits, an offset (2) and a value (1), applied to a valid file whose checksum
+ * is then fixed.
  */
 class GuardFileFuzzTest {
     private static final List<GuardRecord> RECORDS =
@@ -61,7 +62,7 @@ class GuardFileFuzzTest {
         return file;
     }
 
-    /** False when it was refused. */
+    /** Checks that the file round-trips; returns false if it is rejected. */
     private static boolean check(byte[] file) {
         List<GuardRecord> records;
         try {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that disappear under a store that is in use, and such as cannot be opened at first. */
+/** Tests store files that disappear while in use, and files that cannot be opened at first. */
 class LostStoreIT {
     private final RandomJournal life = new RandomJournal(31, "prop:fee=150");
 
@@ -46,7 +46,7 @@ class LostStoreIT {
         }
     }
 
-    /** In the file that others see, too. */
+    /** Waits until the whole journal is projected and visible to other readers of the file. */
     private void awaitTheWholeJournal() {
         await().ignoreExceptions().until(() -> readAgain().sequence() == life.journal.durableSequence());
         StoreProjectorIT.assertSameAsBooks(store, life.journal);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store whose optional libraries are missing says what it needs: its class must load without them. */
+/** A store whose optional libraries are missing must report what it needs, so its class must load without them. */
 class MissingLibrariesTest {
     private final ClassLoader loader = new WithoutLibraries();
 
@@ -32,7 +32,7 @@ class MissingLibrariesTest {
         assertSays(PostgresStore.class, "at", String.class, "postgres://db/pool", "org.postgresql:postgresql");
     }
 
-    /** Its flags or its library, whichever this Java lacks first. */
+    /** The error names either the JVM flags or the library, whichever is found missing first. */
     @Test
     void chronicle() throws Exception {
         assertSays(ChronicleSessionStore.class, "open", Path.class, directory.resolve("map"), "use FileSessionStore");
@@ -47,7 +47,7 @@ class MissingLibrariesTest {
                 .hasMessageContaining(remedy);
     }
 
-    /** Loads this module anew, and has none of its optional libraries. */
+    /** Reloads this module's classes and hides its optional libraries. */
     private static final class WithoutLibraries extends ClassLoader {
         WithoutLibraries() {
             super(MissingLibrariesTest.class.getClassLoader());

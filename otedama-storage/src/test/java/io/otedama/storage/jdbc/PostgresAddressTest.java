@@ -73,7 +73,7 @@ class PostgresAddressTest {
         assertThat(Driver.parseURL(address.url(), null)).containsEntry("PGHOST", "[fe80::1%eth0]");
     }
 
-    /** PgBouncer refuses a search path at the start, and gives each transaction another session. */
+    /** PgBouncer rejects a search path as a startup parameter, and may run each transaction in a different session. */
     @Test
     void nothingIsKeptInTheServersSession() {
         assertThat(PostgresAddress.parse("postgres://db/pool").session())

@@ -4,14 +4,14 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
 
-/** A real PostgreSQL for a test. */
+/** Starts a real PostgreSQL server for a test. */
 public final class PostgresServer {
-    /** The library's own ten seconds are too few on a busy machine. */
+    /** The library's default of ten seconds is too short on a busy host. */
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private PostgresServer() {}
 
-    /** Tries twice: the port that was found free may be another program's by the time the server wants it. */
+    /** Starts a server, with one retry: another process may take the free port before the server binds it. */
     public static EmbeddedPostgres start() throws IOException {
         try {
             return EmbeddedPostgres.builder().setPGStartupWait(PATIENCE).start();

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On a server of its own. */
+/** Runs the query store contract against a dedicated PostgreSQL server. */
 class PostgresStoreIT extends QueryStoreContract {
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
     private static EmbeddedPostgres server;
@@ -147,7 +147,7 @@ class PostgresStoreIT extends QueryStoreContract {
                 List.of(new StoredWork("alice", 0, new Work(0, 1), 1)));
     }
 
-    /** As after a fail-over, when the pool that led before has not noticed it yet. */
+    /** Simulates a failover that the former leader has not noticed yet. */
     @Test
     void ofTwoThatWriteTheSameOneIsRefused() throws Exception {
         int batches = 20;
@@ -217,7 +217,7 @@ class PostgresStoreIT extends QueryStoreContract {
                 .hasMessageContaining("currentSchema=NAME");
     }
 
-    /** A pool that began then, with so many starts. */
+    /** Returns the journal of a pool that was created at the given time and started the given number of times. */
     private static InMemoryJournal journal(long beganMillis, int starts) {
         InMemoryJournal journal = new InMemoryJournal(16);
         for (int i = 0; i < starts; i++) {
@@ -264,7 +264,7 @@ class PostgresStoreIT extends QueryStoreContract {
         }
     }
 
-    /** As SQL has it for a name without quotes. */
+    /** Matches how SQL treats unquoted identifiers. */
     @Test
     void capitalsInTheSchemaAreSmallLetters() {
         try (PostgresStore capitals = PostgresStore.at(url().replace("=pool", "=Pool"))) {
@@ -284,7 +284,7 @@ class PostgresStoreIT extends QueryStoreContract {
         assertThatThrownBy(() -> PostgresStore.at("localhost/pool")).hasMessageContaining("jdbc:postgresql:");
     }
 
-    /** Grafana and people read this. */
+    /** Grafana and ad hoc SQL queries read this view. */
     @Test
     void aViewTellsHashratesInPlainNumbers() throws Exception {
         store.apply(new StoreBatch(
@@ -313,7 +313,7 @@ class PostgresStoreIT extends QueryStoreContract {
         PostgresStore pool = (PostgresStore) store;
         assertThat(pool.newest("now", 0)).isEmpty();
         try (PostgresStore gateway = PostgresStore.readOnly(url())) {
-            gateway.awaitReport(Duration.ofMillis(1)); // listens from here on
+            gateway.awaitReport(Duration.ofMillis(1)); // The gateway starts listening here.
             long before = 0;
             for (byte i = 1; i <= 5; i++) {
                 pool.report("now", new byte[] {i});

@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A journal of a small pool's life: miners, shares, blocks that come and go, payments, corrections. */
+/**
+ * Generates a random journal of a small pool: miners, shares, blocks that are confirmed or orphaned, payments and
+ * corrections.
+ */
 final class RandomJournal {
     static final int MINERS = 6;
     private static final int FIRST_MINER = 4;
@@ -63,7 +66,7 @@ final class RandomJournal {
         return Hash256.ofInternal(hash);
     }
 
-    /** A job on a new tip: per-share schemes credit at that moment. */
+    /** Appends a job on a new tip, which is when per-share schemes credit shares. */
     void job(long number) {
         journal.append(
                 new JobRecord().encode(bytes, millis, new PlainJob(number, hash(), BITS), BLOCK_VALUE, BLOCK_VALUE, 0));
@@ -106,7 +109,8 @@ final class RandomJournal {
             split = ++lastSplit;
             int[] accounts = {FIRST_MINER + random.nextInt(MINERS)};
             long[] amounts = {1_000_000};
-            long[] carried = {random.nextInt(1_000_001)}; // whether that much is owed or not
+            // The carried amount is random, whether or not that much is owed.
+            long[] carried = {random.nextInt(1_000_001)};
             journal.append(
                     new SplitRecord().encode(bytes, millis, split, 1, BLOCK_VALUE, 0, accounts, amounts, carried));
         }

@@ -70,7 +70,7 @@ class SqliteStoreTest extends QueryStoreContract {
         }
     }
 
-    /** They are optional: an application that adds the module alone has neither. */
+    /** The dependencies are optional: an application that adds only this module has neither. */
     @Test
     void missingDependenciesAreNamed() throws Exception {
         List<URL> present = new ArrayList<>();
@@ -134,7 +134,7 @@ class SqliteStoreTest extends QueryStoreContract {
                 query.work(31 * day, 32 * day));
     }
 
-    /** The same rows as an earlier version wrote them; the first one had none for the work of the whole pool. */
+    /** Writes the same rows in an older schema. The first version had no rows for the work of the whole pool. */
     private void writeAs(int schema, Path older) throws Exception {
         try (SqliteConnection writer = SqliteConnection.writer(older, Duration.ZERO)) {
             writer.change(sql -> SqliteSchema.OWN.migrate(sql, schema));
@@ -234,8 +234,8 @@ class SqliteStoreTest extends QueryStoreContract {
                 .hasMessageContaining("nowhere");
     }
 
-    /** A long reader makes it grow; without a limit it stays as large for ever. */
-    /** Old records go from the journal because it is there. The log of changes may be lost with the power. */
+    /** A long-running reader makes the write-ahead log grow; without a limit it never shrinks. */
+    /** Old journal records are deleted because this state is saved, and a power loss may lose the write-ahead log. */
     @Test
     void whatTheNextStartGoesOnWithIsNotInTheLogOfChangesAlone() throws Exception {
         Path file = directory.resolve("store.db");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The statements of a SQL store against the ledger, over orphans, payments, corrections and a restore. */
+/** Compares a SQL store's account statements with the ledger, across orphans, payments, corrections and a restore. */
 class StatementsTest {
     private static final long SEED = 56;
 
@@ -33,7 +33,7 @@ class StatementsTest {
         }
     }
 
-    /** The second journal is the first one as an earlier backup had it. */
+    /** Checks two journals in turn. The second is a prefix of the first, as after restoring an earlier backup. */
     static void check(QueryStore store, PoolQuery query, String scheme) {
         for (int rounds : List.of(12, 7)) {
             RandomJournal pool = new RandomJournal(SEED, scheme);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an audit finds. */
+/** Tests which differences between store and journal an audit detects. */
 class StoreAuditIT {
     private final long seed = SeededRandom.seedFor(StoreAuditIT.class);
     private final RandomJournal life = new RandomJournal(seed, "prop:fee=150");

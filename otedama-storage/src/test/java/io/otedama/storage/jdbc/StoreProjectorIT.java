@@ -39,11 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store that a projector fills against the books themselves. */
+/** Compares the store that a projector fills with the ledger itself. */
 class StoreProjectorIT {
     private static final int STEPS = 1_500;
 
-    /** Where the header of a record has its time. */
+    /** The offset of the timestamp in a record header. */
     private static final int TIME_OFFSET = 16;
 
     @TempDir
@@ -87,7 +87,7 @@ class StoreProjectorIT {
         }
     }
 
-    /** Everything the store has, as text. */
+    /** Returns the whole content of the store as text. */
     private static String dump(Path file) throws Exception {
         StringBuilder all = new StringBuilder();
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -214,7 +214,8 @@ class StoreProjectorIT {
         RandomJournal life = new RandomJournal(seed, "prop:fee=150");
         Random pace = new Random(seed);
         for (int grown = 0; grown < STEPS; ) {
-            try (StoreProjector projector = new StoreProjector(life.journal, store)) { // each one starts anew
+            // Each iteration starts a new projector.
+            try (StoreProjector projector = new StoreProjector(life.journal, store)) {
                 for (int i = 0; i < 3; i++) {
                     int steps = 1 + pace.nextInt(120);
                     life.grow(steps);
@@ -298,7 +299,7 @@ class StoreProjectorIT {
                 assertThat(store.position()).isEqualTo(before);
                 projector.start();
                 await().until(() -> projector.health().status() == ComponentHealth.Status.DEGRADED);
-                life.grow(200); // the journal goes on meanwhile
+                life.grow(200); // The journal keeps growing meanwhile.
                 lock.execute("ROLLBACK");
             }
             long end = life.journal.durableSequence();

@@ -10,7 +10,10 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each operation fails in turn while segments become archives, and the process or the power goes there: every record stays. */
+/**
+ * Fails each disk operation in turn while segments are archived, followed by a kill or a power loss. No record may be
+ * lost.
+ */
 class ArchiveFaultIT {
     private static final int BATCHES = 40;
 

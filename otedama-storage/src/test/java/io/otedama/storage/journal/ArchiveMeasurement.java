@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** Prints what an archive takes, and how fast it is written and read. {@code DIRECTORY [SHARES [whole]]}; not part of the build. */
+/**
+ * Prints the size of an archive and how fast it is written and read. Arguments: {@code DIRECTORY [SHARES [whole]]}. Not
+ * part of the build.
+ */
 final class ArchiveMeasurement {
     private static final int WORKERS = 1_000;
     private static final int BATCH = 512;
@@ -75,7 +78,9 @@ final class ArchiveMeasurement {
         return (cpuNanos() - begun) / 1e9;
     }
 
-    /** A pool of a thousand machines, each with a share every five seconds and a difficulty of its own. */
+    /**
+     * Writes the shares of a thousand miners with differing difficulties, each submitting a share every five seconds.
+     */
     private static void write(FileJournal journal, int shares) {
         Random random = new Random(1);
         ByteBuffer bytes = ByteBuffer.allocate(ShareRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);

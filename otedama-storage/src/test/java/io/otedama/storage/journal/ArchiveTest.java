@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Closed segments become archives, and nobody who reads notices it. */
+/** Tests that archiving closed segments is transparent to readers. */
 class ArchiveTest {
     private static final JournalConfig SMALL =
             JournalConfig.defaults().withSegmentBytes(64 << 10).withPreallocationBytes(4096);
@@ -35,7 +35,10 @@ class ArchiveTest {
     private final FaultyDisk disk = new FaultyDisk(new Random(1));
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
 
-    /** A pool's shares with everything else between them, and now and then bytes that no pool writes. */
+    /**
+     * Returns a random record: usually a share, sometimes another type, and occasionally bytes that no pool would
+     * write.
+     */
     private static ByteBuffer random(Random random, long millis) {
         boolean isShare = random.nextInt(10) > 0;
         int length = isShare ? ShareRecord.BYTES : RecordView.HEADER_BYTES + random.nextInt(600);
@@ -59,7 +62,7 @@ class ArchiveTest {
         return bytes;
     }
 
-    /** What a journal gives of a record. */
+    /** Returns the bytes of a record as a journal returns them. */
     private static byte[] copy(RecordView record) {
         ByteBuffer copy = ByteBuffer.allocate(record.length()).order(ByteOrder.LITTLE_ENDIAN);
         record.copyTo(copy, 0, record.sequence());
@@ -242,7 +245,8 @@ class ArchiveTest {
                 most = Math.max(most, before - now);
                 before = now;
             }
-            assertThat(most).isEqualTo(SegmentChain.MOST_DELETED - 1); // and one begins
+            // Minus one, because a new segment is also created.
+            assertThat(most).isEqualTo(SegmentChain.MOST_DELETED - 1);
             assertThat(disk.list()).hasSizeLessThan(2 * SegmentChain.MOST_DELETED);
         }
     }

@@ -14,7 +14,9 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A changed byte is reported with its place; only what nobody was promised may be cut off. */
+/**
+ * A corrupted byte must be reported with its location. Recovery may truncate only records that were never acknowledged.
+ */
 class DamageIT {
     private static final int STEP = SeededRandom.rounds(11, 1);
     private static final int BATCHES = 32;
@@ -33,7 +35,7 @@ class DamageIT {
         return disk.openJournal(JournalWorkload.SMALL, work.clock);
     }
 
-    /** Three segments, the last one not full. */
+    /** Writes a journal of three segments, the last one not full. */
     private FileJournal written() {
         FileJournal journal = open();
         for (int i = 1; i <= RECORDS; i++) {
@@ -51,7 +53,7 @@ class DamageIT {
         return names;
     }
 
-    /** The records that are found, or the damage. */
+    /** Reopens the journal and returns the IDs of its records, or the exception that reports damage. */
     private Object reopened() {
         try (FileJournal journal = open()) {
             return JournalWorkload.read(journal);

@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
 
 /**
- * The block that archives have of the same minutes of each day. Packed bytes may be joined where the packer was flushed, so only what differs
- * is packed anew. One thread.
+ * The archive block that covers the same few minutes of each day. Compressed data can be concatenated where the
+ * deflater was flushed, so only the parts that differ between days are recompressed. Not thread-safe.
  *
  * <pre>
  *   lengths, RUNS, RECORDS, first of TIME | TIME … CHANGES | first of CHANGED | CHANGED, TARGETS
@@ -22,7 +22,7 @@ import java.util.zip.Deflater;
  * </pre>
  */
 final class DayBlock {
-    /** Their records fit into a block. */
+    /** The number of slots whose records fit into one archive block. */
     static final int SLOTS = 10;
 
     private static final int MOST_PACKED_BYTES = 1 << 20;
@@ -93,12 +93,12 @@ final class DayBlock {
         return Arrays.copyOf(packed.array(), packed.position());
     }
 
-    /** Records that are no shares. */
+    /** Returns the number of records that are not shares. */
     int others() {
         return others;
     }
 
-    /** The block of one day, whole; valid until the next call. */
+    /** Returns the complete block for one day. The buffer is valid until the next call. */
     ByteBuffer of(int day) {
         if (hasBlock) {
             take(day);

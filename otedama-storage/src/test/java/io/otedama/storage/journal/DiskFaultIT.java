@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each operation of the disk fails in turn, and the power goes at any instant: what was acknowledged is there. Every build takes one
- * of five, the profile {@code long-runs} takes all.
+ * Fails each disk operation in turn and simulates power losses at arbitrary instants. Every acknowledged record must
+ * survive. A normal build runs one case in five; the {@code long-runs} profile runs all.
  */
 class DiskFaultIT {
     private static final int BATCHES = 30;
@@ -41,7 +41,7 @@ class DiskFaultIT {
         assertThat(n).as("operations of a whole life").isGreaterThan(100);
     }
 
-    /** The fault may fall into either life, their recoveries included. */
+    /** Opens and uses the journal twice. The fault may occur in either run, including during recovery. */
     private static boolean inTwoLives(
             FaultyDisk disk, JournalWorkload work, long n, Fault fault, JournalConfig config) {
         String where = fault + " at operation " + n;
@@ -66,7 +66,7 @@ class DiskFaultIT {
         }
     }
 
-    /** Null when the power goes before the journal is open. */
+    /** Opens the journal and runs the workload. Returns null if the power fails before the journal is open. */
     private static @Nullable FileJournal live(FaultyDisk disk, JournalWorkload work, JournalConfig config) {
         FileJournal journal = null;
         while (journal == null && !disk.isOff()) {
@@ -184,7 +184,10 @@ class DiskFaultIT {
         }
     }
 
-    /** Only where acknowledged records may be unforced, a close can fail; it says which may be lost. */
+    /**
+     * Closes the journal. This may fail only in modes that acknowledge records before the fsync, and the error then
+     * names the records at risk.
+     */
     private static void close(FileJournal journal, boolean mayLoseEnd) {
         try {
             journal.close();
@@ -194,7 +197,7 @@ class DiskFaultIT {
         }
     }
 
-    /** After a kill nothing that was written is gone; what the next start reports is safe from then on. */
+    /** A kill loses nothing that was written, and whatever the next start finds must be durable from then on. */
     private static void killAndCheck(FaultyDisk disk, JournalWorkload work, JournalConfig config) {
         disk.kill();
         FileJournal found = tryOpen(disk, work, config);
@@ -204,7 +207,7 @@ class DiskFaultIT {
         }
     }
 
-    /** After the first fault the power goes within a few operations. */
+    /** Returns a hook that cuts the power within a few operations after the first fault. */
     private static LongConsumer secondFault(FaultyDisk disk, Random random) {
         int after = 1 + random.nextInt(40);
         boolean[] armed = {false};

@@ -14,20 +14,23 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that fails when told and forgets at a power loss what no completed force has covered: of every sector
- * written since, and of every changed name, some version survives. After a failed force the sectors count as clean, as on
- * Linux: a later force does not write them. Operations that change something are counted from 1. Any thread.
+ * An in-memory disk with fault injection. A power loss discards changes that no completed fsync has covered: of every
+ * sector written since then, and of every changed file name, a random version survives. After a failed fsync the
+ * sectors count as clean, as on Linux, so a later fsync does not write them. Mutating operations are counted from 1.
+ * Thread-safe.
  */
 public final class FaultyDisk implements JournalDisk {
-    /** What happens at the operation that was told. */
+    /** The fault to inject at the chosen operation. */
     public enum Fault {
-        /** Nothing is done. */
+        /** The operation fails without any effect. */
         FAIL,
-        /** A write is done in part; any other operation fails. */
+        /** A write completes only partially and fails; any other operation just fails. */
         TEAR,
-        /** From here on nothing grows any more, until {@link #makeRoom()}. */
+        /** The disk is full from this operation on, until {@link #makeRoom()}. */
         FULL,
-        /** The operation is done, but nothing of it is safe; from here on nothing answers, until {@link #powerLoss()}. */
+        /**
+         * The operation takes effect but is not durable, and all further operations fail until {@link #powerLoss()}.
+         */
         POWER
     }
 
@@ -41,7 +44,7 @@ public final class FaultyDisk implements JournalDisk {
     private boolean fired;
     private volatile boolean full;
 
-    /** What it says of itself while it is not full. */
+    /** The free space reported while the disk is not full. */
     volatile long freeBytes = 1L << 40;
 
     private boolean off;
@@ -51,7 +54,7 @@ public final class FaultyDisk implements JournalDisk {
     /** Called before each counted operation, with its number; may delay it. */
     public volatile LongConsumer beforeOperation = n -> {};
 
-    /** When true, a force answers and does nothing. */
+    /** When true, an fsync succeeds without doing anything. */
     public volatile boolean ignoresForce;
 
     public FaultyDisk(Random random) {
@@ -85,7 +88,7 @@ public final class FaultyDisk implements JournalDisk {
         return operations;
     }
 
-    /** The n-th operation from now on. */
+    /** Injects a fault at the n-th operation from now. */
     public synchronized void failAt(long n, Fault what) {
         faultAt = operations + n;
         fault = what;
@@ -104,7 +107,7 @@ public final class FaultyDisk implements JournalDisk {
         full = false;
     }
 
-    /** The power goes and comes back: open files and the lock are gone, and so is what was not forced. */
+    /** Simulates a power cycle, which invalidates open files, releases the lock and discards unsynced changes. */
     public synchronized void powerLoss() {
         for (NameChange change : changes) {
             if (random.nextBoolean()) {
@@ -117,7 +120,7 @@ public final class FaultyDisk implements JournalDisk {
         restart();
     }
 
-    /** The process goes and comes back: only what it held is gone. */
+    /** Simulates a process kill, which only invalidates open files and releases the lock. */
     public synchronized void kill() {
         restart();
     }
@@ -130,7 +133,7 @@ public final class FaultyDisk implements JournalDisk {
         power++;
     }
 
-    /** Changes one byte of a file behind everybody's back. */
+    /** Corrupts one byte of a file, bypassing the operation count and fault injection. */
     public synchronized void flip(String name, int offset, int mask) {
         file(name).flip(offset, mask);
     }
@@ -147,7 +150,10 @@ public final class FaultyDisk implements JournalDisk {
         return file;
     }
 
-    /** Counts; throws for a fault; true when the operation is to be done in part and fail. */
+    /**
+     * Counts an operation and throws if it must fail outright. Returns true if it must take partial effect and then
+     * fail.
+     */
     private boolean begin(boolean grows) throws IOException {
         operations++;
         beforeOperation.accept(operations);
@@ -191,7 +197,7 @@ public final class FaultyDisk implements JournalDisk {
 
     @Override
     public void makeDirectory() {
-        // is there
+        // The directory always exists.
     }
 
     @Override
@@ -247,7 +253,7 @@ public final class FaultyDisk implements JournalDisk {
     }
 
     @Override
-    public long freeBytes() { // an operating system says so while it forces a file, too
+    public long freeBytes() { // Not synchronized: a real operating system also reports free space during an fsync.
         return full ? 0 : freeBytes;
     }
 
@@ -277,7 +283,7 @@ public final class FaultyDisk implements JournalDisk {
         return "faulty/" + name;
     }
 
-    /** An open file; worthless after a power loss. */
+    /** An open file, which becomes invalid after a power loss or kill. */
     private final class Handle implements JournalFile {
         private final FaultyFile file;
         private final int opened = power;
@@ -354,7 +360,7 @@ public final class FaultyDisk implements JournalDisk {
 
         @Override
         public void close() {
-            // nothing is held
+            // There is nothing to release.
         }
     }
 }

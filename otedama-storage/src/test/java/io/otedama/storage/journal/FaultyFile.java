@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** A file of a {@link FaultyDisk}: what programs see, what a power loss leaves, and every version between. */
+/**
+ * A file of a {@link FaultyDisk}. Holds the content that readers see, the content that is durable, and every version in
+ * between.
+ */
 final class FaultyFile {
     private static final int SECTOR = 512;
 
@@ -68,7 +71,7 @@ final class FaultyFile {
     }
 
     void forced() {
-        // what an earlier, failed force has dropped is not written: only sectors changed since are
+        // Only sectors changed since the last fsync are written, not those that an earlier failed fsync dropped.
         byte[] next = Arrays.copyOf(stable, seen.length);
         sectors.keySet().forEach(sector -> copySector(seen, next, sector));
         stable = next;
@@ -76,7 +79,7 @@ final class FaultyFile {
         sizes.clear();
     }
 
-    /** Each sector was written or not; all count as clean now. */
+    /** Simulates a failed fsync: each dirty sector may or may not have been written, and all count as clean. */
     void forceFailed(Random random) {
         stable = survivor(random);
         sectors.clear();

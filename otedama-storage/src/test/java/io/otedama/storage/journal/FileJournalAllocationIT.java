@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Allocation per share with the journal on a disk, its segments' change included. */
+/** Checks the allocation per share with a file journal, including segment rollover. */
 class FileJournalAllocationIT extends ShareAllocationContract {
     /** About 80,000 shares. */
     private static final long SEGMENT_BYTES = 10L << 20;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The writer is another process, and is killed. */
+/** Tests a journal whose writer is a separate process that gets killed. */
 @Timeout(300)
 class JournalProcessTest {
     @TempDir
@@ -44,7 +44,7 @@ class JournalProcessTest {
         assertThat(writer.waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** Log lines may precede it; the number of records is the first byte that is no text. */
+    /** Reads the writer's record count, which is the first non-text byte; log lines may precede it. */
     private int answer() throws IOException {
         int read = writer.getInputStream().read();
         while (read >= ' ' || read == '\n') {

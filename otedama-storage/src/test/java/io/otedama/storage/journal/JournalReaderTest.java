@@ -33,7 +33,7 @@ class JournalReaderTest {
         journal.flush();
     }
 
-    /** A disk may lose what a failed force did not cover; the journal has written it again. */
+    /** A disk may lose data after a failed fsync, so the journal has rewritten those records. */
     @Test
     void whatAFailedForceHasLostIsReadWhereItWasWrittenAgain() {
         FaultyDisk faulty = new FaultyDisk(new Random(3));
@@ -81,7 +81,7 @@ class JournalReaderTest {
         Path last = directory.resolve(
                 SegmentCatalog.read(new NioDisk(directory)).last().name());
         byte[] bytes = Files.readAllBytes(last);
-        bytes[Segment.HEADER_BYTES] ^= 1; // its first frame
+        bytes[Segment.HEADER_BYTES] ^= 1; // Corrupts the first frame.
         Files.write(last, bytes);
         assertThat(JournalReader.hasRecords(directory)).isTrue();
     }
@@ -179,7 +179,7 @@ class JournalReaderTest {
             JournalReader reader = disk.openReader();
             JournalCursor cursor = reader.readFrom(1);
             assertThat(JournalWorkload.read(cursor)).hasSize(3);
-            disk.failAt(2, Fault.FAIL); // the force: the frames are in the file
+            disk.failAt(2, Fault.FAIL); // Fails the fsync, when the frames are already in the file.
             assertThatThrownBy(() -> append(journal, 104, 105)).isInstanceOf(JournalException.class);
             assertThat(cursor.next()).isFalse();
             append(journal, 4, 5);

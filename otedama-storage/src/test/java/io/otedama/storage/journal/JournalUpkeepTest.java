@@ -21,7 +21,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Disk full, old segments, settings. */
+/** Tests a full disk, segment retention and the journal's settings. */
 class JournalUpkeepTest {
     private static final JournalConfig SMALL = JournalWorkload.SMALL;
 

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Appends batches of records, remembers what the journal said about each, and compares with what is found later. */
+/**
+ * Appends batches of records, remembers which ones the journal acknowledged or rejected, and compares that with what is
+ * read later.
+ */
 final class JournalWorkload {
     static final JournalConfig SMALL =
             JournalConfig.defaults().withSegmentBytes(4096).withPreallocationBytes(1024);
@@ -33,7 +36,7 @@ final class JournalWorkload {
         return acknowledged.size();
     }
 
-    /** Ends early when the power goes. */
+    /** Appends the given number of batches, or fewer if the power fails. */
     void run(FileJournal journal, int batches) {
         for (int i = 0; i < batches && !disk.isOff(); i++) {
             batch(journal);
@@ -61,20 +64,24 @@ final class JournalWorkload {
             acknowledged.addAll(appended);
         } catch (JournalException e) {
             if (!disk.isOff()) {
-                refused.addAll(appended); // with the power goes the answer too: nobody was told
+                // After a power loss the caller would get no response, so the outcome is unknown.
+                refused.addAll(appended);
             }
         }
         assertThat(journal.durableSequence()).isEqualTo(acknowledged.size());
     }
 
-    /** Everything acknowledged is there, in order, nothing refused is; what nobody was told counts from now on. */
+    /**
+     * Asserts that all acknowledged records are present in order and no rejected record is. Records with an unknown
+     * outcome count as acknowledged from now on if they are present.
+     */
     void check(FileJournal journal) {
         List<Long> found = read(journal);
         assertThat(found.size()).as("records found").isGreaterThanOrEqualTo(acknowledged.size());
         checkConsistent(found);
     }
 
-    /** As {@link #check}, but the end may be missing. */
+    /** Like {@link #check}, but the tail may be missing. */
     void checkPrefix(FileJournal journal) {
         checkConsistent(read(journal));
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NioDiskTest {
-    /** Each of them is forced: else a power cut takes the new directory away. */
+    /** Each of these parents is fsynced; otherwise a power loss could remove the new directory. */
     @Test
     void aNewDirectoryIsANameInItsParent(@TempDir Path there) {
         Path data = there.resolve("data");
@@ -19,7 +19,7 @@ class NioDiskTest {
         assertThat(NioDisk.changedBy(there)).isEmpty();
     }
 
-    /** As when the data disk is mounted while the pool runs. */
+    /** This happens when the data disk is mounted while the pool is running. */
     @Test
     void aDirectoryThatTakesThePlaceOfAnOpenJournalIsLeftAlone(@TempDir Path there) throws Exception {
         Path place = there.resolve("journal");

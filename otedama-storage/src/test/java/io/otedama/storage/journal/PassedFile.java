@@ -3,7 +3,7 @@ package io.otedama.storage.journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Another file as it is, for tests that change one thing about it. */
+/** Delegates to another file, as a base for tests that override single operations. */
 class PassedFile implements JournalFile {
     private final JournalFile file;
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The disk of the journal fails at its n-th operation while miners are paid: the chain has paid what the books say. Every build takes one n
- * of nine, the profile {@code kill-test} takes all.
+ * Fails the journal's disk at its n-th operation while miners are paid. The amounts paid on chain must match the
+ * ledger. A normal build tests one n in nine; the {@code kill-test} profile tests all.
  */
 @Timeout(300)
 class PaymentPowerLossIT {
@@ -64,13 +64,13 @@ class PaymentPowerLossIT {
                 live(disk, wallet, config);
             }
             fired = disk.fired();
-            live(disk, wallet, config); // once without any fault
+            live(disk, wallet, config); // Runs once more without any fault.
             check(disk, wallet, fault + " at operation " + n);
         }
         assertThat(n).as("operations while everybody is paid").isGreaterThan(20);
     }
 
-    /** The process is killed with the power, at any instant after the run: nothing was closed. */
+    /** The power fails at an arbitrary instant after the run, so nothing is closed cleanly. */
     @ParameterizedTest
     @ValueSource(strings = {"batch", "interval:60s", "os"})
     void powerThatGoesRightAfterARunPaysNobodyTwice(String mode) {
@@ -104,7 +104,7 @@ class PaymentPowerLossIT {
         }
     }
 
-    /** One run, and the blocks after it; whatever breaks, the next life begins. */
+    /** Performs one payout run and mines the blocks after it. After a fault, resets the disk for the next start. */
     private static void live(FaultyDisk disk, FakeWallet wallet, JournalConfig config) {
         try (OfflinePayouts payouts = OfflinePayouts.open(
                 disk.openJournal(config, PoolClock.system()), null, network -> wallet, POLICY, s -> {})) {
@@ -118,7 +118,7 @@ class PaymentPowerLossIT {
         if (disk.isOff()) {
             disk.powerLoss();
         } else if (disk.fired()) {
-            disk.kill(); // what a failed start may have left locked
+            disk.kill(); // Releases the lock that a failed start may have left.
         }
     }
 

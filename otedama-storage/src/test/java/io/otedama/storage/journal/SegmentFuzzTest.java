@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Any bytes where a segment's frames should be: what is read is a beginning of what was written, or damage is reported.
- * Input: pairs of three bytes, offset (2) and what is xored there (1); an odd first byte replaces the frames by the input.
+ * With arbitrary bytes in place of a segment's frames, the journal must either read a prefix of what was written or
+ * report damage. The input is a list of three-byte edits, an offset (2) and an XOR mask (1). If the first byte is odd,
+ * the input replaces the frames instead.
  */
 class SegmentFuzzTest {
     private static final int RECORDS = 12;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A feed beside a journal that is written, archived and deleted. */
+/** Tests a share feed while its journal is written, archived and deleted. */
 class ShareFeedTest {
     private static final int WORKERS = 5;
 
@@ -68,7 +68,10 @@ class ShareFeedTest {
         journal.close();
     }
 
-    /** Some workers keep their first id, one has a new id for every share. The clock steps back now and then. */
+    /**
+     * Writes shares. Some workers keep their first ID, while one gets a new ID for every share. The clock occasionally
+     * steps back.
+     */
     private void write(int shares) {
         for (int n = 0; n < shares; n++) {
             int i = written.size();
@@ -230,7 +233,7 @@ class ShareFeedTest {
         }
     }
 
-    /** Backs up after 30 shares, writes 30 more, and returns a feed that has read all. */
+    /** Takes a backup after 30 shares, writes 30 more, and returns a feed that has read them all. */
     private ShareFeed feedAheadOfABackup() throws IOException {
         write(30);
         journal.close();

@@ -12,18 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The directory of a journal as a pool leaves it after so many days: archives, and behind them segments of the last hours. One thread.
+ * Builds the journal directory that a pool leaves after a given number of days: archives, followed by segments for the
+ * last hours. Not thread-safe.
  *
- * <p>Shares of a day are taken apart and packed once. The archives of every day have those bytes, with other times, jobs and records
- * between them: see {@link DayBlock}.
+ * <p>One day's shares are split into columns and compressed once. The archives of every day reuse those bytes, with
+ * different times, jobs and non-share records; see {@link DayBlock}.
  */
 public final class SteadyArchives {
-    /** Slots of a file: about what a segment of 64 MiB holds of a pool of 1,000 machines. */
+    /** The number of slots per file: roughly what a 64 MiB segment holds for a pool of 1,000 miners. */
     private static final int FILE_SLOTS = 90;
 
     private static final int FILES_PER_DAY = SteadyJournal.SLOTS / FILE_SLOTS;
 
-    /** Files that a start may still need, and so are segments. */
+    /** The number of files that a restart may still need, and that therefore stay unarchived. */
     private static final int OPEN_FILES = 4;
 
     private static final int BATCH = 4_096;
@@ -33,15 +34,13 @@ public final class SteadyArchives {
     private final List<DayBlock> blocks = new ArrayList<>();
     private int files;
 
-    /**
-     * @param directory without a journal
-     */
+    /** @param directory a directory that contains no journal */
     public SteadyArchives(Path directory, SteadyJournal journal) {
         this.disk = new NioDisk(directory);
         this.journal = journal;
     }
 
-    /** Makes the journal so many days long; no fewer than before. */
+    /** Extends the journal to the given number of days, which must not be fewer than before. */
     public void growTo(int days) throws IOException {
         if (files == 0) {
             disk.makeDirectory();
@@ -65,7 +64,7 @@ public final class SteadyArchives {
         writeSegments(days - 1, SteadyJournal.SLOTS - OPEN_FILES * FILE_SLOTS);
     }
 
-    /** What comes before the first day. */
+    /** Writes the records that precede the first day. */
     private void writeFirst() throws IOException {
         Segment first = Segment.archive(1, 0, journal.millisOf(0, 0), true);
         journal.endAt(0, 0);

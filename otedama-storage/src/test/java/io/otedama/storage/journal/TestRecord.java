@@ -5,7 +5,7 @@ import io.otedama.spi.RecordView;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** A record whose whole content follows from one number. */
+/** A record whose whole content is derived from one ID. */
 final class TestRecord extends RecordView {
     static final int MIN_BYTES = HEADER_BYTES + 8;
 
@@ -20,7 +20,7 @@ final class TestRecord extends RecordView {
         return record;
     }
 
-    /** The number, after checking that all content is of it. */
+    /** Returns the record's ID, after verifying that the whole content matches it. */
     static long id(RecordView view) {
         TestRecord record = new TestRecord();
         record.wrap(view);

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** A real directory that tells what is about to be done to it, and what was done. */
+/** A real directory that notifies a listener before and after each write and fsync. */
 public final class WatchedDisk extends NioDisk {
     private final Consumer<String> watcher;
 
@@ -18,7 +18,8 @@ public final class WatchedDisk extends NioDisk {
     /**
      * Opens a journal as {@link FileJournal#open} does.
      *
-     * @param watcher told {@code before-write}, {@code after-write} and the same of {@code force}, on the thread that does it
+     * @param watcher receives {@code before-write}, {@code after-write}, {@code before-force} and {@code after-force},
+     *     on the thread that performs the operation
      */
     public static FileJournal openJournal(Path directory, JournalConfig config, Consumer<String> watcher) {
         return FileJournal.open(new WatchedDisk(directory, watcher), config, PoolClock.system());

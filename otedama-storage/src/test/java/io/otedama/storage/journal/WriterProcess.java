@@ -3,7 +3,10 @@ package io.otedama.storage.journal;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A pool's journal thread, as a process of its own that can be killed: one batch of 3 records for each byte it is given. */
+/**
+ * A journal writer in its own process, so that it can be killed. Writes one batch of 3 records for each byte on
+ * standard input.
+ */
 final class WriterProcess {
     private static final int PER_BATCH = 3;
 

@@ -74,7 +74,7 @@ class MembershipTest {
         assertBelieved(answer(MACHINE, Role.LEADS, 5), answer(WITNESS, Role.FOLLOWS, 6));
     }
 
-    /** One that still believes in a leader that is gone may have missed a change of the group. */
+    /** A node that still follows a leader that is down may have missed a membership change. */
     @Test
     void withoutALeaderTheFurthestDoesWhateverItIs() {
         assertBelieved(answer(WITNESS, Role.WAITS, 6), answer(MACHINE, Role.FOLLOWS, 5));

@@ -5,19 +5,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A network of the kernel's that only the given members see, each at an address of its own. Needs Linux and its administrator. */
+/**
+ * An isolated network of Linux network namespaces, in which each cluster node has its own address. Requires root on
+ * Linux.
+ */
 final class PrivateNetwork implements AutoCloseable {
     private static final String ADDRESS = "10.99.0.";
 
     private final List<Process> places = new ArrayList<>();
 
-    /**
-     * @param members how many
-     */
+    /** @param members the number of cluster nodes */
     PrivateNetwork(int members) throws Exception {
-        for (int i = 0; i <= members; i++) { // the first one is the switch
+        for (int i = 0; i <= members; i++) { // The first namespace holds the switch.
             places.add(new ProcessBuilder("unshare", "-n", "sh", "-c", "echo; exec sleep 3600").start());
-            int unused = places.get(i).getInputStream().read(); // it has its network now
+            int unused = places.get(i).getInputStream().read(); // Once it prints, the process is in its own namespace.
         }
         run(0, "ip link add switch type bridge");
         run(0, "ip link set switch up");
@@ -33,14 +34,12 @@ final class PrivateNetwork implements AutoCloseable {
         }
     }
 
-    /**
-     * @param member from 1 on
-     */
+    /** @param member the node number, starting at 1 */
     String address(int member) {
         return ADDRESS + member;
     }
 
-    /** What a command begins with that is to run at a member's place. */
+    /** Returns the command prefix that runs a command in a node's namespace. */
     String[] at(int member) {
         return new String[] {"nsenter", "-t", Long.toString(places.get(member).pid()), "-n"};
     }

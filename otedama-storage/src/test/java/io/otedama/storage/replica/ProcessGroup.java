@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Members of one group, a {@link ReplicaProcess} each, and what they said and wrote. */
+/** A cluster whose nodes each run as a {@link ReplicaProcess}, with access to their output and journals. */
 final class ProcessGroup implements AutoCloseable {
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -44,16 +44,14 @@ final class ProcessGroup implements AutoCloseable {
     private boolean haveDisks;
 
     /**
-     * @param names of the machines
-     * @param witness further member; empty: none
+     * @param names the names of the full nodes
+     * @param witness the name of an additional witness, or empty for none
      */
     ProcessGroup(Path directory, List<String> names, String witness) throws Exception {
         this(directory, names, witness, name -> "127.0.0.1");
     }
 
-    /**
-     * @param hosts by name
-     */
+    /** @param hosts maps a node's name to its host */
     ProcessGroup(Path directory, List<String> names, String witness, UnaryOperator<String> hosts) throws Exception {
         this.directory = directory;
         TestCertificate authority = TestCertificate.of("EC", "group", Duration.ofDays(1));
@@ -71,7 +69,7 @@ final class ProcessGroup implements AutoCloseable {
         }
     }
 
-    /** A group whose members have each a part of the journal. */
+    /** Bootstraps a cluster and waits until every node has received part of the journal. */
     static ProcessGroup found(Path directory, List<String> machines, String witness) throws Exception {
         ProcessGroup group = new ProcessGroup(directory, machines, witness);
         for (String name : machines) {
@@ -81,7 +79,7 @@ final class ProcessGroup implements AutoCloseable {
             group.start(witness, "found");
         }
         group.awaitBatch("");
-        group.awaitAllEverywhere(); // a member without any entry helps to elect nobody
+        group.awaitAllEverywhere(); // A node with an empty log cannot help to elect a leader.
         return group;
     }
 
@@ -93,9 +91,7 @@ final class ProcessGroup implements AutoCloseable {
         return ReplicaProcess.config(of(name), name, members);
     }
 
-    /**
-     * @param before command and arguments that come before those of the member; none for most
-     */
+    /** @param before a prefix for the node's command line; usually empty */
     void start(String name, String how, String... before) throws IOException {
         List<String> command = new ArrayList<>(List.of(before));
         command.addAll(List.of(
@@ -141,7 +137,7 @@ final class ProcessGroup implements AutoCloseable {
                 .waitFor();
     }
 
-    /** Returns who leads, other than the former leader, and has written a batch since now. */
+    /** Waits until a node other than the former leader acknowledges a new batch, and returns its name. */
     String awaitBatch(String former) {
         Map<String, Long> before = new LinkedHashMap<>();
         processes.keySet().forEach(name -> before.put(name, batches(name)));
@@ -155,12 +151,15 @@ final class ProcessGroup implements AutoCloseable {
                         name -> !name.isEmpty());
     }
 
-    /** Acknowledged in a member's present life. */
+    /** Returns the number of batches that a node has acknowledged since its last start. */
     long batches(String name) {
         return count(name, ReplicaProcess.ACKNOWLEDGED);
     }
 
-    /** Looks at the end only when there is more: a life may have written megabytes. */
+    /**
+     * Counts the output lines with the given prefix. Reads only new output, because a process may have written
+     * megabytes.
+     */
     private long count(String name, String start) {
         List<Path> lives = outputs.get(name);
         Seen seen = counted.computeIfAbsent(lives.get(lives.size() - 1) + start, file -> new Seen());
@@ -186,7 +185,7 @@ final class ProcessGroup implements AutoCloseable {
         private long lines;
     }
 
-    /** Of all members in all their lives; the last line may be half there. */
+    /** Returns the names acknowledged by all nodes across all restarts. Ignores an incomplete last line. */
     Set<String> acknowledged() throws IOException {
         Set<String> names = new HashSet<>();
         for (List<Path> lives : outputs.values()) {
@@ -202,7 +201,10 @@ final class ProcessGroup implements AutoCloseable {
         return names;
     }
 
-    /** Where a machine's journal can be read. One on a disk of its own is copied as long as its process is there: the disk ends with it. */
+    /**
+     * Returns the directory where a node's journal can be read. A journal on a private disk is copied while its process
+     * is alive, because the disk disappears with the process.
+     */
     private Path journalOf(String name) {
         Path journal = ReplicaProcess.journal(of(name));
         if (!haveDisks) {
@@ -223,12 +225,12 @@ final class ProcessGroup implements AutoCloseable {
         return copy;
     }
 
-    /** What a machine's journal has, in its order. */
+    /** Returns the worker names in a node's journal, in order. */
     List<String> journal(String name) {
         return read(name, RecordType.WORKER, record -> ((WorkerRecord) new WorkerRecord().wrap(record)).workerName());
     }
 
-    /** The records of one kind in a machine's journal. */
+    /** Returns the records of one type in a node's journal. */
     <T> List<T> read(String name, RecordType type, Function<RecordView, T> reader) {
         List<T> read = new ArrayList<>();
         try (JournalReader journal = JournalReader.open(journalOf(name));
@@ -242,12 +244,12 @@ final class ProcessGroup implements AutoCloseable {
         return read;
     }
 
-    /** Number of the first entry that is left in what a member keeps for the others. */
+    /** Returns the index of the first entry that remains in a node's Raft log. */
     long firstInLog(String name) {
         return segments(name).min().orElse(0);
     }
 
-    /** Number of an entry near the end. */
+    /** Returns the index of an entry near the end of a node's Raft log. */
     long lastInLog(String name) {
         return segments(name).max().orElse(0);
     }
@@ -260,18 +262,18 @@ final class ProcessGroup implements AutoCloseable {
                             .mapToLong(segment -> Long.parseLong(segment.group(1)))
                             .toArray());
         } catch (IOException | UncheckedIOException e) {
-            return LongStream.empty(); // one was renamed meanwhile
+            return LongStream.empty(); // A segment was renamed during the walk.
         }
     }
 
-    /** Waits until a member ends by itself, and returns what it has said. */
+    /** Waits until a node exits by itself, and returns its output. */
     String awaitEnd(String name) throws IOException {
         var unused = processes.get(name).onExit().join();
         List<Path> lives = outputs.get(name);
         return Files.readString(lives.get(lives.size() - 1));
     }
 
-    /** Starts a new member whose journal and log lie on a small disk each. Needs Linux and its administrator. */
+    /** Bootstraps a node whose journal and Raft log are each on a small private disk. Requires root on Linux. */
     void foundOnSmallDisks(String name) throws IOException {
         haveDisks = true;
         Path log = Files.createDirectory(ReplicaProcess.log(of(name)));
@@ -281,12 +283,12 @@ final class ProcessGroup implements AutoCloseable {
         start(name, "found", "unshare", "-m", "sh", "-c", mount, "sh");
     }
 
-    /** A member's directory as it sees it, with its own disks. */
+    /** Returns a path as the node sees it, including its private disks. */
     Path seenBy(String name, Path directoryOfIt) {
         return Path.of("/proc/" + processes.get(name).pid() + "/root" + directoryOfIt);
     }
 
-    /** Waits until each machine that runs has all that was acknowledged until now. */
+    /** Waits until every full node has all records acknowledged so far. */
     void awaitAllEverywhere() throws IOException {
         Set<String> acknowledged = acknowledged();
         members.stream()
@@ -295,7 +297,10 @@ final class ProcessGroup implements AutoCloseable {
                         .until(() -> new HashSet<>(journal(member.name())).containsAll(acknowledged)));
     }
 
-    /** Ends them all; then each journal is the begin of the longest one, which has everything that was acknowledged, and once. */
+    /**
+     * Stops all nodes, then asserts that each journal is a prefix of the longest one, which contains every acknowledged
+     * record exactly once.
+     */
     void assertOneJournal() throws Exception {
         close();
         List<List<String>> journals = members.stream()
@@ -305,7 +310,8 @@ final class ProcessGroup implements AutoCloseable {
         List<String> longest = journals.stream()
                 .max((one, other) -> Integer.compare(one.size(), other.size()))
                 .orElseThrow();
-        Set<String> written = new HashSet<>(longest); // AssertJ compares lists of thousands for minutes
+        // AssertJ takes minutes to compare lists with thousands of elements.
+        Set<String> written = new HashSet<>(longest);
         check(written.size() == longest.size(), "written twice");
         check(written.containsAll(acknowledged()), "acknowledged and lost");
         for (List<String> journal : journals) {

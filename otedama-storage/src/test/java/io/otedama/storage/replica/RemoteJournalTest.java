@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another member's journal, without the network in between. */
+/** Tests access to another cluster node's journal, without a network. */
 class RemoteJournalTest {
     private static final int RECORDS = 4_000;
 

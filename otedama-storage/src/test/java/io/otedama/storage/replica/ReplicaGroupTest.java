@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of one group in one process. */
+/** Tests a cluster whose nodes run in one process. */
 class ReplicaGroupTest {
     private static final String TORN = "one that hides no other";
 
@@ -139,7 +139,7 @@ class ReplicaGroupTest {
                 Replica node = Replica.found(config, journal)) {
             write(node.awaitLeadership(), 100);
         }
-        // the state of the disk before the first periodic fsync
+        // Recreates the state of the disk before the first periodic fsync.
         Directories.delete(directory.resolve("a").resolve("journal"));
         Files.delete(new ReplicaDirectory(config).mark());
 
@@ -149,7 +149,7 @@ class ReplicaGroupTest {
         }
     }
 
-    /** Ratis would end the process. */
+    /** Ratis on its own would exit the process. */
     @Test
     void aPortThatIsTakenIsSaidAndLeavesNothingBehind() throws Exception {
         ReplicaConfig config = config("a", 1);

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What else happens to members, as processes. Only with {@code -Dkills=N}: three machines take minutes of two cores. */
+/**
+ * Further failure scenarios, with cluster nodes as processes. Runs only with {@code -Dkills=N}, because three nodes
+ * keep two cores busy for minutes.
+ */
 @EnabledIfSystemProperty(named = "kills", matches = "\\d+", disabledReason = "needs -Dkills=N")
 class ReplicaIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -49,7 +52,7 @@ class ReplicaIT {
         }
     }
 
-    /** The members' logs are cut while all machines are there, and not while one is away. */
+    /** Raft logs are compacted while all full nodes are up, but not while one is down. */
     @Test
     void aWitnessKeepsWhatAMachineStillLacks() throws Exception {
         String[] small = {"env", "JAVA_TOOL_OPTIONS=-Dotedama.replicaSegment=64KB"};
@@ -80,7 +83,7 @@ class ReplicaIT {
         }
     }
 
-    /** The next version has a further kind of record, and the leader is upgraded last. */
+    /** The next version has an additional record type, and the leader is upgraded last. */
     @Test
     void aNewRecordIsWrittenOnceAllMachinesReadIt() throws Exception {
         int next = BootRecord.newestFormat() + 1;
@@ -112,7 +115,7 @@ class ReplicaIT {
         }
     }
 
-    /** Until all machines know which records one reads. */
+    /** Waits until all nodes know which record format the named node supports. */
     private static void awaitSaid(ProcessGroup group, String name, int format) {
         for (String one : List.of("a", "b", "c")) {
             Path said = ReplicaProcess.log(group.of(one)).resolve("formats");
@@ -169,7 +172,7 @@ class ReplicaIT {
         }
     }
 
-    /** Of the members' log, then of the journal: each of the leader, on small disks of its own. */
+    /** Fills first the leader's Raft log disk, then its journal disk. Each is a small private disk. */
     @Test
     void aFullDiskEndsNothingForGood() throws Exception {
         try (ProcessGroup group = new ProcessGroup(directory, List.of("a", "b", "c"), "")) {
@@ -184,13 +187,17 @@ class ReplicaIT {
                 group.signal(name, "STOP");
             }
             for (String name : List.of("a", "b", "c")) {
-                assertThat(group.journal(name)).isNotEmpty(); // the last look: the disks end with their processes
+                // This is the last chance to read the journals: the disks disappear with their processes.
+                assertThat(group.journal(name)).isNotEmpty();
             }
             group.assertOneJournal();
         }
     }
 
-    /** Returns who leads after it, when the former leader has all again. */
+    /**
+     * Fills the leader's disk, frees it after the failover, and returns the new leader once the former one has caught
+     * up.
+     */
     private static String fill(ProcessGroup group, String leader, Path disk) throws Exception {
         Path filler = group.seenBy(leader, disk).resolve("filler");
         try (OutputStream file = Files.newOutputStream(filler)) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The member that leads is killed or paused at random instants, {@code -Dkills=N} times. */
+/** Kills or pauses the leader at random instants, {@code -Dkills=N} times. */
 class ReplicaKillIT {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final int PAUSE_EVERY = 5;
@@ -44,7 +44,7 @@ class ReplicaKillIT {
                     assertThat(group.batches(leader)).isLessThanOrEqualTo(before + 1); // printed before the pause ended
                 } else {
                     group.start(leader, "start");
-                    group.awaitRunning(leader); // the next one needs its vote
+                    group.awaitRunning(leader); // The next election needs this node's vote.
                 }
                 leader = next;
             }

@@ -24,13 +24,17 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One member, to be killed. While it leads it writes batches of workers and says the names of those that were acknowledged. Arguments: its
- * directory, its name, {@code found}, {@code join} or {@code start}, then all members as {@code NAME:HOST:PORT}, a witness with {@code
- * :witness}. With {@code -Dreads=N} it is a version that knows records of format N of {@link BootRecord}, and writes a further kind when
- * everybody does.
+ * A cluster node in its own process, so that it can be killed. While it is the leader, it writes batches of worker
+ * records and prints the names of those that were acknowledged. Arguments: its directory, its name, {@code found},
+ * {@code join} or {@code start}, then all nodes as {@code NAME:HOST:PORT}, with {@code :witness} appended for a
+ * witness. With {@code -Dreads=N} it simulates a version that supports format N of {@link BootRecord}, and writes an
+ * additional record type once all nodes support it.
  */
 final class ReplicaProcess {
-    /** Beside the members' directories, which have a {@code tls.crt} and {@code tls.key} each. */
+    /**
+     * The CA certificate. It is stored next to the nodes' directories, which each contain a {@code tls.crt} and a
+     * {@code tls.key}.
+     */
     static final String AUTHORITY = "authority.crt";
 
     static final String RUNS = "member";
@@ -54,7 +58,7 @@ final class ReplicaProcess {
         return directory.resolve("journal");
     }
 
-    /** Where a member keeps what the members compare. */
+    /** Returns the directory of a node's Raft log. */
     static Path log(Path directory) {
         return directory.resolve("members");
     }
@@ -133,7 +137,7 @@ final class ReplicaProcess {
                 }
                 journal.flush();
                 System.out.println(ACKNOWLEDGED + String.join(" ", names));
-                LockSupport.parkNanos(PAUSE_NS); // three members and a test share few cores
+                LockSupport.parkNanos(PAUSE_NS); // Yields the CPU, because three nodes and the test share a few cores.
             }
         } catch (JournalException e) {
             System.out.println("ended: " + e.getMessage());

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Without a network: what is agreed on is applied at once. */
+/** Tests the replicated journal without a network: each entry is committed and applied at once. */
 class ReplicatedJournalTest extends ShareJournalContract {
     private static final int FORMAT = BootRecord.newestFormat();
 
@@ -93,7 +93,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
             journal.flush();
         }
         ShareJournal other = new InMemoryJournal();
-        other.append(record(50, 0)); // a power loss may cut an entry in two
+        other.append(record(50, 0)); // A power loss may leave only part of an entry in the journal.
         other.flush();
         CommittedEntryWriter late = new CommittedEntryWriter(other, 1, formats);
         for (ByteBuffer entry : List.copyOf(agreed)) {

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two machines and a witness in one process, whose directories are put back from older copies. */
+/** Two full nodes and a witness in one process, whose directories are restored from older copies. */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class RestoredMemberTest {
     @TempDir
@@ -79,7 +79,7 @@ class RestoredMemberTest {
             stop(name);
             copy(group.of(name), directory.resolve(name + "-old"));
             start(name);
-            // else the leader may have no majority while the next one stops
+            // Otherwise the leader may lose its majority when the next node stops.
             await().until(() -> fact(name, "leader").equals("a"));
         }
     }
@@ -148,7 +148,10 @@ class RestoredMemberTest {
         assertThat(machines.get("a").role()).isEqualTo(Role.WAITS);
     }
 
-    /** The leader asks once, and then sees that its log will do; or another one leads by then. */
+    /**
+     * The leader requests a snapshot installation once and then finds that its log suffices, or another node has become
+     * leader by then.
+     */
     @Test
     void aMemberGoesOnAfterACopyThatTheLeaderNoLongerAsksFor() throws Exception {
         try (ReplicaServer b = restartAsServer("b")) {
@@ -172,7 +175,7 @@ class RestoredMemberTest {
         }
     }
 
-    /** A leader that has waited in vain sends the same entries again, and those that came since. */
+    /** After a timeout, a leader resends the same entries together with newer ones. */
     @Test
     void aMemberAcknowledgesOnlyEntriesThatItHas() throws Exception {
         stop("a");
@@ -237,7 +240,7 @@ class RestoredMemberTest {
                 .get(key);
     }
 
-    /** A member does that by itself after a thousand entries. */
+    /** Compacts a node's Raft log, as the node does by itself after a thousand entries. */
     private void dropOldEntries(String name) throws IOException {
         ReplicaConfig config = group.config("a");
         long lacking = Long.parseLong(applied("a")) - 5;

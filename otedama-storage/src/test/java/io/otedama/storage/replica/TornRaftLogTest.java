@@ -156,7 +156,7 @@ class TornRaftLogTest {
         return config;
     }
 
-    /** One Raft entry that spans several pages. */
+    /** Writes one Raft entry that spans several pages. */
     private static void write(ReplicatedJournal journal) {
         for (int i = 0; i < BATCH; i++) {
             var unused = journal.append(new WorkerRecord().encode(LittleEndian.bytes(256), 1, 1, "w" + i, "account"));
@@ -172,7 +172,7 @@ class TornRaftLogTest {
         }
     }
 
-    /** Leaves out the small entries that a leader may append by itself. */
+    /** Returns the log up to its last batch, without the small entries that a leader may append by itself. */
     private static byte[] throughLastBatch(byte[] log) throws IOException {
         int last = lastOf(entryOffsets(log));
         return log.length - last > PAGE_BYTES ? log : throughLastBatch(Arrays.copyOf(log, last));

@@ -15,17 +15,17 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool that starts where another one ended. */
+/** Tests a pool that starts with the session file of a previous run. */
 class ReturningWorkersTest {
     private static final int RETURNING = SeededRandom.rounds(20_000, 100_000);
 
     @TempDir
     Path directory;
 
-    /** Another one for each, all of them below what the network asks for. */
+    /** Returns a difficulty that varies by worker and is always below the network difficulty. */
     private static Difficulty difficulty(int worker) {
         return Difficulty.of(
-                BigDecimal.valueOf(3L << (worker % 29), 12)); // neighbours stay apart when they are rounded
+                BigDecimal.valueOf(3L << (worker % 29), 12)); // Adjacent values remain distinct after rounding.
     }
 
     @Test

@@ -31,7 +31,7 @@ class FileLedgerStoreTest extends LedgerStoreContract {
         }
     }
 
-    /** Damages the file of a snapshot. */
+    /** Corrupts a snapshot file. */
     static void flip(Path snapshots, long sequence) {
         try {
             Path file = snapshots.resolve(String.format("%020d.snap", sequence));
@@ -60,7 +60,9 @@ class FileLedgerStoreTest extends LedgerStoreContract {
         check(store.load(5), 5, 40);
     }
 
-    /** Older versions would start without the books of the coins, on a journal that no longer gives them. */
+    /**
+     * An older version would start without the merge-mined coins' ledgers, which the journal can no longer reproduce.
+     */
     @Test
     void onlyCoinsMakeAFileThatOlderVersionsRefuse() throws IOException {
         store.save(snapshot(5, 40));
@@ -99,7 +101,7 @@ class FileLedgerStoreTest extends LedgerStoreContract {
         assertThat(file().resolveSibling("note.txt")).exists();
     }
 
-    /** In Persian, numbers have digits of their own. */
+    /** The Persian locale formats numbers with non-ASCII digits. */
     @Test
     void theSystemsLanguageIsNoPartOfAName() throws IOException {
         Locale before = Locale.getDefault();
@@ -109,7 +111,8 @@ class FileLedgerStoreTest extends LedgerStoreContract {
         try {
             there.save(snapshot(5, 40));
             assertThat(disk.list()).containsExactly("00000000000000000005.snap");
-            disk.rename("00000000000000000005.snap", String.format("%020d.snap", 5)); // as it was once written
+            // The name as earlier versions wrote it.
+            disk.rename("00000000000000000005.snap", String.format("%020d.snap", 5));
         } finally {
             Locale.setDefault(before);
         }

@@ -20,11 +20,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Writes the journal of a busy pool: a thousand shares a second by some hundred workers, another previous block every 250
- * seconds, and more shares than a window of PPLNS holds, which is full.
+ * Writes the journal of a busy pool: a thousand shares per second from a few hundred workers, a new chain tip every 250
+ * seconds, and enough shares to overfill the PPLNS window.
  */
 public final class RestartJournal {
-    /** Network work 2^30: a hundredth of it is a window of 10.7 million shares of work 1. */
+    /** A network work of 2^30, so a window of one hundredth holds 10.7 million shares of work 1. */
     static final int BITS = 0x1d03fffc;
 
     static final String TERMS = "pplns:window=0.01,fee=100";
@@ -79,7 +79,7 @@ public final class RestartJournal {
         flush();
     }
 
-    /** Time of the last record. */
+    /** Returns the time of the last record. */
     long millis() {
         return millis;
     }
@@ -100,7 +100,7 @@ public final class RestartJournal {
         }
     }
 
-    /** The finaliser of SplitMix64: another number for each. */
+    /** Applies the SplitMix64 finaliser, which maps distinct inputs to distinct outputs. */
     private static long mix(long number) {
         long z = number * 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

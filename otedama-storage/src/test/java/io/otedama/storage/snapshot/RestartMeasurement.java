@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * How long a pool with ten million shares in its window takes to accept shares again, and how much memory. Not part of the
- * build: {@code ./mvnw -Prestart-test verify -pl otedama-storage -am}; {@code -Dshares=N} for another number.
+ * Measures how long a pool with ten million shares in its window takes to accept shares after a restart, and how much
+ * memory it uses. Not part of the build: run {@code ./mvnw -Prestart-test verify -pl otedama-storage -am}, with
+ * {@code -Dshares=N} to change the number of shares.
  */
 class RestartMeasurement {
     private static final int DEFAULT_SHARES = 11_000_000;

@@ -20,13 +20,13 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One start of a pool in a virtual machine of its own; prints what it took. */
+/** Starts a pool once in a separate JVM and prints the time and memory that it needed. */
 public final class RestartProcess {
     private static final long MIB = 1 << 20;
 
     private RestartProcess() {}
 
-    /** Arguments: the journal's directory, and perhaps that of the snapshots. */
+    /** Takes the journal directory and, optionally, the snapshot directory as arguments. */
     public static void main(String[] arguments) throws Exception {
         long begin = System.nanoTime();
         FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -69,7 +69,7 @@ public final class RestartProcess {
         return TimeUnit.NANOSECONDS.toMillis(nanos);
     }
 
-    /** What the operating system counts, where it has such a file. */
+    /** Returns a line of {@code /proc/self/status}, if the operating system has that file. */
     private static String status(String key) throws IOException {
         Path file = Path.of("/proc/self/status");
         if (!Files.exists(file)) {
@@ -82,7 +82,7 @@ public final class RestartProcess {
                 .orElse(key + " unknown");
     }
 
-    /** Runs it to its end, its output on ours. */
+    /** Runs the process to completion and forwards its output to this process's standard output. */
     static void run(Path journal, @Nullable Path snapshots) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

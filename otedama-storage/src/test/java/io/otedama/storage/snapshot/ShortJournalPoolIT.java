@@ -40,13 +40,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool whose journal lets its oldest segments go, and what can still be done then. */
+/** Tests restarts and audits of a pool whose journal has deleted its oldest segments. */
 class ShortJournalPoolIT {
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String POOL = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();
 
-    /** A block is worth 65,536 of the easiest shares, a hundredth of it is the window. */
+    /** A block is worth 65,536 minimum-difficulty shares, and the window is one hundredth of that. */
     private static final int BITS = 0x1f00ffff;
 
     private static final int SHARES = 200;
@@ -84,7 +84,7 @@ class ShortJournalPoolIT {
                 .build();
     }
 
-    /** A turn of one miner on a new previous block, twenty minutes after the one before, and the snapshot that follows. */
+    /** In each round, one miner submits shares on a new chain tip, twenty minutes pass, and a snapshot is taken. */
     @BeforeEach
     void mineUntilTheJournalHasLostItsBeginning() throws InterruptedException {
         FakeNode node = new FakeNode(BITS);
@@ -188,7 +188,7 @@ class ShortJournalPoolIT {
             pool.start();
             assertThat(pool.snapshot().creditedShares()).isEqualTo(accepted);
         }
-        assertThat(audit().compared()).hasSize(2); // the one that the close has taken has replaced it
+        assertThat(audit().compared()).hasSize(2); // The snapshot taken on close has replaced the corrupt one.
     }
 
     @Test

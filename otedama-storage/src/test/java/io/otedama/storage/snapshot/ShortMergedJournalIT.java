@@ -44,7 +44,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pool that mines a coin along, whose journal lets its oldest segments go: the coin's books go on, also after a time without it. */
+/**
+ * Tests a merge-mining pool whose journal deletes its oldest segments. The merged coin's ledger must continue, even
+ * after a period without the coin.
+ */
 @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
 class ShortMergedJournalIT {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
@@ -56,7 +59,7 @@ class ShortMergedJournalIT {
     private static final Target EASIEST = ShareTarget.of(Difficulty.MIN, 1).target();
     private static final int BITS = 0x1f00ffff;
 
-    /** Half of all hashes solve a block of the coin. */
+    /** Half of all hashes solve a block of the merged coin. */
     private static final int ITS_BITS = 0x207fffff;
 
     private static final int SHARES = 200;
@@ -87,7 +90,7 @@ class ShortMergedJournalIT {
         }
     }
 
-    /** Mines for as many rounds as it takes; returns how the coin is. */
+    /** Starts a pool, mines until the condition holds, and returns the status of its merged coins. */
     private List<MergedCoinStatus> live(boolean withCoin, Predicate<Pool> isEnough) throws InterruptedException {
         FakeNode node = new FakeNode(BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
@@ -128,7 +131,7 @@ class ShortMergedJournalIT {
         }
         clock.advance(Duration.ofMinutes(20));
         await().atMost(WAIT).until(() -> newest() > before);
-        its.grow(); // makes a job, too, perhaps before the other block does
+        its.grow(); // This also creates a job, possibly before the new parent-chain block does.
         height++;
         Hash256 tip = node.pushBlock(height, height).previousBlock();
         await().atMost(WAIT)
@@ -149,7 +152,7 @@ class ShortMergedJournalIT {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // the old form still pays a merged coin
+    @SuppressWarnings("deprecation") // The deprecated API must still pay a merged coin.
     void theBooksOfTheCoinGoOn() throws InterruptedException {
         MergedCoinStatus begun =
                 live(true, pool -> firstSequence() > 1 && payable(pool) > 0).get(0);
@@ -176,7 +179,7 @@ class ShortMergedJournalIT {
         assertThat(balance().payable()).isGreaterThanOrEqualTo(back.payable());
     }
 
-    /** The snapshot before the last one is from before the coin. */
+    /** The second-newest snapshot predates the coin. */
     @Test
     void aCoinIsReadAlsoWhenTheFirstRecordsWereGoneBeforeIt() throws InterruptedException {
         assertThat(live(false, pool -> firstSequence() > 1)).isEmpty();

@@ -16,13 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each operation of the disk fails in turn, then the power goes: every snapshot is there whole or not at all. */
+/**
+ * Fails each disk operation in turn and then simulates a power loss. Every snapshot must be either complete or absent.
+ */
 class SnapshotDiskFaultIT {
     private static final int STATE_BYTES = 3_000;
     private static final int SAVES = 5;
     private static final int SEEDS = 8;
 
-    /** Every build takes one seed of four, the profile {@code long-runs} takes all. */
+    /** A normal build runs one seed in four; the {@code long-runs} profile runs all. */
     private static final int STEP = SeededRandom.rounds(4, 1);
 
     @ParameterizedTest
@@ -69,7 +71,7 @@ class SnapshotDiskFaultIT {
         assertThat(seen).as("rounds in which a loss was noticed").isGreaterThan(15);
     }
 
-    /** The sequences whose save has returned, but for those deleted since. */
+    /** Saves several snapshots and returns the sequences that were saved successfully and not deleted since. */
     private static List<Long> saveSome(FaultyDisk disk) {
         FileLedgerStore store = new FileLedgerStore(disk);
         List<Long> saved = new ArrayList<>();
