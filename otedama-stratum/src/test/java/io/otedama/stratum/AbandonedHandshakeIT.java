@@ -26,11 +26,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** RULE 21: a miner that does not trust the pool, or speaks what is not spoken here, is let in once its settings are right. */
+/**
+ * RULE 21: a miner that does not trust the pool, or uses an unsupported protocol, is admitted once its settings are
+ * corrected.
+ */
 class AbandonedHandshakeIT extends TlsServerTest {
     private static final String HERE = "127.0.0.1";
 
-    /** At four points each they come to more than a hundred, at which an address is banned. */
+    /** At four points each, these attempts exceed the ban threshold of 100. */
     private static final int TRIES = 30;
 
     private final SecureRandom random = new SecureRandom();
@@ -44,7 +47,7 @@ class AbandonedHandshakeIT extends TlsServerTest {
         engine.guard = new Guard(config, engine.clock(), engine.metrics, event -> {});
     }
 
-    /** What the guard remembers of this address. */
+    /** Returns the kinds of events that the guard has recorded for the loopback address. */
     private List<String> kinds() {
         return Objects.requireNonNull(engine.guard).standing(HERE).stream()
                 .flatMap(standing -> standing.events().stream())
@@ -116,8 +119,8 @@ class AbandonedHandshakeIT extends TlsServerTest {
     }
 
     /**
-     * bfgminer asks for TLS at each connect, and then goes on without. cpuminer speaks HTTP when its URL lacks
-     * {@code stratum+tcp://}, and a Bitaxe sends noise when it is set to Stratum V2.
+     * bfgminer tries TLS on every connect and then falls back to plaintext. cpuminer speaks HTTP when its URL lacks
+     * {@code stratum+tcp://}, and a Bitaxe sends a Noise handshake when it is set to Stratum V2.
      */
     @ParameterizedTest
     @CsvSource({"tls, false", "tls, true", "http, false", "http, true", "noise, false"})

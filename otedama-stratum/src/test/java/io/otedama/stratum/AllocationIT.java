@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * From the bytes of a submit to the bytes of its answer, over real sockets: nothing is allocated per share. What a whole pool does by
- * default is tested with one.
+ * Verifies over real sockets that nothing is allocated per share, from reading a submit to writing its response. A
+ * separate test covers a complete pool with default settings.
  */
 class AllocationIT extends ServerTest {
     private static final int BATCH = 100;
@@ -54,7 +54,8 @@ class AllocationIT extends ServerTest {
         exchange(miner, id, WARM_UP);
         long bytes = Long.MAX_VALUE;
         int rounds = 0;
-        while (bytes >= SHARES && rounds < ROUNDS) { // a busy machine may still be compiling in the first
+        // On a busy host the JIT may still be compiling in the first round.
+        while (bytes >= SHARES && rounds < ROUNDS) {
             long allocatedBefore = allocated();
             exchange(miner, id, SHARES);
             bytes = Math.min(bytes, allocated() - allocatedBefore);

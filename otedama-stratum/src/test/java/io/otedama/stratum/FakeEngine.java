@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An engine whose verdicts the test decides. Sessions, workers and reply queues are the real ones. */
 public final class FakeEngine implements MinerIngress {
-    /** A share without a verdict yet. */
+    /** A share that is waiting for its verdict. */
     public record Waiting(FakeLane lane, MinerSession session, long token) {}
 
     public final InMemoryMetrics metrics = new InMemoryMetrics();
@@ -101,12 +101,15 @@ public final class FakeEngine implements MinerIngress {
                 : MinerAuthenticator.everybody().admit(user, password);
     }
 
-    /** From now on time passes only with {@link #clockOffsetNs}: no rate recovers on a slow machine. */
+    /**
+     * Freezes the clock, so that time advances only through {@link #clockOffsetNs} and rate limits do not refill on a
+     * slow host.
+     */
     public void stopClock() {
         stoppedAtNs = System.nanoTime();
     }
 
-    /** A new job for everybody, as the job thread would bring it. */
+    /** Publishes a job to all listeners, as the job thread would. */
     public void publish(MiningJob next) {
         if (next.purpose() != MiningJob.Purpose.REDIFFICULTY) {
             job = next;
@@ -114,7 +117,9 @@ public final class FakeEngine implements MinerIngress {
         listeners.forEach(listener -> listener.onJob(next));
     }
 
-    /** Gives every share that waits this verdict, in order, as the pipeline would. One thread at a time. */
+    /**
+     * Completes all pending shares with this verdict, in order, as the pipeline would. Must not be called concurrently.
+     */
     public int answerWaiting(ShareVerdict verdict) {
         int answered = 0;
         for (Waiting share = waiting.poll(); share != null; share = waiting.poll()) {
@@ -137,7 +142,7 @@ public final class FakeEngine implements MinerIngress {
         listeners.add(listener);
     }
 
-    /** Asked while a connection of Stratum V2 is taken over. */
+    /** Called while a Stratum V2 connection is being initialised. */
     @Override
     public boolean allowsVersionRolling() {
         if (broken) {

@@ -8,7 +8,7 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import java.util.List;
 
-/** Mainnet block 227836 as a job: the vector of the notify tests. */
+/** Mainnet block 227836 as a job, used as the test vector for {@code mining.notify}. */
 public record FakeJob(long number, Purpose purpose, JobVariant variant, Target networkTarget, int bits)
         implements MiningJob {
     private static final int BITS = 0x1a02816e;
@@ -31,7 +31,7 @@ public record FakeJob(long number, Purpose purpose, JobVariant variant, Target n
         this(number, purpose, variant, networkTarget, BITS);
     }
 
-    /** The same on a network that has changed its difficulty. */
+    /** Returns the same job with a different network difficulty. */
     public FakeJob withBits(int other) {
         return new FakeJob(number, purpose, variant, networkTarget, other);
     }

@@ -61,7 +61,8 @@ public final class FakeLane implements IngressLane {
             }
             session.setParked(engine.parking);
         }
-        engine.submits.incrementAndGet(); // last: who sees it counted can answer it
+        // Incremented last, so that a test that sees the count can complete the share.
+        engine.submits.incrementAndGet();
         return verdict;
     }
 

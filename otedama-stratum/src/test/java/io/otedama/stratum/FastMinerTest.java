@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A miner far above the limit of its connection, as cpuminer is on a regtest. The limit is one request a second: a pool that read
- * these shares later would need many times as long as the test waits.
+ * Tests a miner that far exceeds its connection's rate limit, as cpuminer does on regtest. The limit is one request per
+ * second, so a pool that merely delayed these shares would need many times the test's timeout.
  */
 class FastMinerTest {
     private static final Duration WAIT = Duration.ofMinutes(1);
@@ -100,7 +100,7 @@ class FastMinerTest {
         }
     }
 
-    /** Sends the next share that is a block, or the next that is none. */
+    /** Finds and submits the next share that is, or is not, a block. */
     private Hash256 send(MinerJob job, boolean block) {
         WorkUnit work = new WorkUnit(job);
         var hasher = algorithm.newHasher();

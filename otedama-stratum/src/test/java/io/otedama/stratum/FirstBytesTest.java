@@ -31,7 +31,7 @@ class FirstBytesTest {
 
     @ParameterizedTest
     @CsvSource({
-        // first bytes,               with TLS,     with V2,      with both,    with neither
+        // Columns: first bytes, then the expected result with TLS, with V2, with both, and with neither.
         "160301020001000001fc0303,    TLS,          V2_NOISE,     TLS,          V1",
         "160300004001,                TLS,          V2_NOISE,     TLS,          V1",
         "16030440ff01,                TLS,          V2_NOISE,     TLS,          V1",
@@ -75,7 +75,7 @@ class FirstBytesTest {
         assertThat(ofHex("0000", true, true)).isEqualTo(FirstBytes.UNDECIDED);
     }
 
-    /** What more bytes bring never contradicts a decision. */
+    /** Further bytes never contradict an earlier decision. */
     @Test
     void aDecisionStands() {
         Random random = new Random(7);

@@ -99,7 +99,8 @@ class GuardedServerIT extends ServerTest {
         for (int i = 0; i < 20; i++) {
             shares.append(MinerSocket.submit(200 + i, "9")).append('\n');
         }
-        again.sendRaw(shares.toString()); // at once: the pool ends the connection before the last
+        // Sent in one write, because the pool closes the connection before the last share.
+        again.sendRaw(shares.toString());
         await().atMost(60, TimeUnit.SECONDS).until(() -> !guard.bans(10).isEmpty());
         assertThat(guard.bans(10)).extracting(Ban::network).containsExactly(BAD + " addr.w");
         MinerSocket banned = from(BAD);
@@ -215,7 +216,7 @@ class GuardedServerIT extends ServerTest {
         for (int i = 0; i < 50; i++) {
             guard.onMisbehaviour(InetAddress.getByName(BAD), "addr.w", Misbehaviour.DUPLICATE_SHARE);
         }
-        engine.perOwner = true; // nobody here has a payout script
+        engine.perOwner = true; // No worker in this test has a payout script.
         start();
         MinerSocket miner = from(BAD);
         miner.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
@@ -252,7 +253,7 @@ class GuardedServerIT extends ServerTest {
                 .containsExactly("FAILED_LOGIN");
     }
 
-    /** cgminer connects anew every few seconds until its name is taken. */
+    /** cgminer reconnects every few seconds until its user name is accepted. */
     @Test
     void whoHasMistypedANameIsLetInOnceItIsRight() throws IOException {
         guarded(config -> config);

@@ -27,7 +27,10 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A chain demands more of a coinbase than some machines take: they are told so and sent away, and all others mine on. */
+/**
+ * When a chain requires a larger coinbase than some firmware supports, those miners are notified and disconnected while
+ * all others keep mining.
+ */
 class LargeCoinbaseTest extends V2ServerTest {
     private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
     private static final String SMALL = "NerdMinerV2/1.8";
@@ -40,7 +43,10 @@ class LargeCoinbaseTest extends V2ServerTest {
     private final JobFactory factory = new JobFactory(
             new ExtranonceLayout(4, 4, 0, 0), SCRIPT, "", (value, kind, budget) -> CoinbaseSplit.POOL_ONLY, s -> {}, 1);
 
-    /** 34 bytes for each: 30 are more than unknown firmware takes. */
+    /**
+     * Returns a job with the given number of required payees, at 34 bytes each. Thirty exceed the limit for unknown
+     * firmware.
+     */
     private Job job(int payees) {
         BlockTemplate template = BlockTemplate.builder()
                 .height(100)
@@ -58,7 +64,7 @@ class LargeCoinbaseTest extends V2ServerTest {
         return miner.send(SUBSCRIBE.formatted(userAgent)).send(AUTHORIZE);
     }
 
-    /** The next line with that text; no job comes before it. */
+    /** Reads up to the next line that contains the text, asserting that no job arrives before it. */
     private static String readUpTo(MinerSocket miner, String text) throws IOException {
         String line = miner.read();
         while (line != null && !line.contains(text)) {

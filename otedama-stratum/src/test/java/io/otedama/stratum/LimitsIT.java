@@ -125,7 +125,7 @@ class LimitsIT extends ServerTest {
         assertThat(slowMiner.ask(PING)).contains("pong");
     }
 
-    /** Miners connect anew when they hear nothing for 90 seconds. */
+    /** Miners reconnect when they receive nothing for 90 seconds. */
     @Test
     void aLongSilenceIsBrokenWithTheDifficulty() throws IOException {
         engine.job = FakeJob.newBlock(1);
@@ -137,11 +137,15 @@ class LimitsIT extends ServerTest {
         assertThat(miner.read()).contains("set_difficulty");
         miner.send("{\"id\":9,\"method\":\"mining.suggest_difficulty\",\"params\":[512]}");
         assertThat(miner.read()).contains("\"id\":9");
-        engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(183)); // the job that the change waits for may be far away
+        // The job that would carry the difficulty change may be a long time away.
+        engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(183));
         assertThat(miner.read()).contains("\"params\":[1024]");
     }
 
-    /** cgminer keeps a difficulty without a job for the next job, and the next difficulty for the job after that. */
+    /**
+     * cgminer applies a difficulty that arrives without a job to the next job, and the following difficulty to the job
+     * after that.
+     */
     @Test
     void whoRollsVersionsHearsItsMaskInALongSilence() throws IOException {
         engine.job = FakeJob.newBlock(1);
@@ -178,7 +182,7 @@ class LimitsIT extends ServerTest {
         overBound(4, "\"%d\"");
     }
 
-    /** Three fit; the fourth stays unread until a verdict makes room, and then is answered too. */
+    /** Three submits fit. The fourth stays unread until a verdict frees a slot, and then gets its response too. */
     private void overBound(int count, String id) throws IOException {
         engine.verdict = share -> ShareVerdict.PENDING;
         MinerSocket miner = connect().handshake(false);

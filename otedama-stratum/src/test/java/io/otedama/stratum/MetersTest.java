@@ -16,7 +16,9 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a server shows of itself: connections by protocol, how long a job takes to everybody, whether it takes miners. */
+/**
+ * Tests a server's metrics and health: connections by protocol, job broadcast latency, and whether it accepts miners.
+ */
 class MetersTest extends ServerTest {
     @TempDir
     Path directory;
@@ -55,7 +57,7 @@ class MetersTest extends ServerTest {
         MinerSocket miner = connect().handshake(true);
         engine.publish(FakeJob.refresh(2));
         assertThat(miner.read()).contains("[\"2\"");
-        await().until(() -> fanOut().count() == 2); // the first at the start
+        await().until(() -> fanOut().count() == 2); // The first sample is from the job at startup.
         assertThat(fanOut().maxNs()).isPositive();
     }
 

@@ -90,7 +90,7 @@ class MethodsIT extends ServerTest {
                         + "\"minimum-difficulty\":true,\"subscribe-extranonce\":true,\"info\":true,\"other\":false},"
                         + "\"error\":null}");
         engine.publish(FakeJob.newBlock(1));
-        miner.handshake(false); // whose answers must be the next lines
+        miner.handshake(false); // The responses to the handshake must be the next lines.
         assertThat(miner.read())
                 .isEqualTo("{\"id\":null,\"method\":\"mining.set_version_mask\",\"params\":[\"1fffe000\"]}");
         assertThat(miner.read()).contains("set_difficulty").contains("[2048]");
@@ -146,7 +146,7 @@ class MethodsIT extends ServerTest {
     @Test
     void aBlockWithTransactionsIsNotCalledEmpty() throws IOException {
         String question = "{\"id\":\"txlist1\",\"method\":\"mining.get_transactions\",\"params\":[\"1\"]}";
-        engine.publish(FakeJob.newBlock(1)); // reaches the connection's event loop a moment later
+        engine.publish(FakeJob.newBlock(1)); // The job reaches the connection's event loop a moment later.
         await().atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(miner.ask(question))
                         .isEqualTo("{\"id\":\"txlist1\",\"result\":null,\"error\":[20,\"transactions are not"

@@ -33,7 +33,7 @@ public final class MinerSocket implements AutoCloseable {
         in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
     }
 
-    /** From an address of its own: 127.0.0.2 and further are as many as a test needs. */
+    /** Connects from the given source address. Tests can use 127.0.0.2 and higher to simulate distinct clients. */
     public MinerSocket(InetSocketAddress address, String from) throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
@@ -43,7 +43,7 @@ public final class MinerSocket implements AutoCloseable {
         in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
     }
 
-    /** On a connection that stands, such as one with TLS. */
+    /** Wraps a connected socket, such as a TLS socket. */
     public MinerSocket(Socket connected) throws IOException {
         socket = connected;
         socket.setTcpNoDelay(true);
@@ -67,7 +67,7 @@ public final class MinerSocket implements AutoCloseable {
         return sendRaw(line + "\n");
     }
 
-    /** The next line, null at the end of the stream or after a reset. */
+    /** Returns the next line, or null at the end of the stream or after a reset. */
     public @Nullable String read() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
@@ -83,7 +83,10 @@ public final class MinerSocket implements AutoCloseable {
         return null;
     }
 
-    /** Waits that long for the server's end of the connection; false when it has come. Answers stay to be read. */
+    /**
+     * Waits up to the given time for the server to close the connection, and returns false if it does. Pending
+     * responses remain unread.
+     */
     public boolean isOpen(int waitMillis) throws IOException {
         socket.setSoTimeout(waitMillis);
         in.mark(1);
@@ -100,12 +103,15 @@ public final class MinerSocket implements AutoCloseable {
         }
     }
 
-    /** One request, one line back. */
+    /** Sends a request and returns the next line. */
     public String ask(String line) throws IOException {
         return String.valueOf(send(line).read());
     }
 
-    /** Subscribes and authorizes worker {@code addr.w}; returns all lines up to the first notify if there is a job. */
+    /**
+     * Subscribes and authorizes worker {@code addr.w}. If a job is expected, also consumes the first difficulty and
+     * notify.
+     */
     public MinerSocket handshake(boolean jobExpected) throws IOException {
         ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");
         ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"addr.w\",\"x\"]}");

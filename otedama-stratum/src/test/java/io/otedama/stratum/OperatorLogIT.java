@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Who is turned away is named to the operator: most machines do not show why. */
+/** Rejected miners are logged for the operator, because most miners do not display the reason. */
 class OperatorLogIT extends TlsServerTest {
     private static final String PING = "{\"id\":1,\"method\":\"mining.ping\"}";
 
@@ -192,7 +192,7 @@ class OperatorLogIT extends TlsServerTest {
         start(limits -> limits, config -> config.proxies(List.of("127.0.0.2/32")));
         for (int i = 0; i < 3; i++) {
             MinerSocket check = from("127.0.0.2");
-            check.socket.setSoLinger(true, 0); // closes with a reset
+            check.socket.setSoLinger(true, 0); // A linger time of zero makes the close send a reset.
             check.close();
         }
         assertThat(from("127.0.0.2").send(PING).read()).isNull();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Several ports of one server, each on its own terms. */
+/** Tests a server with several ports, each with its own settings. */
 class PortsTest extends V2ServerTest {
     private static final StratumPort FREE = StratumPort.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
@@ -23,7 +23,7 @@ class PortsTest extends V2ServerTest {
         return start(limits -> limits, config -> config.ports(List.of(ports)).sv2(Sv2Config.of(authority)));
     }
 
-    /** The first difficulty that a miner is sent there. */
+    /** Returns the first difficulty that a miner receives at the address. */
     private String difficultyAt(InetSocketAddress address, String password) throws IOException {
         MinerSocket miner = closing(new MinerSocket(address));
         miner.ask("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"test/1\"]}");

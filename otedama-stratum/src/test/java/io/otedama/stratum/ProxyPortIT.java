@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Behind a load balancer, over real sockets: 127.0.0.2 is one, 127.0.0.3 is not. */
+/** Tests the PROXY protocol over real sockets. 127.0.0.2 is a trusted load balancer and 127.0.0.3 is not. */
 class ProxyPortIT extends TlsServerTest {
     private static final String PROXY = "127.0.0.2";
     private static final String STRANGER = "127.0.0.3";

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Rule 30 with real connections: everybody comes back at once, and who stayed notices nothing. */
+/** Rule 30 with real connections: many miners reconnect at once, and those that stayed connected are unaffected. */
 class ReconnectStormIT extends ServerTest {
     private static final int MINERS = 1_600;
     private static final int THREADS = 4;
@@ -59,7 +59,7 @@ class ReconnectStormIT extends ServerTest {
         assertThat(engine.counter("stratum.connections.refused")).isZero();
     }
 
-    /** Connects, subscribes and authorizes in one breath; everybody gets the first job. */
+    /** Connects miners that subscribe and authorize in a single write, and asserts that each gets the first job. */
     private void storm() {
         try {
             List<MinerSocket> miners = new ArrayList<>();
@@ -90,7 +90,8 @@ class ReconnectStormIT extends ServerTest {
         for (int i = 0; i < 200; i++) {
             miners.add(connect().handshake(true));
         }
-        long startNs = System.nanoTime(); // before the server begins to count: nobody can seem to be asked too early
+        // Taken before the server starts its timer, so that no request can appear to be early.
+        long startNs = System.nanoTime();
         started.drain();
         int[] perQuarter = new int[4];
         List<MinerSocket> waiting = new ArrayList<>(miners);

@@ -61,16 +61,18 @@ public abstract class ServerTest {
         DETECTOR.addAppender(LEAKS);
     }
 
-    /** Once for the class: to collect all garbage takes longer than most tests. */
+    /** Runs once per class, because a full garbage collection takes longer than most tests. */
     @AfterAll
     static void findLeaks() throws InterruptedException {
         ReferenceQueue<Object> collected = new ReferenceQueue<>();
-        for (int i = 0; i < 2; i++) { // a round's references are queued, in any order, before those of the next
+        // The references of one collection are enqueued, in any order, before those of the next.
+        for (int i = 0; i < 2; i++) {
             WeakReference<Object> mark = new WeakReference<>(new Object(), collected);
             System.gc();
             Assertions.assertThat(collected.remove(GC_PATIENCE_MS)).isSameAs(mark);
         }
-        PooledByteBufAllocator.DEFAULT.directBuffer().release(); // makes the leak detector look
+        // An allocation makes the leak detector report its findings.
+        PooledByteBufAllocator.DEFAULT.directBuffer().release();
         DETECTOR.detachAppender(LEAKS);
         Assertions.assertThat(LEAKS.list)
                 .noneMatch(event -> event.getFormattedMessage().contains("LEAK"));
@@ -98,7 +100,7 @@ public abstract class ServerTest {
         return started;
     }
 
-    /** Closed after the test. */
+    /** Registers a resource to be closed after the test. */
     protected <T extends AutoCloseable> T closing(T resource) {
         open.add(resource);
         return resource;

@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The client of this module with TLS, against the server of this module. */
+/** Tests this module's client against its server over TLS. */
 class TlsClientTest extends TlsServerTest {
     private StratumClientBuilder client(X509Certificate believed, InetAddress host) {
         int port = Objects.requireNonNull(server).localAddress().getPort();

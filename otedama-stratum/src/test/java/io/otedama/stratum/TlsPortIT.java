@@ -58,7 +58,7 @@ class TlsPortIT extends TlsServerTest {
         MinerSocket miner = closing(new MinerSocket(socket));
         assertThat(miner.ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
         assertThatThrownBy(() -> {
-                    socket.startHandshake(); // with TLS 1.2 another handshake
+                    socket.startHandshake(); // In TLS 1.2 this starts a renegotiation.
                     miner.ask("{\"id\":2,\"method\":\"mining.ping\"}");
                 })
                 .isInstanceOf(IOException.class);
@@ -72,7 +72,7 @@ class TlsPortIT extends TlsServerTest {
         SSLSocket socket = handshake(first.certificate(), "TLSv1.3");
         MinerSocket miner = closing(new MinerSocket(socket));
         for (int i = 0; i < 3; i++) {
-            socket.startHandshake(); // with TLS 1.3 new keys
+            socket.startHandshake(); // In TLS 1.3 this only updates the keys.
             assertThat(miner.ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
         }
     }
@@ -119,7 +119,7 @@ class TlsPortIT extends TlsServerTest {
     void tlsInsideTlsIsGarbage() throws IOException {
         startTls(TlsUse.ALLOWED);
         MinerSocket miner = tlsMiner(first);
-        byte[] hello = new byte[65]; // as no first act of Noise
+        byte[] hello = new byte[65]; // One byte longer than Noise act 1, so that it cannot be mistaken for one.
         System.arraycopy(new byte[] {0x16, 3, 1, 0, 60, 1}, 0, hello, 0, 6);
         assertThat(miner.sendRaw(hello).read()).isNull();
     }
@@ -139,7 +139,7 @@ class TlsPortIT extends TlsServerTest {
         }
     }
 
-    // ---- the certificate changes
+    // ---- certificate reload
 
     @Test
     void aNewCertificateIsForNewConnectionsAndTheOthersLiveOn() throws IOException {
@@ -179,8 +179,9 @@ class TlsPortIT extends TlsServerTest {
         write(TestCertificate.of("EC", "late", Duration.ofDays(-1)));
         Awaitility.await().until(() -> started.health().detail().contains("outside its validity period"));
         assertThat(tlsMiner(first).ask("{\"id\":1,\"method\":\"mining.ping\"}")).contains("pong");
-        for (String reason :
-                List.of("without an end", "outside its validity period")) { // half of the new files may be seen, too
+        for (String reason : List.of(
+                "without an end",
+                "outside its validity period")) { // The server may also see the new files half written.
             assertThat(List.copyOf(logged.list))
                     .as("said once: %s", reason)
                     .filteredOn(event -> event.getFormattedMessage().contains("the old one stays"))
@@ -201,7 +202,7 @@ class TlsPortIT extends TlsServerTest {
                         || String.valueOf(event.getThrowableProxy()).contains(secret));
     }
 
-    // ---- what goes wrong
+    // ---- failures
 
     @Test
     void failedHandshakesAreCountedAndHarmNobody() throws IOException {

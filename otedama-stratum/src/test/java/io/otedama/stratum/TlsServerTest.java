@@ -13,7 +13,7 @@ import java.util.List;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server with a certificate, and miners that believe only the one that they were given. */
+/** Base of tests with a TLS server and miners that trust only the certificate that they are given. */
 public abstract class TlsServerTest extends V2ServerTest {
     private static final int TIMEOUT_MILLIS = 60_000;
 
@@ -42,7 +42,7 @@ public abstract class TlsServerTest extends V2ServerTest {
         }
     }
 
-    /** A connection whose handshake is done, with a server that has that very certificate. */
+    /** Connects and completes a TLS handshake, trusting only the expected certificate. */
     protected SSLSocket handshake(X509Certificate expected, String... protocols) throws IOException {
         InetSocketAddress address = java.util.Objects.requireNonNull(server).localAddress();
         SSLSocket socket = (SSLSocket) TestCertificate.trusting(expected)

@@ -26,7 +26,10 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** How many channels one address and all together may have, and how fast they may be opened. There is no job, so nothing else is said. */
+/**
+ * Tests the limits on channels per address and in total, and on the rate of opening them. No job is published, so the
+ * server sends nothing else.
+ */
 class V2ChannelLimitsTest extends V2ServerTest {
     private static final String ONE = "127.0.0.2";
     private static final String OTHER = "127.0.0.3";
@@ -45,7 +48,7 @@ class V2ChannelLimitsTest extends V2ServerTest {
         return peer.expect(OpenMiningChannelError.class).errorCode();
     }
 
-    /** True when the next channel is opened. */
+    /** Requests a channel and returns whether it was opened. */
     private static boolean opens(V2Peer peer) throws IOException {
         peer.send(new OpenStandardMiningChannel(1, "addr.w", 1e12f, Target.MAX));
         return Objects.requireNonNull(peer.read()).type() == MessageType.OPEN_STANDARD_MINING_CHANNEL_SUCCESS;

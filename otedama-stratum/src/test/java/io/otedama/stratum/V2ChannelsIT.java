@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Channels as a miner sees them: setup, opening, jobs, shares, changes, end. */
+/** Tests Stratum V2 channels from the miner's side: setup, opening, jobs, shares, updates and closing. */
 class V2ChannelsIT extends V2ServerTest {
     private static final long STANDARD_JOBS = 1;
     private static final long VERSION_ROLLING = 4;
@@ -52,7 +52,7 @@ class V2ChannelsIT extends V2ServerTest {
     @ParameterizedTest
     @CsvSource({
         "0, 2, 2, 8, 10, unsupported-feature-flags",
-        "0, 2, 2, 2, 2, unsupported-feature-flags", // the fake engine takes no work of miners
+        "0, 2, 2, 2, 2, unsupported-feature-flags", // The fake engine does not support miner-selected work.
         "0, 3, 4, 0, 0, protocol-version-mismatch",
         "0, 0, 1, 0, 0, protocol-version-mismatch",
         "1, 2, 2, 0, 0, unsupported-protocol",
@@ -81,7 +81,7 @@ class V2ChannelsIT extends V2ServerTest {
         startV2();
         V2Peer peer = miner(0);
         peer.setup(0);
-        openStandard(peer, "addr.w"); // one mistake is forgiven
+        openStandard(peer, "addr.w"); // A single malformed message is tolerated.
         assertThat(engine.counter("stratum.requests.malformed")).isEqualTo(1);
     }
 
@@ -198,7 +198,8 @@ class V2ChannelsIT extends V2ServerTest {
         Target harder = Difficulty.of(2_000).toTarget(1);
         peer.send(new UpdateChannel(id, 1e12f, harder));
         Awaitility.await().until(() -> engine.redifficulties.get() > 0);
-        engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(122)); // the job that the change waits for may be far away
+        // The job that would carry the target change may be a long time away.
+        engine.clockOffsetNs.set(TimeUnit.SECONDS.toNanos(122));
         assertThat(peer.expect(SetTarget.class).maximumTarget()).isEqualTo(harder);
     }
 
@@ -244,7 +245,7 @@ class V2ChannelsIT extends V2ServerTest {
         NewMiningJob refreshed = peer.expect(NewMiningJob.class);
         assertThat(refreshed.minNtime()).isEqualTo(NTIME);
         assertThat(refreshed.jobId()).isEqualTo(10);
-        engine.publish(FakeJob.redifficulty(11)); // not for this channel
+        engine.publish(FakeJob.redifficulty(11)); // This job is not sent, because the channel's target has not changed.
         engine.publish(FakeJob.refresh(12));
         assertThat(peer.expect(NewMiningJob.class).jobId()).isEqualTo(12);
     }
@@ -309,7 +310,7 @@ class V2ChannelsIT extends V2ServerTest {
         firstStandardJob(peer);
     }
 
-    // ---- changes
+    // ---- updates
 
     @Test
     void aHarderWishIsGrantedWithTheNextJob() throws IOException {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The client of this module against the server of this module. */
+/** Tests this module's Stratum V2 client against its server. */
 @Timeout(300)
 class V2ClientTest extends V2ServerTest {
     private final Sv2Recorder events = new Sv2Recorder();

@@ -55,7 +55,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Jobs declared with all their transactions: every one has an answer, whatever the node and the miner do. */
+/**
+ * Tests job declaration with full transaction data. Every declaration gets a response, whatever the node and the miner
+ * do.
+ */
 class V2DeclarationTest extends V2ServerTest {
     private static final int DECLARATION = 1;
     private static final int DECLARE_TX_DATA = 1;
@@ -185,7 +188,7 @@ class V2DeclarationTest extends V2ServerTest {
                 .containsExactly(STRANGE.txid(), KNOWN.txid());
         assertThat(block.transactions().get(1)).as("kept once").isSameAs(KNOWN);
         declare(peer, 6, 2, KNOWN, STRANGE);
-        isGranted(peer, 6); // what it has shown once it is not asked for again
+        isGranted(peer, 6); // A transaction that was provided once is not requested again.
         node = any -> Optional.of("bad-txns");
         declare(peer, 7, 2, KNOWN);
         assertThat(refusal(peer, 7)).isEqualTo("invalid-job: bad-txns");
@@ -261,7 +264,7 @@ class V2DeclarationTest extends V2ServerTest {
     void aMinerMayHearOfABlockFirst() throws Exception {
         V2Peer peer = declarator();
         declare(peer, 1, 3, KNOWN);
-        token(peer); // by then it is read
+        token(peer); // This round trip ensures that the declaration has been read.
         publish(3, 1);
         isGranted(peer, 1);
         assertThat(judged.take().height()).isEqualTo(3);
@@ -279,7 +282,7 @@ class V2DeclarationTest extends V2ServerTest {
                 .withSubsidy(job -> job.height() < 3 ? 5_000_000_000L : 2_500_000_000L);
         V2Peer peer = declarator();
         declare(peer, 1, 3, "00f9029500000000", KNOWN);
-        token(peer); // by then it is read
+        token(peer); // This round trip ensures that the declaration has been read.
         publish(3, 1, 2_500_000_000L);
         isGranted(peer, 1);
         declare(peer, 2, 3, "fff8029500000000", KNOWN);
@@ -330,7 +333,7 @@ class V2DeclarationTest extends V2ServerTest {
         isGranted(peer, 1);
     }
 
-    /** As the client's release of before May 2026 sends the messages whose channel bit has changed. */
+    /** Sends a message as client releases before May 2026 do, for the messages whose channel bit has since changed. */
     private static void sendWithFormerBit(V2Peer peer, Consumer<FrameWriter> message) throws IOException {
         FrameWriter out = new FrameWriter();
         message.accept(out);

@@ -133,7 +133,7 @@ class V2GuardTest extends V2ServerTest {
         assertThat(proxy.expect(SubmitSharesSuccess.class).channelId()).isEqualTo(good);
     }
 
-    /** An answer that refuses a channel would make a translator leave, with all its miners. */
+    /** An error response to the channel request would make a translator disconnect, with all its miners. */
     @Test
     void rule21AWorkerThatWasExpelledFromAProxyComesBackInVain() throws IOException {
         engine.authenticator = (user, password) -> Admission.admitted(Owner.of("addr"), user.toLowerCase(Locale.ROOT));
@@ -141,7 +141,7 @@ class V2GuardTest extends V2ServerTest {
                 ? ShareVerdict.DUPLICATE
                 : ShareVerdict.ACCEPTED;
         startV2();
-        openStandard(miner(0), "addr.bad"); // so the name itself is not banned
+        openStandard(miner(0), "addr.bad"); // The name as sent therefore differs from the banned name.
         V2Peer proxy = miner(0);
         long good = openStandard(proxy, "addr.good").channelId();
         firstStandardJob(proxy);
@@ -216,7 +216,7 @@ class V2GuardTest extends V2ServerTest {
         return frame.as(message);
     }
 
-    /** The second name is banned in the pool's spelling; the third is one that the pool would refuse anyway. */
+    /** The second name is banned in its normalised form; the pool would reject the third anyway. */
     @ParameterizedTest
     @ValueSource(strings = {"addr.w", "ADDR.W", "banned.w"})
     void aBannedWorkerGetsTheSameAnswerOnBothProtocols(String user) throws IOException {
@@ -250,7 +250,7 @@ class V2GuardTest extends V2ServerTest {
 
     @Test
     void onlyARefusedNameIsTheMinersFault() throws IOException {
-        engine.perOwner = true; // nobody here has a payout script
+        engine.perOwner = true; // No worker in this test has a payout script.
         startV2();
         V2Peer peer = miner(0);
         assertRefused(peer, "addr.w");

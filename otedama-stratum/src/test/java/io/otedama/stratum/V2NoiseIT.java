@@ -85,7 +85,10 @@ class V2NoiseIT extends V2ServerTest {
                         assertThat(engine.counter("stratum.requests.malformed")).isEqualTo(2));
     }
 
-    /** A whole frame of an unknown extension without a payload: discarded when it is in its place. */
+    /**
+     * Returns an encrypted frame of an unknown extension with no payload. The server discards it if it arrives in
+     * order.
+     */
     private static byte[] sealedHeader(CipherState sending) {
         byte[] out = new byte[6 + CipherState.OVERHEAD_BYTES];
         sending.seal(Hex.decode("014000000000"), 0, 6, out, 0);
@@ -107,7 +110,8 @@ class V2NoiseIT extends V2ServerTest {
         startV2();
         byte[] act1 = new NoiseInitiator(null, random).act1();
         byte[] tooMuch = java.util.Arrays.copyOf(act1, act1.length + 1);
-        tooMuch[0] |= 1; // no brace, no zero
+        // Makes the first byte neither a brace nor zero, so that it is not detected as another protocol.
+        tooMuch[0] |= 1;
         assertThat(peer().sendRaw(tooMuch).readRaw(1)).isEmpty();
         Awaitility.await().until(() -> server != null && server.connections() == 0);
     }
@@ -172,7 +176,10 @@ class V2NoiseIT extends V2ServerTest {
         awaitEndWhileTimeLeaps(peer);
     }
 
-    /** The second act is out a little before the server begins to count, so one leap of the clock might come too early. */
+    /**
+     * Advances the clock repeatedly until the connection closes. The server starts its timer slightly after sending act
+     * 2, so a single jump might come too early.
+     */
     private void awaitEndWhileTimeLeaps(V2Peer peer) throws IOException {
         ScheduledExecutorService time = Executors.newSingleThreadScheduledExecutor();
         try {
@@ -191,7 +198,7 @@ class V2NoiseIT extends V2ServerTest {
         V2Peer peer = shakeHands(authority.publicKey());
         peer.setup(4).expect(SetupConnectionSuccess.class);
         V2Peer other = shakeHands(authority.publicKey());
-        awaitEndWhileTimeLeaps(other); // the time-outs have been looked at
+        awaitEndWhileTimeLeaps(other); // By now the server has checked its timeouts.
         openExtended(peer, "addr.w");
     }
 
@@ -237,7 +244,7 @@ class V2NoiseIT extends V2ServerTest {
             assertThat(miner.expect(SubmitSharesSuccess.class).lastSequenceNumber())
                     .isEqualTo(i);
         }
-        // 64 wait, one a second is answered: the others are turned away
+        // Sixty-four handshakes are queued and one per second is processed; the rest are rejected.
         Awaitility.await().until(() -> engine.counter("stratum.connections.refused") >= 80);
         assertThat(strangers).hasSize(200);
     }

@@ -30,9 +30,9 @@ public final class V2Peer implements AutoCloseable {
     private FrameCipher opener = new PlainCipher();
 
     /** One frame. */
-    @SuppressWarnings("ArrayRecordComponent") // read once
+    @SuppressWarnings("ArrayRecordComponent") // The payload is read only once.
     public record Frame(int extensionType, MessageType type, byte[] payload) {
-        /** The frame as that message. */
+        /** Decodes the frame as the given message type. */
         public <M extends Message> M as(Class<M> message) {
             if (message != type.message()) {
                 throw new AssertionError("expected " + message.getSimpleName() + ", got " + type);
@@ -51,7 +51,7 @@ public final class V2Peer implements AutoCloseable {
         this(address, "127.0.0.1");
     }
 
-    /** From an address of its own: 127.0.0.2 and further are as many as a test needs. */
+    /** Connects from the given source address. Tests can use 127.0.0.2 and higher to simulate distinct clients. */
     public V2Peer(InetSocketAddress address, String from) throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
@@ -61,7 +61,7 @@ public final class V2Peer implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** The server's side of a connection that was accepted. */
+    /** Wraps a connected socket, such as the server's side of an accepted connection. */
     public V2Peer(Socket accepted) throws IOException {
         socket = accepted;
         socket.setTcpNoDelay(true);
@@ -69,7 +69,7 @@ public final class V2Peer implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** From now on everything is sealed. */
+    /** Encrypts and decrypts all further frames with these ciphers. */
     public V2Peer encrypted(FrameCipher outgoing, FrameCipher incoming) {
         sealer = outgoing;
         opener = incoming;
@@ -90,7 +90,7 @@ public final class V2Peer implements AutoCloseable {
         return send(message::encode);
     }
 
-    /** Sends what is written. */
+    /** Sends the frames that the callback writes. */
     public V2Peer send(Consumer<FrameWriter> message) throws IOException {
         writer.reset();
         message.accept(writer);
@@ -113,12 +113,12 @@ public final class V2Peer implements AutoCloseable {
         return Arrays.copyOf(out, length);
     }
 
-    /** True when bytes have come that were not read. */
+    /** Returns whether unread bytes are available. */
     public boolean hasInput() throws IOException {
         return in.available() > 0;
     }
 
-    /** The next frame, null at the end of the stream or after a reset. */
+    /** Returns the next frame, or null at the end of the stream or after a reset. */
     public @Nullable Frame read() throws IOException {
         try {
             byte[] header = open(FrameHeader.BYTES);
@@ -150,9 +150,9 @@ public final class V2Peer implements AutoCloseable {
     }
 
     /**
-     * The next frame as that message.
+     * Reads the next frame as the given message type.
      *
-     * @throws EOFException when the connection ended instead
+     * @throws EOFException if the connection was closed instead
      */
     public <M extends Message> M expect(Class<M> message) throws IOException {
         Frame frame = read();
@@ -162,7 +162,7 @@ public final class V2Peer implements AutoCloseable {
         return frame.as(message);
     }
 
-    /** SetupConnection for mining with these flags. */
+    /** Sends SetupConnection for the mining protocol with these flags. */
     public V2Peer setup(long flags) throws IOException {
         return setup(0, 2, 2, flags);
     }

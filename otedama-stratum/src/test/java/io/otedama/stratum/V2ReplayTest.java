@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What clients of the reference implementation once sent to this server is still understood, frame by frame. */
+/** Replays, frame by frame, what clients of the reference implementation once sent to this server. */
 class V2ReplayTest extends V2ServerTest {
     private static final int FRAME_HEADER_BYTES = 6;
 
@@ -57,11 +57,15 @@ class V2ReplayTest extends V2ServerTest {
         submitRest(peer, frames, open.channelId());
     }
 
-    /** Every further frame is a share, and each is acknowledged: one by one, as the first of a channel are. */
+    /**
+     * Submits the remaining frames, which are shares. Each is acknowledged individually, because they are the first of
+     * their channel.
+     */
     private void submitRest(V2Peer peer, List<byte[]> frames, long channelId) throws IOException {
         assertThat(frames).hasSizeGreaterThan(3);
         for (byte[] frame : frames.subList(2, Math.min(frames.size(), 11))) {
-            frame[FRAME_HEADER_BYTES] = (byte) channelId; // the server's choice, which was another then
+            // The server assigns the channel ID, and it was different in the recording.
+            frame[FRAME_HEADER_BYTES] = (byte) channelId;
             SubmitSharesSuccess success = peer.sendRaw(frame).expect(SubmitSharesSuccess.class);
             assertThat(success.channelId()).isEqualTo(channelId);
         }

@@ -55,7 +55,7 @@ public abstract class V2ServerTest extends ServerTest {
         return peer;
     }
 
-    /** A peer whose setup with these flags was accepted. */
+    /** Connects a peer and completes its setup with these flags. */
     protected V2Peer miner(long flags) throws IOException {
         return miner(flags, "127.0.0.1");
     }
@@ -76,7 +76,7 @@ public abstract class V2ServerTest extends ServerTest {
         return peer.expect(OpenExtendedMiningChannelSuccess.class);
     }
 
-    /** The first job of a channel: a future one, and the message that makes it active. */
+    /** Reads the first job of a channel: a future job, followed by the message that activates it. */
     protected static NewMiningJob firstStandardJob(V2Peer peer) throws IOException {
         NewMiningJob job = peer.expect(NewMiningJob.class);
         SetNewPrevHash active = peer.expect(SetNewPrevHash.class);

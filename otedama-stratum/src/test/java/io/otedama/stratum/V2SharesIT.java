@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shares over Stratum V2: what is passed on, what is answered and when; and what is not understood. */
+/**
+ * Tests shares over Stratum V2: what reaches the engine, which responses are sent and when, and how malformed messages
+ * are handled.
+ */
 class V2SharesIT extends V2ServerTest {
     private static final long NTIME = 0x514f20acL;
 
@@ -41,7 +44,7 @@ class V2SharesIT extends V2ServerTest {
         SubmitSharesError error = peer.expect(SubmitSharesError.class);
         assertThat(error.sequenceNumber()).isEqualTo(1);
         assertThat(error.errorCode()).isEqualTo("bad-extranonce-size");
-        peer.send(new SubmitSharesStandard(id, 2, 9, 1, NTIME, 2)); // has none at all
+        peer.send(new SubmitSharesStandard(id, 2, 9, 1, NTIME, 2)); // A standard share has no extranonce at all.
         assertThat(peer.expect(SubmitSharesError.class).errorCode()).isEqualTo("bad-extranonce-size");
         assertThat(engine.counter("stratum.shares.bad_extranonce2")).isEqualTo(2);
     }
@@ -184,7 +187,7 @@ class V2SharesIT extends V2ServerTest {
         assertThat(peer.expect(SubmitSharesSuccess.class).channelId()).isEqualTo(one);
     }
 
-    // ---- what is not understood
+    // ---- unknown and malformed messages
 
     @Test
     void unknownExtensionsAreDiscarded() throws IOException {

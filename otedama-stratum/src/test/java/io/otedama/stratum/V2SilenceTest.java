@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who may stay without a word, and what becomes of a connection that could not be taken over. */
+/** Tests which connections may stay idle, and what happens to a connection whose initialisation fails. */
 class V2SilenceTest extends V2ServerTest {
     private static final int MINING = 0;
     private static final int DECLARATION = 1;

@@ -21,14 +21,14 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who is sent which coinbase. */
+/** Tests which coinbase variant each miner receives. */
 class VariantsTest extends ServerTest {
     private static final String FIRST = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String FIRST_SCRIPT = "00146f58bac9506f9bfb821d62e69330410bb56f0085";
     private static final String SECOND = "2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA";
     private static final String SECOND_SCRIPT = "a91436e9f191e0b75036a77f65e2eaa4752443233fbe87";
 
-    /** As many outputs as each class has room for, the rest to pool or owner. */
+    /** Offers more outputs than any client class has room for; the remainder goes to the pool or the owner. */
     private record Split(boolean perOwner) implements CoinbaseSplitSource {
         @Override
         public CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes) {
@@ -68,7 +68,7 @@ class VariantsTest extends ServerTest {
         return miner.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}");
     }
 
-    /** Reads up to the next job. */
+    /** Returns the next job notification, skipping a preceding difficulty. */
     private static String notify(MinerSocket miner) throws IOException {
         String line = String.valueOf(miner.read());
         return line.contains("set_difficulty") ? String.valueOf(miner.read()) : line;

@@ -62,7 +62,7 @@ class ClientFaultIT {
             assertThat(events.reason()).isEqualTo(DisconnectReason.RECONNECT_REQUESTED);
             assertThat(events.next(ClientSession.class).connection()).isEqualTo(2);
             moved.close();
-            pool.accept().handshake(); // and back to where it belongs when that ends
+            pool.accept().handshake(); // The client returns to the configured server when that connection closes.
             assertThat(events.skipTo(ClientSession.class).connection()).isEqualTo(3);
         }
     }
@@ -187,7 +187,8 @@ class ClientFaultIT {
             silent.handshake();
             events.next(ClientSession.class);
             assertThat(events.reason()).isEqualTo(DisconnectReason.IDLE_TIMEOUT);
-            Reference.reachabilityFence(silent); // a collected socket is a closed one
+            // Keeps the socket reachable, because garbage collection would close it.
+            Reference.reachabilityFence(silent);
         }
     }
 
@@ -230,10 +231,10 @@ class ClientFaultIT {
         for (int i = 0; i < 4; i++) {
             clients.add(pool.client().build());
         }
-        clients.get(0).close(); // never started
+        clients.get(0).close(); // This client was never started.
         clients.get(0).close();
         clients.get(1).start();
-        clients.get(1).close(); // wherever it stands
+        clients.get(1).close(); // Closes each client in whatever state it is in.
         clients.get(2).start();
         pool.accept();
         clients.get(2).close();
@@ -242,7 +243,7 @@ class ClientFaultIT {
         clients.get(3).close();
         Set<Thread> after = new HashSet<>(Thread.getAllStackTraces().keySet());
         after.removeAll(before);
-        // Netty and Java have some for the whole process that come and go by themselves
+        // Netty and the JDK have process-wide threads that start and stop on their own.
         after.removeIf(thread -> thread.getName().matches("(globalEvent|ForkJoinPool|CompletableFuture).*"));
         assertThat(after).isEmpty();
         assertThat(clients).allMatch(client -> client.state() == ClientState.STOPPED);

@@ -106,7 +106,7 @@ class ClientSubmitTest {
             var reply = client.submit(job, new byte[4], 1, 1, 0);
             JsonNode request = talk.expect("mining.submit");
             assertThat(reply.get(60, TimeUnit.SECONDS).outcome()).isEqualTo(SubmitOutcome.TIMED_OUT);
-            talk.reply(request, "true"); // too late: changes nothing
+            talk.reply(request, "true"); // A late response has no effect.
             talk.send("{\"id\":null,\"method\":\"client.show_message\",\"params\":[\"still here\"]}");
             events.skipTo(RecordingListener.Message.class);
         }

@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 
-/** The server's side of one connection, played by the test: blocking, one line at a time. */
+/** The server's side of one connection, driven by the test with blocking line-by-line I/O. */
 final class Conversation implements AutoCloseable {
     private final Socket socket;
     private final BufferedReader in;
@@ -23,7 +23,7 @@ final class Conversation implements AutoCloseable {
         in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
     }
 
-    /** The next line as JSON; fails the test when the connection ends instead. */
+    /** Reads the next line as JSON, and fails the test if the connection is closed instead. */
     JsonNode read() {
         String line = readLine();
         assertThat(line).as("a line from the client").isNotNull();
@@ -40,12 +40,12 @@ final class Conversation implements AutoCloseable {
         return message;
     }
 
-    /** The next line, or null when the client has closed the connection. */
+    /** Returns the next line, or null if the client has closed the connection. */
     String readLine() {
         try {
             return in.readLine();
         } catch (SocketException e) {
-            return null; // reset counts as closed
+            return null; // A reset counts as a close.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -68,14 +68,14 @@ final class Conversation implements AutoCloseable {
         send("{\"id\":" + request.get("id") + ",\"result\":" + result + ",\"error\":null}");
     }
 
-    /** Answers subscribe and authorize as most pools do. */
+    /** Responds to subscribe and authorize as most pools do. */
     Conversation handshake() {
         reply(expect("mining.subscribe"), "[[[\"mining.notify\",\"s\"]],\"58029a11\",4]");
         reply(expect("mining.authorize"), "true");
         return this;
     }
 
-    /** Sends a difficulty and then the job of block 227836, or one with another id. */
+    /** Sends a difficulty and then the job of block 227836 under the given job ID. */
     Conversation work(String difficulty, String jobId) {
         send("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[" + difficulty + "]}");
         send(Vectors.notify(jobId));

@@ -54,7 +54,7 @@ class CpuMinerTest {
             StratumJob job = events.skipTo(StratumJob.class);
             Set<Hash256> hashes = new HashSet<>();
             Set<String> rolled = new HashSet<>();
-            for (int i = 0; i < 300 || !rolled.contains("00000000"); i++) { // one of the threads may begin late
+            for (int i = 0; i < 300 || !rolled.contains("00000000"); i++) { // One of the threads may start late.
                 JsonNode submit = talk.expect("mining.submit");
                 Hash256 hash = headerOf(job, submit).hash();
                 assertThat(job.shareTarget().target().isMetBy(hash)).isTrue();
@@ -88,7 +88,7 @@ class CpuMinerTest {
                 talk.reply(submit, "true");
                 if (!repeated && i == 100) {
                     repeated = true;
-                    talk.send(Vectors.notify("j1")); // the very same work again, as pools do every minute
+                    talk.send(Vectors.notify("j1")); // Resends the identical job, as pools do every minute.
                 }
             }
         }
@@ -103,7 +103,8 @@ class CpuMinerTest {
             miner.start();
             Conversation talk = pool.accept().handshake();
             talk.send("{\"method\":\"mining.set_difficulty\",\"params\":[1e9]}");
-            talk.send(Vectors.notifyEasyBlock("b1")); // only blocks are found: the share target is far harder
+            // Only blocks are found, because the share target is far harder than the network target.
+            talk.send(Vectors.notifyEasyBlock("b1"));
             StratumJob job = events.skipTo(StratumJob.class);
             JsonNode first = talk.expect("mining.submit");
             JsonNode second = talk.expect("mining.submit");
@@ -221,7 +222,8 @@ class CpuMinerTest {
         PowHasher hasher = (header, headerOffset, out, outOffset) -> {
             hashing.complete(Thread.currentThread());
             while (!closing.get()
-                    || closer.getState() == Thread.State.RUNNABLE) { // one hash lasts until somebody waits for it
+                    || closer.getState()
+                            == Thread.State.RUNNABLE) { // A single hash blocks until the closing thread waits for it.
                 Thread.onSpinWait();
             }
         };

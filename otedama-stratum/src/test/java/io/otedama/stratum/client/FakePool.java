@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 
-/** A server socket on a free loopback port. It has no thread: the test accepts and plays each conversation itself. */
+/** A server socket on a free loopback port. It has no thread: the test accepts and drives each connection itself. */
 final class FakePool implements AutoCloseable {
     static final int WAIT_MS = 60_000;
 
@@ -34,7 +34,7 @@ final class FakePool implements AutoCloseable {
         }
     }
 
-    /** A client of this pool with quick, repeatable reconnects. */
+    /** Returns a client builder for this pool with fast, deterministic reconnects. */
     StratumClientBuilder client() {
         return StratumClient.builder()
                 .server(address())

@@ -7,7 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps every event in order; the test takes them one by one. */
+/** Queues every event in order, for the test to consume one by one. */
 final class RecordingListener implements ClientListener {
     record Disconnected(DisconnectReason reason, String detail) {}
 
@@ -19,14 +19,14 @@ final class RecordingListener implements ClientListener {
 
     private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
 
-    /** The next event, which must be of this kind. */
+    /** Returns the next event, which must be of this type. */
     <T> T next(Class<T> kind) {
         Object event = poll();
         assertThat(event).isInstanceOf(kind);
         return kind.cast(event);
     }
 
-    /** The next event of this kind; skips others. */
+    /** Returns the next event of this type, skipping others. */
     <T> T skipTo(Class<T> kind) {
         Object event = poll();
         while (!kind.isInstance(event)) {

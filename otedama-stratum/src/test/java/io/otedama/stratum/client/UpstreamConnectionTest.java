@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Stratum V1 connection to an upstream pool, against a pool that the test plays on a real socket. */
+/** Tests the Stratum V1 connection to an upstream pool, against a fake pool on a real socket. */
 class UpstreamConnectionTest {
 
     private static final String PASSWORD = "hunter2-3f9a1c77e05b42d8-b6e41d0c95a7f382-6c1e";
@@ -80,7 +80,8 @@ class UpstreamConnectionTest {
             assertThat(server.expect("mining.suggest_difficulty").path("params").toString())
                     .isEqualTo("[11600000]");
             server.reply(server.expect("mining.authorize"), "true");
-            server.expect("mining.suggest_difficulty"); // again, for pools that ignore one before the login
+            // The suggestion is repeated for pools that ignore it before login.
+            server.expect("mining.suggest_difficulty");
             server.work("1024", "a");
             UpstreamJob job = next(heard.jobs);
             assertThat(Hex.encode(job.coinbasePrefix())).startsWith("01000000").endsWith("58029a11");

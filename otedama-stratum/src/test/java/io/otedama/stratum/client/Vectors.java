@@ -57,7 +57,7 @@ final class Vectors {
 
     private Vectors() {}
 
-    /** The notification of block 227836 under another job id. */
+    /** Returns the {@code mining.notify} line of block 227836 with the given job ID. */
     static String notify(String jobId) {
         return line(
                 jobId,
@@ -70,7 +70,7 @@ final class Vectors {
                 "514f20ac");
     }
 
-    /** The same job on a chain where nearly every second hash is a block. */
+    /** Returns the same job for a chain on which about half of all hashes are blocks. */
     static String notifyEasyBlock(String jobId) {
         return line(
                 jobId,
@@ -87,7 +87,7 @@ final class Vectors {
         return JobNotice.read(json(notify("1")).path("params"));
     }
 
-    /** A job for a connection with an extranonce1 of seven bytes. */
+    /** Returns a job for a connection with a seven-byte extranonce1. */
     static JobNotice sevenByteNotice() {
         return JobNotice.read(
                 json(line("7", PREVIOUS_7, COINB1_7, COINB2_7, BRANCH_7, "20000004", "1705dd01", "64658bd8"))

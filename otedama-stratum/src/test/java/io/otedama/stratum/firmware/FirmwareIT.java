@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every script of {@link FirmwareScripts} on one pool, each from an address of its own. */
+/** Runs every script of {@link FirmwareScripts} against one pool, each from its own source address. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FirmwareIT {
     private final AtomicInteger addresses = new AtomicInteger(10);

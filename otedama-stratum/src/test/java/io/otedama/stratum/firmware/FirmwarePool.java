@@ -29,11 +29,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A whole pool behind real sockets that makes it as hard for firmware as it may be: its coinbases are as large as each class
- * takes, its node signals with a bit that miners roll, and its guard exempts nobody.
+ * A complete pool on real sockets, configured to be as demanding on firmware as possible: its coinbases are as large as
+ * each client class allows, its node signals with a version bit that miners roll, and its guard exempts no address.
  */
 final class FirmwarePool implements AutoCloseable {
-    /** Two shares of a thousand hashes each are found in no time. */
+    /** Low enough that two shares of a thousand hashes each are found almost instantly. */
     static final Difficulty START = Difficulty.of("0.000001");
 
     private static final String ADDRESS = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
@@ -67,7 +67,7 @@ final class FirmwarePool implements AutoCloseable {
         hearsOf(TIP, 2);
     }
 
-    /** The pool's node has another block, and gives work on it. */
+    /** Simulates a new chain tip at the pool's node, which publishes a template for it. */
     void hearsOf(Hash256 block, int height) {
         node.push(
                 BlockTemplate.builder()
@@ -91,7 +91,7 @@ final class FirmwarePool implements AutoCloseable {
         return server.localAddress();
     }
 
-    /** Time passes, and the server looks at who said nothing in it. */
+    /** Advances the clock and waits until the server has checked its timeouts. */
     void let(Duration pass) throws IOException {
         try (MinerSocket witness = new MinerSocket(address(), "127.0.0.9")) {
             witness.ask("{\"id\":1,\"method\":\"mining.ping\"}");

@@ -7,18 +7,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What firmware and services do that a pool must bear, each as a few words of its source. A new one is a new entry; the address
- * that it comes from is its own, and every share that it finds must be accepted.
+ * The quirks of firmware and hashrate services that a pool must tolerate, each as a short script derived from its
+ * source. Add an entry for each new one. Every script connects from its own address, and every share that it finds must
+ * be accepted.
  */
 final class FirmwareScripts {
-    /** What a machine does. */
+    /** The behaviour of a miner. */
     interface Habits<M> {
         void play(M machine) throws IOException;
     }
 
-    /**
-     * @param source where its habits are known from
-     */
+    /** @param source where this behaviour is documented */
     record Script<M>(String name, String source, Habits<M> habits) {
         @Override
         public String toString() {

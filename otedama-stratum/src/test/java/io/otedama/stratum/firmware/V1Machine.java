@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A machine that speaks Stratum V1 and has the habits that its script gives it. It makes its headers itself. */
+/** A Stratum V1 miner with the quirks that its script configures. It builds its own block headers. */
 final class V1Machine implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -29,7 +29,7 @@ final class V1Machine implements AutoCloseable {
     private final List<String> warnings = new ArrayList<>();
     private int ids;
 
-    // habits
+    // Quirks
     private int mostCoinbaseBytes = Integer.MAX_VALUE;
     private int keptCoinbaseBytes = Integer.MAX_VALUE;
     private int mostLineBytes = Integer.MAX_VALUE;
@@ -37,7 +37,7 @@ final class V1Machine implements AutoCloseable {
     private boolean zerosLeftOut;
     private int sentExtranonce2Bytes;
 
-    // what the pool has said
+    // State received from the pool
     private String extranonce1 = "";
     private int extranonce2Bytes;
     private Difficulty difficulty = Difficulty.ONE;
@@ -48,19 +48,20 @@ final class V1Machine implements AutoCloseable {
 
     V1Machine(FirmwarePool pool, String from) throws IOException {
         this.pool = pool;
-        this.user = "addr." + from.substring(from.lastIndexOf('.') + 1); // the pool remembers workers
+        // Each miner needs its own name, because the pool remembers workers.
+        this.user = "addr." + from.substring(from.lastIndexOf('.') + 1);
         this.socket = new MinerSocket(pool.address(), from);
     }
 
-    // ---- habits
+    // ---- quirks
 
-    /** Its memory for a coinbase: what is longer makes it crash. */
+    /** Sets the size of the coinbase buffer; a longer coinbase crashes the miner. */
     V1Machine crashesAbove(int coinbaseBytes) {
         mostCoinbaseBytes = coinbaseBytes;
         return this;
     }
 
-    /** Its memory for a coinbase: what is longer is cut off, and the rest hashed. */
+    /** Sets the size of the coinbase buffer; a longer coinbase is truncated and then hashed. */
     V1Machine cutsCoinbasesTo(int bytes) {
         keptCoinbaseBytes = bytes;
         return this;
@@ -77,21 +78,21 @@ final class V1Machine implements AutoCloseable {
         return this;
     }
 
-    /** Its extranonce2 has blanks for leading zeros, its nonce nothing. */
+    /** Makes the miner send blanks for the leading zeros of extranonce2, and omit those of the nonce. */
     V1Machine leavesZerosOut() {
         zerosLeftOut = true;
         return this;
     }
 
-    /** Whatever it is told. */
+    /** Makes the miner send an extranonce2 of this size, whatever size the pool assigns. */
     V1Machine sendsExtranonce2Of(int bytes) {
         sentExtranonce2Bytes = bytes;
         return this;
     }
 
-    // ---- talk
+    // ---- requests
 
-    /** Sends a request and takes whatever comes up to its answer. */
+    /** Sends a request and processes incoming messages until its response arrives. */
     JsonNode asks(String method, String params) throws IOException {
         int id = send(method, params);
         return until(id);
@@ -136,7 +137,9 @@ final class V1Machine implements AutoCloseable {
         return this;
     }
 
-    /** Sends configure, subscribe and authorize at once, and takes the next three lines for their answers. */
+    /**
+     * Sends configure, subscribe and authorize in one write, and assumes that the next three lines are their responses.
+     */
     V1Machine introducesItselfInOneBreath(String userAgent) throws IOException {
         socket.sendRaw(request(1, "mining.configure", "[[\"version-rolling\"],{\"version-rolling.mask\":\"ffffffff\"}]")
                 + "\n" + request(2, "mining.subscribe", "[\"" + userAgent + "\"]") + "\n"
@@ -159,7 +162,7 @@ final class V1Machine implements AutoCloseable {
 
     // ---- work
 
-    /** Finds so many shares; every one must be accepted. */
+    /** Finds and submits the given number of shares, asserting that each is accepted. */
     V1Machine mines(int shares) throws IOException {
         for (int i = 0; i < shares; i++) {
             assertThat(submit(true)).as("share %s of %s", i, job).isEqualTo("");
@@ -167,7 +170,7 @@ final class V1Machine implements AutoCloseable {
         return this;
     }
 
-    /** Sends so many shares that are none, as failing hardware does. */
+    /** Submits the given number of invalid shares, as failing hardware does. */
     V1Machine sendsNonsense(int shares) throws IOException {
         jobsBeforeFailing = jobs;
         for (int i = 0; i < shares; i++) {
@@ -176,7 +179,7 @@ final class V1Machine implements AutoCloseable {
         return this;
     }
 
-    /** The answer to a share, empty when it is accepted. */
+    /** Submits a share and returns the rejection reason, or an empty string if it is accepted. */
     private String submit(boolean good) throws IOException {
         JsonNode work = Objects.requireNonNull(job);
         String extranonce2 = "0".repeat(2 * extranonce2Bytes - 1) + "1";
@@ -223,13 +226,16 @@ final class V1Machine implements AutoCloseable {
         return Hash256.ofInternal(hash);
     }
 
-    /** Finds nothing for that long; nobody may send it away for that. */
+    /** Submits nothing for the given time, which must not get the miner disconnected. */
     V1Machine findsNothingFor(Duration time) throws IOException {
         pool.let(time);
         return this;
     }
 
-    /** The pool answers failing hardware with a job; this machine begins every job that it is sent from the start. */
+    /**
+     * Waits for the job that the pool sends in response to failing hardware. This miner restarts its nonce for every
+     * job.
+     */
     V1Machine beginsTheJobThatComesFromTheStart() throws IOException {
         while (jobs <= jobsBeforeFailing) {
             hear(next());
@@ -238,7 +244,7 @@ final class V1Machine implements AutoCloseable {
         return this;
     }
 
-    // ---- what must hold
+    // ---- assertions
 
     V1Machine isToldADifficultyFrom(String least) {
         assertThat(difficulty).isGreaterThanOrEqualTo(Difficulty.of(least));
@@ -255,14 +261,14 @@ final class V1Machine implements AutoCloseable {
         return this;
     }
 
-    /** Who sends nothing wrong is never told off. */
+    /** Asserts that a miner that sent no invalid share received no warning. */
     void isTreatedWell() {
         if (jobsBeforeFailing == Integer.MAX_VALUE) {
             assertThat(warnings).isEmpty();
         }
     }
 
-    // ---- lines
+    // ---- reading
 
     private JsonNode until(int id) throws IOException {
         JsonNode answer = answer(id);
@@ -299,7 +305,7 @@ final class V1Machine implements AutoCloseable {
             }
             case "client.show_message", "client.reconnect" -> warnings.add(line.toString());
             default -> {
-                // version masks: it knows its own
+                // Version mask updates are ignored; the miner uses its own mask.
             }
         }
     }

@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A machine or a proxy that speaks Stratum V2 and has the habits that its script gives it. */
+/** A Stratum V2 miner or proxy with the quirks that its script configures. */
 final class V2Machine implements AutoCloseable {
     private static final int MINING = 0;
     private static final int DECLARATION = 1;
@@ -66,24 +66,25 @@ final class V2Machine implements AutoCloseable {
     V2Machine(FirmwarePool pool, String from) throws IOException {
         this.pool = pool;
         this.from = from;
-        this.user = "addr." + from.substring(from.lastIndexOf('.') + 1); // the pool remembers workers
+        // Each miner needs its own name, because the pool remembers workers.
+        this.user = "addr." + from.substring(from.lastIndexOf('.') + 1);
         this.peer = new V2Peer(pool.address(), from);
     }
 
-    // ---- habits
+    // ---- quirks
 
     V2Machine readsFramesUpTo(int bytes) {
         mostFrameBytes = bytes;
         return this;
     }
 
-    /** Leaves a pool that sends easier targets. */
+    /** Sets the easiest target that the miner accepts; it disconnects from a pool that sends an easier one. */
     V2Machine takesTargetsUpTo(Target most) {
         maxTarget = most;
         return this;
     }
 
-    // ---- talk
+    // ---- requests
 
     V2Machine setsUp(String vendor, String hardware, long flags) throws IOException {
         setUp(peer, MINING, vendor, hardware, flags);
@@ -96,7 +97,7 @@ final class V2Machine implements AutoCloseable {
         peer.expect(SetupConnectionSuccess.class);
     }
 
-    /** Waits for the answer before it does anything else. */
+    /** Requests an extension and waits for the response before doing anything else. */
     V2Machine needsToKnowOfExtension(int id) throws IOException {
         peer.send(new RequestExtensions(1, new int[] {id}));
         RequestExtensionsError answer = peer.expect(RequestExtensionsError.class);
@@ -125,7 +126,7 @@ final class V2Machine implements AutoCloseable {
 
     // ---- work
 
-    /** Finds so many shares; every one must be accepted. */
+    /** Finds and submits the given number of shares, asserting that each is accepted. */
     V2Machine mines(int shares) throws IOException {
         while (root == null || tip == null) {
             hear(next());
@@ -137,7 +138,9 @@ final class V2Machine implements AutoCloseable {
         return this;
     }
 
-    /** Sends so many shares that are none, and begins the job that the pool answers with from the start. */
+    /**
+     * Submits the given number of invalid shares, then restarts its nonce on the job that the pool sends in response.
+     */
     V2Machine failsFor(int shares) throws IOException {
         int before = jobs;
         for (int i = 0; i < shares; i++) {
@@ -169,10 +172,10 @@ final class V2Machine implements AutoCloseable {
     }
 
     /**
-     * Selects its work itself, as the reference job declarator does: height, names and the push of the extranonce stand in what
-     * the specification gives 8 bytes.
+     * Selects its own work, as the reference job declarator does: the height, the names and the extranonce push all go
+     * into a field that the specification limits to 8 bytes.
      *
-     * @param on another machine, which the pool has told the chain's tip
+     * @param on another miner, which has received the chain tip from the pool
      */
     V2Machine selectsItsWork(V2Machine on) throws IOException {
         while (on.tip == null) {
@@ -183,7 +186,7 @@ final class V2Machine implements AutoCloseable {
         return isGrantedWork();
     }
 
-    /** Its node has a block that the pool has not heard of yet. */
+    /** Selects work on a block that its own node has but the pool has not seen yet. */
     V2Machine selectsWorkOn(Hash256 block, int height) throws IOException {
         sendsWork(Objects.requireNonNull(tip), block, height);
         return this;
@@ -224,7 +227,7 @@ final class V2Machine implements AutoCloseable {
         tip = seen;
     }
 
-    /** The answer to work that it has selected. */
+    /** Reads the pool's acceptance of the selected work. */
     V2Machine isGrantedWork() throws IOException {
         V2Peer.Frame answer = next();
         while (answer.type() == MessageType.SET_TARGET) {

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
 
-/** A header of a machine, and the search through its nonces. */
+/** A miner's block header and the search through its nonces. */
 final class Work {
     private static final int SHA_BLOCK = 64;
     private static final int MAX_HASHES = 50_000_000;
@@ -21,10 +21,14 @@ final class Work {
 
     Work(int version, Hash256 previous, Hash256 root, long time, int bits) {
         header = new BlockHeader(version, previous, root, (int) time, bits, 0).toBytes();
-        begun.update(header, 0, SHA_BLOCK); // no nonce is in it: a third of the work is done once
+        // The first SHA-256 block does not contain the nonce, so this third of the work is done only once.
+        begun.update(header, 0, SHA_BLOCK);
     }
 
-    /** The first nonce from {@code from} on whose hash meets the target, or the first that does not. */
+    /**
+     * Returns the first nonce, starting at {@code from}, whose hash meets the target; or misses it, if
+     * {@code meetsTarget} is false.
+     */
     int search(int from, Target target, boolean good) {
         ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
         for (int nonce = from; nonce - from < MAX_HASHES; nonce++) {

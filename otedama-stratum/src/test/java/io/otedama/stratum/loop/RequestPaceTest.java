@@ -10,11 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How much of a flood is read in ten seconds, where the limit lets 110 requests through. */
+/** Measures how many requests of a flood are read in ten seconds, when the limit allows 110. */
 class RequestPaceTest {
     private static final int LIMIT = 110;
 
-    /** The kinds come in turn; null is a request that is no share. */
+    /**
+     * Cycles through the verdicts and returns the number of requests read. Null stands for a request that is not a
+     * share.
+     */
     private static int read(@Nullable ShareVerdict... kinds) {
         RequestPace pace = new RequestPace(
                 StratumLimits.builder()

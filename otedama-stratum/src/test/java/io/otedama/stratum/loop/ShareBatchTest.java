@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When the engine hears of the shares of a turn. */
+/** Tests when the shares of one event loop iteration are handed to the engine. */
 class ShareBatchTest {
     private final List<String> calls = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** The proxy between hostile machines and pools that drop it; the pools are played by the test. */
+/** Tests the edge proxy between hostile miners and pools that drop it. The test acts as the pools. */
 class EdgeProxyTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final long CHANNEL = 7;
@@ -115,7 +115,10 @@ class EdgeProxyTest {
         return machine;
     }
 
-    /** Handshake, setup, a channel for which every hash is good enough, and a job. */
+    /**
+     * Accepts the proxy's connection, completes handshake and setup, grants a channel with a very easy target, and
+     * sends a job.
+     */
     private V2Peer takeChannel(ServerSocket pool) throws Exception {
         return takeChannel(pool, 0);
     }
@@ -223,7 +226,7 @@ class EdgeProxyTest {
         assertThat(readUntil(machine, "\"method\":\"mining.set_difficulty")).contains("[" + told + "]");
     }
 
-    /** The pool wants 3e-10, and the network 4.66e-10. */
+    /** The pool's difficulty is 3e-10, and the network's is 4.66e-10. */
     @ParameterizedTest
     @CsvSource({
         "d=0.0000000003, 0.0000000003",
@@ -264,7 +267,7 @@ class EdgeProxyTest {
         readUntil(machine, NOTIFY);
         dropping.close();
 
-        takeChannel(second); // or accept() ends with a time-out
+        takeChannel(second); // Without a failover, accept() would time out.
         assertThat(readUntil(machine, NOTIFY)).contains("\"2\"");
         first.setSoTimeout(1);
         assertThat(catchThrowable(first::accept))
@@ -284,7 +287,7 @@ class EdgeProxyTest {
         assertThat(readUntil(machine, NOTIFY)).contains("\"2\"");
 
         sendingOn.send(new Reconnect("127.0.0.1", further.getLocalPort()));
-        takeChannel(second); // the next of the list
+        takeChannel(second); // The proxy goes to the next configured pool instead.
         assertThat(readUntil(machine, NOTIFY)).contains("\"3\"");
     }
 
@@ -408,11 +411,11 @@ class EdgeProxyTest {
         MinerSocket machine = machine();
         V2Peer old = takeChannel(first);
         readUntil(machine, NOTIFY);
-        machine.send(submit("1")); // waits for others, up to a second
+        machine.send(submit("1")); // The share is batched for up to a second.
         assertThat(readUntil(machine, "\"id\":9")).contains("true");
         old.close();
 
-        V2Peer fresh = takeChannel(second); // the same channel and job numbers
+        V2Peer fresh = takeChannel(second); // The new connection uses the same channel and job IDs.
         await().atMost(SOON).until(() -> proxy.counts().sharesLost() == 1);
         machine.close();
         assertThat(fresh.read()).as("nothing but the end").isNull();
@@ -445,7 +448,7 @@ class EdgeProxyTest {
                 .getBytes(StandardCharsets.US_ASCII);
         await().atMost(SOON).until(() -> proxy.counts().machines() == 1);
         Throwable broken = null;
-        for (int i = 0; i < 4_000 && broken == null; i++) { // 60 MB, more than every buffer of a kernel
+        for (int i = 0; i < 4_000 && broken == null; i++) { // This sends 60 MB, more than any kernel buffer holds.
             broken = catchThrowable(() -> machine.socket.getOutputStream().write(ping));
         }
         assertThat(broken).isInstanceOf(IOException.class);

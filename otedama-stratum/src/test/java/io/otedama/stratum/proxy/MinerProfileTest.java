@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a miner's login says, in the words of Stratum V2. */
+/** Tests the translation of a miner's V1 login into Stratum V2 terms. */
 @SuppressWarnings("removal")
 class MinerProfileTest {
     private static final Target HARD = Difficulty.of("1e14").toTarget(1);
@@ -38,7 +38,9 @@ class MinerProfileTest {
                 .isCloseTo(4_295_032_833f * 8_192 / 5, withinPercentage(1));
     }
 
-    /** The pool's policy hears the wish as the proxy sends it, and its target comes back. */
+    /**
+     * The pool's policy receives the requested difficulty as the proxy encodes it, and its target is translated back.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 65_536})
     void aWishComesBackAsItWasWritten(long multiplier) {

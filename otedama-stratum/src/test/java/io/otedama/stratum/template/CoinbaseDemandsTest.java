@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a template may demand of a coinbase. */
+/** Tests which coinbase requirements a template may impose. */
 class CoinbaseDemandsTest {
     private static AnnouncedTemplate withPrefix(String hex) throws RejectedTemplateException {
         return AnnouncedTemplate.read(

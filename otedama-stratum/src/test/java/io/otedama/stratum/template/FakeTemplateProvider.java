@@ -42,8 +42,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small Template Provider over loopback: announces the templates that a test publishes, gives their transactions, and
- * puts solutions together to blocks. One client at a time is served, on one thread.
+ * A minimal Template Provider on loopback. It announces the templates that a test publishes, serves their transactions,
+ * and assembles submitted solutions into blocks. Serves one client at a time, on one thread.
  */
 public final class FakeTemplateProvider implements AutoCloseable {
     private final ServerSocket listener;
@@ -57,25 +57,25 @@ public final class FakeTemplateProvider implements AutoCloseable {
     private int connections;
     private boolean ready;
 
-    /** Blocks that solutions made, as the provider puts them together. */
+    /** The blocks assembled from submitted solutions. */
     public final BlockingQueue<byte[]> blocks = new LinkedBlockingQueue<>();
 
-    /** What clients said of the room they need: bytes, then signature operations. */
+    /** The coinbase output constraints that clients sent: bytes, then signature operations. */
     public final BlockingQueue<Long> constraints = new LinkedBlockingQueue<>();
 
-    /** Does more with a block than to keep it. */
+    /** Called with each assembled block before it is queued. */
     public volatile Consumer<byte[]> onBlock = block -> {};
 
-    /** When set, the answer to every request for transactions. */
+    /** If set, the error code returned for every transaction request. */
     public volatile @Nullable String transactionsError;
 
-    /** No answer to requests for transactions. */
+    /** If true, transaction requests get no response. */
     public volatile boolean silent;
 
-    /** What is announced as merkle path instead of the right one. */
+    /** Transforms the correct merkle path before it is announced. */
     public volatile UnaryOperator<List<Hash256>> merklePath = path -> path;
 
-    /** When set, announced as outputs instead of the commitment: one output. */
+    /** If set, the single output that is announced instead of the witness commitment. */
     public volatile byte @Nullable [] outputs;
 
     private FakeTemplateProvider(@Nullable NoiseResponder noise, int port, boolean speaking) {
@@ -95,12 +95,12 @@ public final class FakeTemplateProvider implements AutoCloseable {
         return new FakeTemplateProvider(null, 0, true);
     }
 
-    /** Again where one was before. */
+    /** Starts a plaintext provider on the given port, such as that of a closed provider. */
     static FakeTemplateProvider plainAt(int port) {
         return new FakeTemplateProvider(null, port, true);
     }
 
-    /** Takes connections and says nothing: the test does, with {@link #sendRaw}. */
+    /** Starts a provider that accepts connections but never responds; the test sends data with {@link #sendRaw}. */
     static FakeTemplateProvider mute() {
         return new FakeTemplateProvider(null, 0, false);
     }
@@ -116,7 +116,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Announces a template: for the present block, or for a new one. */
+    /** Announces a template for the current tip or for a new one. */
     public synchronized void publish(BlockTemplate template, boolean newBlock) {
         lastId++;
         templates.put(lastId, template);
@@ -128,7 +128,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
         }
     }
 
-    /** Announces a template for a block that is still to come; {@link #announceTip} says that it has. */
+    /** Announces a future template, which {@link #announceTip} activates later. */
     synchronized long publishFuture(BlockTemplate template) {
         lastId++;
         templates.put(lastId, template);
@@ -175,7 +175,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
         return out.toByteArray();
     }
 
-    /** As Bitcoin Core writes it: with a zero behind heights of one byte. */
+    /** Builds the coinbase prefix as Bitcoin Core does, with a zero after one-byte heights. */
     private static byte[] prefix(BlockTemplate template) {
         int height = template.height();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -200,7 +200,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
             try {
                 peer.send(message);
             } catch (IOException e) {
-                ready = false; // its thread finds out, too
+                ready = false; // The serving thread will notice the failure too.
             }
         }
     }
@@ -212,22 +212,22 @@ public final class FakeTemplateProvider implements AutoCloseable {
             try {
                 peer.sendRaw(bytes);
             } catch (IOException e) {
-                ready = false; // its thread finds out, too
+                ready = false; // The serving thread will notice the failure too.
             }
         }
     }
 
-    /** True while a client is served that has said what room it needs. */
+    /** Returns whether a client is connected and has sent its coinbase output constraints. */
     public synchronized boolean isServing() {
         return ready;
     }
 
-    /** How many connections have been taken so far. */
+    /** Returns the number of connections accepted so far. */
     synchronized int connections() {
         return connections;
     }
 
-    /** Breaks the connection; the next one is taken. */
+    /** Closes the current connection. The provider keeps accepting new ones. */
     public synchronized void drop() {
         V2Peer peer = client;
         if (peer != null) {
@@ -243,10 +243,10 @@ public final class FakeTemplateProvider implements AutoCloseable {
         while (!listener.isClosed()) {
             try (Socket socket = listener.accept();
                     V2Peer peer = new V2Peer(socket)) {
-                socket.setSoTimeout(0); // a client has nothing to send until it finds a block
+                socket.setSoTimeout(0); // No read timeout: a client has nothing to send until it finds a block.
                 converse(peer);
             } catch (IOException | HandshakeException | AssertionError e) {
-                // this client is gone; the next one may come
+                // This client has disconnected; wait for the next one.
             } finally {
                 gone();
             }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Providers that do not keep to the protocol. */
+/** Tests Template Providers that violate the protocol. */
 class HostileProviderIT extends ProviderRig {
     @Test
     void aProviderWithoutTransactionsIsGivenUp() {

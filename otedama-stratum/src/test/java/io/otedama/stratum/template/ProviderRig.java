@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 
-/** A node beside a provider over loopback. */
+/** Base of tests with a node and a fake Template Provider on loopback. */
 abstract class ProviderRig {
     static final Duration LONG = Duration.ofMinutes(1);
 

@@ -65,12 +65,12 @@ class RawTransactionTest {
     @Test
     void aCountThatIsALieCostsNothing() {
         byte[] data = new byte[20];
-        data[4] = (byte) 0xff; // inputs, claimed: 2^64 - 1
+        data[4] = (byte) 0xff; // Claims 2^64 - 1 inputs.
         Arrays.fill(data, 5, 13, (byte) 0xff);
         assertThatThrownBy(() -> RawTransaction.parse(data, 0)).hasMessageContaining("truncated");
     }
 
-    /** With one input and one output; Bitcoin Core reads none of these. */
+    /** Each has one input and one output. Bitcoin Core rejects all of them. */
     @ParameterizedTest
     @CsvSource({
         "fd0100,  00,     01,     00,     '',         shortest form",

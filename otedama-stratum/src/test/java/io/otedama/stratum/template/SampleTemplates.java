@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Templates whose hashes are computed here, from transactions written by hand. */
+/** Sample templates whose hashes are computed here from hard-coded transactions. */
 public final class SampleTemplates {
     private static final String OUTPOINT = "11".repeat(32) + "00000000";
     private static final String OUTPUTS = "01" + "e803000000000000" + "01" + "51";
 
     private SampleTemplates() {}
 
-    /** With a witness of one stack of two items. */
+    /** Returns a transaction whose witness is one stack of two items. */
     public static TemplateTransaction segwit(int salt) {
         String body = "01" + OUTPOINT + "00" + "ffffffff" + OUTPUTS;
         String lockTime = Hex.encode(new byte[] {(byte) salt, 0, 0, 0});
@@ -30,14 +30,14 @@ public final class SampleTemplates {
                 whole, Sha256d.of(stripped), Sha256d.of(whole), 0, 3L * stripped.length + whole.length);
     }
 
-    /** Without a witness. */
+    /** Returns a transaction without a witness. */
     public static TemplateTransaction legacy(int salt) {
         byte[] whole = Hex.decode("01000000" + "01" + OUTPOINT + "0151" + "feffffff" + OUTPUTS
                 + Hex.encode(new byte[] {(byte) salt, 0, 0, 0}));
         return new TemplateTransaction(whole, Sha256d.of(whole), Sha256d.of(whole), 0, 4L * whole.length);
     }
 
-    /** A template on a block that {@code salt} tells from others at that height. */
+    /** Returns a template at the given height; {@code salt} makes its previous block unique. */
     public static BlockTemplate on(int height, int salt, TemplateTransaction... transactions) {
         byte[] previous = new byte[Hash256.BYTES];
         previous[0] = (byte) salt;
@@ -61,7 +61,7 @@ public final class SampleTemplates {
         return Hex.decode("6a24aa21a9ed" + Hex.encode(Sha256d.of(message).toBytes()));
     }
 
-    /** A block of the template with a coinbase of its own; no work is in it. */
+    /** Returns a block built from the template with a sample coinbase and no valid proof of work. */
     static byte[] block(BlockTemplate template, int nonce) {
         byte[] coinbase = coinbase(template);
         Hash256 root = MerkleTree.fold(

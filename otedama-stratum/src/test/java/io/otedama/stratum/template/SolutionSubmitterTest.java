@@ -11,7 +11,7 @@ import io.otedama.spi.SubmitResult.Outcome;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Found blocks on their way to the provider. */
+/** Tests the submission of found blocks to the Template Provider. */
 class SolutionSubmitterTest extends ProviderRig {
     @Test
     void aSolutionOfAnEarlierTemplateGoesToThatTemplate() throws Exception {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a provider says, the dialog goes on or ends the connection; it throws nothing. */
+/** Whatever a provider sends, the connection either continues or closes, and never throws. */
 class TemplateDialogFuzzTest {
     private static final int ROUNDS = 20_000;
     private static final EventLoop NEVER_RUNS = new DefaultEventLoop();
@@ -72,14 +72,18 @@ class TemplateDialogFuzzTest {
         return out.toBytes();
     }
 
-    /** Plain frames as far as they are whole. @return how often a template was delivered */
+    /**
+     * Feeds plaintext frames up to the first incomplete one.
+     *
+     * @return the number of templates delivered
+     */
     private static int run(byte[] frames) {
         Nothing nothing = new Nothing();
         TemplateIntake intake = new TemplateIntake(new AnnouncedTable(), PoolClock.system(), nothing);
         TemplateProviderConfig config = TemplateProviderConfig.plain("127.0.0.1", 8442);
         InetSocketAddress nowhere = InetSocketAddress.createUnresolved(config.host(), config.port());
-        ProviderConnection dialog =
-                new ProviderConnection(config, 1, nowhere, NEVER_RUNS, (why, words) -> {}, intake); // never opened
+        ProviderConnection dialog = new ProviderConnection(
+                config, 1, nowhere, NEVER_RUNS, (why, words) -> {}, intake); // The connection is never opened.
         dialog.begin();
         int at = 0;
         while (dialog.isReady() && frames.length - at >= FrameHeader.BYTES) {

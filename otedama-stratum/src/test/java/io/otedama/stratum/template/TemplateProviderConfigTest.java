@@ -7,7 +7,7 @@ import io.otedama.error.ConfigurationException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What can be configured. */
+/** Tests the parsing and validation of Template Provider settings. */
 class TemplateProviderConfigTest {
     @Test
     void aPlainConnectionLeavesThisMachineNever() {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The client against a provider over loopback. */
+/** Tests the Template Provider client against a fake provider on loopback. */
 class TemplateProviderNodeIT extends ProviderRig {
     @Test
     void aFutureTemplateAndItsBlockMakeACompleteTemplate() throws Exception {
@@ -226,7 +226,7 @@ class TemplateProviderNodeIT extends ProviderRig {
         assertThat(awaitUpdate(3).source()).contains("template-provider");
     }
 
-    /** What a provider does that sends SetNewPrevHash to one of its two clients only. */
+    /** This happens with a provider that sends SetNewPrevHash to only one of its two clients. */
     @Test
     void workForAnotherHeightOnTheSameBlockIsNeverPassedOn() {
         startServing();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is in charge, and that heights stay sane. */
+/** Tests which source's templates are relayed, and that heights stay consistent. */
 class TemplateRelayTest {
     private static final TemplateProviderConfig CONFIG =
             TemplateProviderConfig.plain("127.0.0.1", 8442).withPatience(Duration.ofSeconds(5));
@@ -57,7 +57,7 @@ class TemplateRelayTest {
         assertThat(relay.trouble()).isEmpty();
     }
 
-    /** Miners who select their work began at the time of their own provider, which may be long ago. */
+    /** Miners that select their own work start from their own provider's time, which may be much earlier. */
     @Test
     void theNodeTellsTheEarliestTimeOfABlock() {
         BlockTemplate known = SampleTemplates.on(100, 1).withMinTime(1_699_990_000);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class EventLoopsTest {
     @Test
     void anInterruptedCallerWaitsForTheThreadsToo() throws Exception {
-        for (int round = 0; round < 50; round++) { // a thread outlives its loop by a moment only
+        for (int round = 0; round < 50; round++) { // Repeated, because a thread outlives its loop only briefly.
             EventLoops loops = new EventLoops("interrupted", 1, 2, false);
             List<Thread> threads = new ArrayList<>();
             for (EventLoop loop : loops.loops()) {

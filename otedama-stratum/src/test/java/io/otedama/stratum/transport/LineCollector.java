@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A decoder with a sink that keeps the lines and can be shut. */
+/** A line decoder with a sink that collects the lines and can be paused. */
 final class LineCollector implements LineSink {
     final List<String> lines = new ArrayList<>();
     final LineDecoder decoder;

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Any bytes, in pieces of any size: the lines are those that splitting the whole text gives. */
+/** For arbitrary bytes in chunks of any size, the decoded lines must equal those from splitting the whole text. */
 class LineDecoderFuzzTest {
     @FuzzTest
     void piecesGiveTheSameLines(byte[] input) {

@@ -14,7 +14,7 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A loop that is told to end while it runs a task closes its sockets all the same. */
+/** An event loop that is shut down while it runs a task must still close its sockets. */
 class LoopGroupTest {
     @Test
     void ofAServer() throws Exception {

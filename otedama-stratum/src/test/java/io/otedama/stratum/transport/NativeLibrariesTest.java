@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The build brings the native libraries of other systems along. That they work there shows the profile {@code systems-test}. */
+/**
+ * Checks that the build includes the native libraries of other platforms. The {@code systems-test} profile verifies
+ * that they work there.
+ */
 class NativeLibrariesTest {
     @ParameterizedTest
     @ValueSource(

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule 30: who is in does not wait for a crowd of newcomers. By the order of what one event loop does, not by time. */
+/**
+ * Rule 30: established connections do not wait behind a crowd of new ones. Checks the order of events on one event
+ * loop, not timing.
+ */
 class NewcomerLimitTest {
     private static final int CROWD = 200;
     private static final int STAYS = -1;
@@ -49,7 +52,7 @@ class NewcomerLimitTest {
         return socket;
     }
 
-    /** Writes down who is heard in which order: STAYS, or the number of a newcomer. */
+    /** Records the order in which connections are read: {@code ESTABLISHED}, or the number of a new connection. */
     private static final class Ear extends ChannelInitializer<Channel> {
         private final NewConnectionLimit turnstile;
         private final List<Integer> heard = new ArrayList<>();
@@ -78,8 +81,8 @@ class NewcomerLimitTest {
     }
 
     /**
-     * The loop stands still until everybody has connected and spoken. Then who stayed speaks once more in every turn: a task
-     * of the loop writes for him, from outside, what the next turn reads.
+     * The loop is blocked until all connections have been made and have sent a byte. Then a loop task makes the
+     * established connection send another byte in every iteration, for the next iteration to read.
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -115,7 +118,7 @@ class NewcomerLimitTest {
                 .isSorted();
     }
 
-    /** To take one in costs a millisecond here, and they are all accepted already. */
+    /** Registering a connection takes a millisecond here, and all of them are already accepted. */
     @Test
     void rule30_whoStayedIsHeardWhileACrowdIsTakenIn() throws Exception {
         EventLoops loops = new EventLoops("crowd", 1, 1, true);
@@ -175,7 +178,7 @@ class NewcomerLimitTest {
         try {
             socket.getOutputStream().write(WORD);
         } catch (IOException e) {
-            // the test is over
+            // The test has finished.
         }
     }
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Arrays;
 
-/** Any bytes, in pieces of any size: the client is known once, or the connection ends once; what follows comes unchanged. */
+/**
+ * For arbitrary bytes in chunks of any size, either the client address is reported exactly once or the connection is
+ * rejected exactly once. Bytes after the header pass through unchanged.
+ */
 class ProxyGateFuzzTest {
     @FuzzTest
     void anyBytesEndInOneWay(byte[] input) {

@@ -52,7 +52,7 @@ class ProxyGateTest {
         expect("127.0.0.1");
         for (byte[] header : new byte[][] {
             ProxyHeaders.binary(0x20, 0x00, new byte[0]), // LOCAL
-            ProxyHeaders.binary(0x20, 0x11, new byte[12]), // LOCAL with an address that is not to be believed
+            ProxyHeaders.binary(0x20, 0x11, new byte[12]), // LOCAL, with an address that must be ignored
             ProxyHeaders.binary(0x21, 0x00, new byte[0]), // unspecified
             ProxyHeaders.binary(0x21, 0x00, new byte[7])
         }) {

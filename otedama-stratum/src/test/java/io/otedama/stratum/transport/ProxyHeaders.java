@@ -11,14 +11,14 @@ public final class ProxyHeaders {
 
     private ProxyHeaders() {}
 
-    /** Version 1. */
+    /** Returns a version 1 (text) header. */
     public static byte[] text(String source) {
         String family = source.indexOf(':') >= 0 ? "TCP6" : "TCP4";
         String local = source.indexOf(':') >= 0 ? "2001:db8::1" : "192.0.2.1";
         return ("PROXY " + family + " " + source + " " + local + " 5555 3333\r\n").getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Version 2: PROXY, TCP over IPv4 or IPv6, with so many bytes of extensions. */
+    /** Returns a version 2 PROXY header for TCP over IPv4 or IPv6, with the given number of TLV bytes. */
     public static byte[] binary(String source, int tlvBytes) throws UnknownHostException {
         byte[] from = InetAddress.getByName(source).getAddress();
         ByteArrayOutputStream addresses = new ByteArrayOutputStream();
@@ -32,7 +32,7 @@ public final class ProxyHeaders {
         return binary(0x21, from.length == 4 ? 0x11 : 0x21, addresses.toByteArray());
     }
 
-    /** Version 2 of any kind. */
+    /** Returns a version 2 header with arbitrary fields. */
     public static byte[] binary(int versionAndCommand, int familyAndTransport, byte[] rest) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(SIGNATURE);

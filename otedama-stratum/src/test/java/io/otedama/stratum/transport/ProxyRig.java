@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A gate with one connection of a proxy, and what came through. One thread. */
+/** A proxy gate with one connection from a proxy, which records the bytes that pass through. Not thread-safe. */
 final class ProxyRig {
     static final InetAddress PROXY = InetAddress.getLoopbackAddress();
 
@@ -53,7 +53,7 @@ final class ProxyRig {
         return feed(bytes, bytes.length);
     }
 
-    /** In pieces of that size, as long as the connection is open. */
+    /** Feeds the bytes in chunks of the given size while the connection is open. */
     ProxyRig feed(byte[] bytes, int piece) {
         for (int at = 0; at < bytes.length && channel.isOpen(); at += piece) {
             byte[] part = Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + piece));

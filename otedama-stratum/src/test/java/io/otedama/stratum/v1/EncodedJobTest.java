@@ -47,7 +47,7 @@ class EncodedJobTest {
 
     @Test
     void beyondTheLimitALineIsForItsConnectionOnly() {
-        ByteBuf second = encoded.line(variant(1), true); // the job's own variant is the first
+        ByteBuf second = encoded.line(variant(1), true); // The job's default variant occupies the first cache slot.
         ByteBuf third = encoded.line(variant(2), true);
         ByteBuf thirdAgain = encoded.line(variant(2), true);
         assertThat(thirdAgain.memoryAddress()).isNotEqualTo(third.memoryAddress());

@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a line both ways and compares: what the scanner takes, the parser must take with the same result. */
+/** Checks that the general parser accepts every line that the scanner accepts, with the same result. */
 final class SubmitEquivalence {
     private static final int MAX_ID = 64;
     private final SubmitScanner scanner = new SubmitScanner(MAX_ID);
@@ -47,7 +47,7 @@ final class SubmitEquivalence {
         return Objects.requireNonNull(new MinerSession(new Nobody(), 1, terms).authorize(name, ""));
     }
 
-    /** True when the scanner took the line. */
+    /** Compares the scanner with the parser, and returns whether the scanner accepted the line. */
     boolean check(byte[] line) {
         RequestId scannedId = new RequestId();
         SubmitFields scanned = new SubmitFields();

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An open channel that is changed, closed, moved, or given work of the miner's own. */
+/** Tests an open channel that is updated, closed, redirected, or given miner-selected work. */
 @Timeout(300)
 class Sv2ChangesTest {
     private static final byte[] TOKEN = {5, 5};
@@ -77,7 +77,7 @@ class Sv2ChangesTest {
 
     // ---- update
 
-    /** The reference pool sends nothing between two jobs but the acknowledgement of every tenth share. */
+    /** Between two jobs, the reference pool sends only an acknowledgement for every tenth share. */
     @Test
     void aSilentServerIsProbedOnceBeforeEachIdleTimeout() {
         ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS.withIdle(Duration.ofSeconds(1));
@@ -135,7 +135,7 @@ class Sv2ChangesTest {
         }
     }
 
-    // ---- the end of the channel
+    // ---- closing the channel
 
     @ParameterizedTest
     @ValueSource(longs = {CHANNEL, GROUP})
@@ -229,7 +229,7 @@ class Sv2ChangesTest {
             end();
             assertThat(events.skipTo(Sv2Recorder.Opened.class).channel().connection())
                     .isEqualTo(4);
-            there.sendRaw(new byte[22]); // what no key has sealed
+            there.sendRaw(new byte[22]); // These bytes are not encrypted with any key.
             assertThat(end().reason()).isEqualTo(DisconnectReason.PROTOCOL_ERROR);
             assertThat(client.currentJob()).isNull();
         }
@@ -250,7 +250,7 @@ class Sv2ChangesTest {
         }
     }
 
-    // ---- work of the miner's own
+    // ---- miner-selected work
 
     private static CustomWork work(Hash256 previous) {
         return new CustomWork(
@@ -289,7 +289,7 @@ class Sv2ChangesTest {
                             + "00000000" + "ffffffff" + "0100f2052a010000000151" + "00000000");
             assertThat(client.currentJob()).isSameAs(job);
             futureExtendedJob(peer, CHANNEL, 1);
-            prevHash(peer, CHANNEL, 1); // on the same block
+            prevHash(peer, CHANNEL, 1); // This job is on the same tip.
             events.next(Sv2Job.class);
             events.next(Sv2Job.class);
             assertThat(client.currentJob()).isSameAs(job);

@@ -34,7 +34,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a server says is taken or refused; nothing else is thrown, and what is kept is bounded. */
+/**
+ * Any server message is either accepted or rejected. No other exception is thrown, and the retained state is bounded.
+ */
 class Sv2DialogFuzzTest {
     private static final long CHANNEL = Sv2FakePool.CHANNEL;
     private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("localhost", 1);
@@ -103,7 +105,7 @@ class Sv2DialogFuzzTest {
         return out.toBytes();
     }
 
-    /** A future job, its block, an active job, and what goes with them. */
+    /** Returns a typical exchange: a future job, its previous block, an active job, and related messages. */
     private static byte[] usual() {
         FrameWriter out = new FrameWriter();
         List<Hash256> path = List.of(Sv2FakePool.hash(1));
@@ -118,7 +120,7 @@ class Sv2DialogFuzzTest {
         return out.toBytes();
     }
 
-    /** False when a message was refused. */
+    /** Feeds the frames to the connection, and returns false if a message was rejected. */
     private boolean play(Sv2Connection dialog, byte[] frames) {
         int at = 0;
         while (frames.length - at >= FrameHeader.BYTES) {
@@ -134,7 +136,7 @@ class Sv2DialogFuzzTest {
                 assertThat(e.getMessage()).isNotEmpty();
                 return false;
             }
-            // here, because what a listener throws is only logged
+            // Asserted here, because an exception in a listener is only logged.
             heard.forEach(job -> assertThat(job.coinbaseFrame().length).isLessThan(1_000));
             jobs += heard.size();
             heard.clear();
@@ -164,6 +166,6 @@ class Sv2DialogFuzzTest {
                 heard.add(job);
             }
         });
-        return client.connect(1, NOWHERE, NEVER_RUNS); // never opened
+        return client.connect(1, NOWHERE, NEVER_RUNS); // The connection is never opened.
     }
 }

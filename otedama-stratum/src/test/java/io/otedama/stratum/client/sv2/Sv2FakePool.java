@@ -29,7 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A Stratum V2 pool without a thread: the test accepts and plays each conversation itself. */
+/** A Stratum V2 pool without a thread: the test accepts and drives each connection itself. */
 final class Sv2FakePool implements AutoCloseable {
     static final long CHANNEL = 7;
     static final long GROUP = 3;
@@ -80,7 +80,7 @@ final class Sv2FakePool implements AutoCloseable {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 
-    /** A client of this pool in the clear, with quick, repeatable reconnects. */
+    /** Returns a plaintext client builder for this pool with fast, deterministic reconnects. */
     Sv2ClientBuilder client() {
         return Sv2Client.builder()
                 .server(address())
@@ -95,7 +95,7 @@ final class Sv2FakePool implements AutoCloseable {
         return peer;
     }
 
-    /** Accepts a connection and its handshake. */
+    /** Accepts a connection and completes the Noise handshake. */
     V2Peer acceptEncrypted(AuthorityKeyPair authority) throws Exception {
         V2Peer peer = accept();
         SecureRandom random = new SecureRandom();
@@ -112,14 +112,14 @@ final class Sv2FakePool implements AutoCloseable {
         return setup;
     }
 
-    /** Setup, and a standard channel. */
+    /** Accepts the client's setup and grants a standard channel. */
     static V2Peer standard(V2Peer peer) throws IOException {
         setUp(peer, 0);
         OpenStandardMiningChannel wish = peer.expect(OpenStandardMiningChannel.class);
         return peer.send(new OpenStandardMiningChannelSuccess(wish.requestId(), CHANNEL, TARGET, PREFIX, GROUP));
     }
 
-    /** Setup, and an extended channel that leaves 4 bytes to the miner. */
+    /** Accepts the client's setup and grants an extended channel with 4 extranonce bytes for the miner. */
     static V2Peer extended(V2Peer peer) throws IOException {
         setUp(peer, 0);
         OpenExtendedMiningChannel wish = peer.expect(OpenExtendedMiningChannel.class);

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Headers of jobs, by the test vectors of the reference implementation's extended channels; and how many jobs are kept. */
+/**
+ * Tests job headers against the reference implementation's vectors for extended channels, and the limit on retained
+ * jobs.
+ */
 class Sv2JobTest {
     private static final byte[] PREFIX =
             Hex.decode("0200000001" + "00".repeat(32) + "ffffffff" + "2a5200065376322f2f2f20");
@@ -74,7 +77,7 @@ class Sv2JobTest {
                 FrameWriter.ABSENT);
         Sv2Job job = book.onPrevHash(prevHash(1, ROOT, 0x207fffffL));
         WorkUnit unit = new WorkUnit(job);
-        unit.extranonce2(5); // there is none: changes nothing
+        unit.extranonce2(5); // A standard job has no extranonce2, so this has no effect.
         unit.versionBits(0x20);
         unit.time(9);
         unit.nonce(8);
@@ -92,7 +95,7 @@ class Sv2JobTest {
         for (int i = 0; i < JobBook.MAX_FUTURE_JOBS; i++) {
             book.add(notice(i), FrameWriter.ABSENT);
         }
-        book.add(notice(5), FrameWriter.ABSENT); // replaces the one of the same name, which was old
+        book.add(notice(5), FrameWriter.ABSENT); // This replaces the old job with the same ID.
         assertThat(book.futureJobs()).isEqualTo(JobBook.MAX_FUTURE_JOBS);
         book.add(notice(1000), FrameWriter.ABSENT);
         assertThat(book.futureJobs()).isEqualTo(JobBook.MAX_FUTURE_JOBS);

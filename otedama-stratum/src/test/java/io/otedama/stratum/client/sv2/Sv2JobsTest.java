@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Jobs as a server announces them, and what holds for which. */
+/** Tests the jobs that a server announces, and which target, extranonce and version mask apply to each. */
 @Timeout(300)
 class Sv2JobsTest {
     private static final Target HARDER = Difficulty.of(64).toTarget(1);
@@ -181,7 +181,7 @@ class Sv2JobsTest {
             peer.send(new SetGroupChannel(44, new long[] {5, CHANNEL}));
             assertThat(events.next(Sv2Recorder.Changed.class).channel().groupId())
                     .isEqualTo(44);
-            extendedJob(peer, GROUP, 2, NTIME, true); // of a group that it has left
+            extendedJob(peer, GROUP, 2, NTIME, true); // This job is for a group that the channel has left.
             extendedJob(peer, 44, 3, NTIME, true);
             assertThat(nextJob().id()).isEqualTo(3);
             assertThat(client.currentJob()).isNotNull();
@@ -248,7 +248,7 @@ class Sv2JobsTest {
         }
         try (Sv2Client client = start(pool.client())) {
             V2Peer peer = pool.accept();
-            Sv2FakePool.setUp(peer, 1); // the version is fixed
+            Sv2FakePool.setUp(peer, 1); // The server requires a fixed version.
             peer.expect(OpenStandardMiningChannel.class);
             peer.send(new OpenStandardMiningChannelSuccess(1, CHANNEL, TARGET, Sv2FakePool.PREFIX, GROUP));
             futureStandardJob(peer, 1);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A processor that mines over channels of either kind. */
+/** Tests the CPU miner over standard and extended channels. */
 @Timeout(300)
 class Sv2MinerTest {
     /** About 430 hashes per share. */
@@ -73,7 +73,7 @@ class Sv2MinerTest {
                 assertThat(hashes.add(header.hash())).isTrue();
                 versions.add(share.version());
                 acknowledge(peer, share.sequenceNumber());
-                if (i == 100) { // the very same work under another name
+                if (i == 100) { // Resends the identical work under another job ID.
                     peer.send(new NewMiningJob(CHANNEL, 10, NTIME, VERSION, Sv2FakePool.hash(9)));
                 }
             }
@@ -104,7 +104,7 @@ class Sv2MinerTest {
                 assertThat(hashes.add(header.hash())).isTrue();
                 acknowledge(peer, share.sequenceNumber());
             }
-            await().until(() -> miner.counts().accepted() == 100); // unread shares make the end a reset
+            await().until(() -> miner.counts().accepted() == 100); // Unread shares turn the close into a reset.
             peer.close();
             V2Peer next = pool.accept();
             await().until(() -> miner.counts().outstanding() == 0);

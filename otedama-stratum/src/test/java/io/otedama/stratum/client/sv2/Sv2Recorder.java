@@ -8,7 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps every event in order; the test takes them one by one. */
+/** Queues every event in order, for the test to consume one by one. */
 public final class Sv2Recorder implements Sv2Listener {
     private static final int WAIT_SECONDS = 60;
 
@@ -24,14 +24,14 @@ public final class Sv2Recorder implements Sv2Listener {
 
     private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
 
-    /** The next event, which must be of this kind. */
+    /** Returns the next event, which must be of this type. */
     public <T> T next(Class<T> kind) {
         Object event = poll();
         assertThat(event).isInstanceOf(kind);
         return kind.cast(event);
     }
 
-    /** The next event of this kind; skips others. */
+    /** Returns the next event of this type, skipping others. */
     public <T> T skipTo(Class<T> kind) {
         Object event = poll();
         while (!kind.isInstance(event)) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Setup and opening of a channel, and what can go wrong until then. */
+/** Tests connection setup and channel opening, including their failures. */
 @Timeout(300)
 class Sv2SetupTest {
     private final Sv2FakePool pool = new Sv2FakePool();
@@ -206,10 +206,10 @@ class Sv2SetupTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "000001ffffff", // longer than any frame may be here
-                "0000010100" + "0002", // SetupConnection.Success of one byte
+                "000001ffffff", // Longer than the frame limit of this test.
+                "0000010100" + "0002", // A SetupConnection.Success of only one byte.
                 "7b226964223a"
-            }) // JSON: claims a long frame
+            }) // JSON, which reads as the header of a long frame.
     void whatCannotBeReadEndsTheConnection(String hex) throws IOException {
         try (Sv2Client client = start(pool.client().maxFrameBytes(1_024))) {
             V2Peer peer = pool.accept();
@@ -254,7 +254,7 @@ class Sv2SetupTest {
                 out.end();
                 out.begin(0x4001, 0x15, true).putU32(1);
                 out.end();
-                out.begin(0, 0x70, false); // of another protocol
+                out.begin(0, 0x70, false); // This message belongs to another subprotocol.
                 out.end();
                 new SetupConnectionSuccess(2, 0).encode(out);
             });
@@ -266,7 +266,8 @@ class Sv2SetupTest {
     @Test
     void silenceIsNotWaitedForForEver() throws IOException {
         Duration soon = Duration.ofMillis(50);
-        Duration afterTalk = Duration.ofSeconds(2); // a busy machine needs some of it for what comes before the silence
+        // A busy host needs part of this time for the exchange before the silence.
+        Duration afterTalk = Duration.ofSeconds(2);
         try (Sv2Client client = start(pool.client().timeouts(Sv2ClientBuilder.TIMEOUTS.withHandshake(soon)))) {
             pool.accept();
             endsWith(DisconnectReason.HANDSHAKE_TIMEOUT, "SetupConnection");
@@ -325,7 +326,7 @@ class Sv2SetupTest {
         assertThatThrownBy(() -> new Device("", "ä".repeat(128), "", "")).isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Else it is found out on the event loop, at each connection, and blamed on the server. */
+    /** Otherwise it would fail on the event loop at every connection, and look like the server's fault. */
     @ParameterizedTest
     @ValueSource(strings = {"a\u0085b", "a\u2028b", "a\u2029b"})
     void aTextThatCannotBeSentIsRefusedAtOnce(String text) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shares on their way to the server, and what is heard of them. */
+/** Tests the submission of shares and the handling of the server's responses. */
 @Timeout(300)
 class Sv2SharesTest {
     private final Sv2FakePool pool = new Sv2FakePool();
@@ -109,11 +109,11 @@ class Sv2SharesTest {
             }
             peer.send(out -> {
                 new SubmitSharesError(CHANNEL, 2, "stale-share").encode(out);
-                new SubmitSharesSuccess(CHANNEL + 1, 6, 6, 6).encode(out); // of another channel
+                new SubmitSharesSuccess(CHANNEL + 1, 6, 6, 6).encode(out); // This response is for another channel.
                 new SubmitSharesError(CHANNEL + 1, 1, "stale-share").encode(out);
                 new SubmitSharesSuccess(CHANNEL, 4, 3, 48).encode(out);
-                new SubmitSharesError(CHANNEL, 3, "stale-share").encode(out); // too late
-                new SubmitSharesError(CHANNEL, 77, "stale-share").encode(out); // never sent
+                new SubmitSharesError(CHANNEL, 3, "stale-share").encode(out); // This response comes too late.
+                new SubmitSharesError(CHANNEL, 77, "stale-share").encode(out); // This sequence number was never sent.
                 new SubmitSharesSuccess(CHANNEL, 4, 0, 0).encode(out);
             });
             assertThat(reply(replies.get(0)).accepted()).isTrue();
@@ -187,7 +187,7 @@ class Sv2SharesTest {
             Sv2Job job = work(peer, 9);
             var slow = submit(client, job, 1);
             assertThat(reply(slow).outcome()).isEqualTo(SubmitOutcome.TIMED_OUT);
-            peer.send(new SubmitSharesSuccess(CHANNEL, 1, 1, 16)); // too late: changes nothing
+            peer.send(new SubmitSharesSuccess(CHANNEL, 1, 1, 16)); // A late response has no effect.
             futureStandardJob(peer, 10);
             prevHash(peer, CHANNEL, 10);
             assertThat(events.skipTo(Sv2Job.class).id()).isEqualTo(10);
@@ -237,7 +237,7 @@ class Sv2SharesTest {
         }
     }
 
-    /** Of no client at all. */
+    /** A job that belongs to no client. */
     private static final class ForeignJob implements MinerJob {
         @Override
         public long connection() {

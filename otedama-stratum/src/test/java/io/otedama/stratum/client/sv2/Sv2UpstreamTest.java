@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The Stratum V2 connection to an upstream pool, against a pool that the test plays on a real socket. */
+/** Tests the Stratum V2 connection to an upstream pool, against a fake pool on a real socket. */
 class Sv2UpstreamTest {
 
     private final AuthorityKeyPair authority = AuthorityKeyPair.generate(new SecureRandom());

@@ -9,7 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
-/** A frame of a share is opened and handed on without allocation. */
+/** A share frame is decoded and passed to the sink without allocation. */
 class FrameAllocationTest implements FrameSink {
     private static final int READS = 200_000;
     private static final int FRAMES = 4;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sealing and opening, chunk by chunk. */
+/** Tests chunked encryption and decryption of frames. */
 class FrameCodingTest {
     private static byte[] payload(int length) {
         byte[] payload = new byte[length];

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A decoder in a channel, with a sink that keeps the frames and takes as many as it is told to. */
+/** A decoder in an embedded channel, with a sink that records frames until its {@code remainingCapacity} is used up. */
 final class FrameCollector implements FrameSink {
     record Frame(int extensionType, int messageType, byte[] payload) {
         @Override

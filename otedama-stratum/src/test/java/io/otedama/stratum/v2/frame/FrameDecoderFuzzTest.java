@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Any bytes, in pieces of any size, with a sink that stops and goes on: the frames are those that lie in the bytes. */
+/**
+ * Feeds arbitrary bytes in chunks of any size to a sink that pauses and resumes. The decoded frames must match a
+ * reference parse.
+ */
 class FrameDecoderFuzzTest {
     private static final int LIMIT = 200;
 
@@ -34,7 +37,7 @@ class FrameDecoderFuzzTest {
         assertThat(collector.decoder.heldBytes()).isZero();
     }
 
-    /** Garbage that claims to be sealed: an error, or nothing yet. */
+    /** Garbage in place of ciphertext causes one error, or none while the input is incomplete. */
     @FuzzTest
     void garbageDoesNotOpen(byte[] input) {
         FrameCollector collector = new FrameCollector(new TagCipher(), LIMIT);

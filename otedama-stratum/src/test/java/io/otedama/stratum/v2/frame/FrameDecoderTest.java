@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Limits, back-pressure and what a stranger can make a decoder hold. */
+/** Tests size limits, back-pressure and how much memory an untrusted peer can make the decoder hold. */
 class FrameDecoderTest {
     private static final int LIMIT = 1_000;
     private static final int MAX = FrameHeader.MAX_PAYLOAD_BYTES;
@@ -26,7 +26,7 @@ class FrameDecoderTest {
         return FrameCollector.seal(seal, FrameCollector.frame(0, type, new byte[length]));
     }
 
-    /** A header that claims a payload, and nothing of it. */
+    /** Returns a header that declares a payload length, without the payload. */
     private static byte[] claim(FrameCipher cipher, int length) {
         byte[] header = {0, 0, 0x71, (byte) length, (byte) (length >>> 8), (byte) (length >>> 16)};
         byte[] wire = new byte[FrameHeader.BYTES + cipher.overheadBytes()];

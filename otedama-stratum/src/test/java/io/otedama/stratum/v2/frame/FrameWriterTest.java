@@ -8,7 +8,7 @@ import io.otedama.chain.Hex;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Numbers, limits and frames that were not finished. */
+/** Tests number encoding, length limits and unfinished frames. */
 class FrameWriterTest {
     private final FrameWriter writer = new FrameWriter();
 

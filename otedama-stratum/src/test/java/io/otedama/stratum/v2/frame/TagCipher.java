@@ -1,6 +1,9 @@
 package io.otedama.stratum.v2.frame;
 
-/** As long as Noise's, and as strict about order: bytes masked by a counter, and the counter as the tag. */
+/**
+ * A fake cipher with the overhead and strict ordering of Noise: it XORs the bytes with a counter and derives the tag
+ * from that counter.
+ */
 final class TagCipher implements FrameCipher {
     static final int TAG_BYTES = 16;
 

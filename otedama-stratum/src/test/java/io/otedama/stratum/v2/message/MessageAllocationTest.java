@@ -15,7 +15,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
-/** Shares are written, sealed, read and acknowledged without allocation. */
+/** Shares are encoded, decoded and acknowledged without allocation. */
 class MessageAllocationTest {
     private static final int WARM_UP = 200_000;
     private static final int SHARES = 200_000;

@@ -4,11 +4,11 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.otedama.stratum.v2.frame.FrameException;
 import java.util.Arrays;
 
-/** Any bytes as any message: malformed or readable, nothing else. The first byte chooses the message. */
+/** Arbitrary bytes must either decode or be rejected as malformed. The first byte selects the message type. */
 class MessageFuzzTest {
     private static final MessageType[] TYPES = MessageType.values();
 
-    /** Reads bytes that nobody vouches for. */
+    /** Decodes an untrusted payload. */
     static void read(MessageType type, byte[] payload) {
         MessageReader reader = new MessageReader();
         try {
@@ -17,7 +17,7 @@ class MessageFuzzTest {
                 new SubmittedShare().read(reader.wrap(type, payload, 0, payload.length));
             }
         } catch (FrameException expected) {
-            // the other of the two
+            // Rejecting the payload as malformed is a valid outcome.
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The ends of lengths, counts and options. */
+/** Tests the boundary values of lengths, counts and optional fields. */
 class MessageLimitsTest {
     private static final byte[] NONE = {};
 
@@ -31,7 +31,7 @@ class MessageLimitsTest {
         return Collections.nCopies(count, Hash256.ZERO);
     }
 
-    /** What was written, read again. */
+    /** Decodes the message that was just written. */
     private <M extends Message> M read(Class<M> message) throws FrameException {
         MessageType type =
                 MessageType.require(FrameHeader.extensionType(out.array(), 0), FrameHeader.messageType(out.array(), 0));

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What every message must do. */
+/** Encoding and decoding properties that hold for every message type. */
 class MessageRoundTripTest {
     private static final int SEEDS = SeededRandom.rounds(18, 60);
 
-    /** The frame that the fields make which are read from a payload. */
+    /** Decodes a payload and encodes the message again as a frame. */
     static byte[] again(MessageType type, byte[] bytes, int offset, int length) throws FrameException {
         FrameWriter out = new FrameWriter();
         new MessageReader()
@@ -64,7 +64,7 @@ class MessageRoundTripTest {
         }
     }
 
-    /** For some messages the way to write them stands there once more, by hand. */
+    /** Some messages have a hand-written encoder in addition to the layout-based one. */
     @ParameterizedTest
     @EnumSource
     void everyWayToWriteAMessageGivesTheSameBytes(MessageType type) throws Exception {
@@ -81,7 +81,8 @@ class MessageRoundTripTest {
         for (int seed = 0; seed < SEEDS / 6; seed++) {
             byte[] payload = new RandomFields(seed).payload(type);
             for (int cut = 0; cut < payload.length; cut++) {
-                byte[] exact = Arrays.copyOf(payload, cut); // no bytes behind, which a careless read would find
+                // An exact-size copy, so that reading past the end finds no valid bytes.
+                byte[] exact = Arrays.copyOf(payload, cut);
                 assertThatExceptionOfType(FrameException.class)
                         .as("seed %d cut at %d", seed, cut)
                         .isThrownBy(() -> again(type, exact, 0, exact.length))
@@ -100,7 +101,7 @@ class MessageRoundTripTest {
                 .isEqualTo(frame);
     }
 
-    /** Whatever the bytes: malformed or read. */
+    /** Corrupted payloads either decode or are rejected as malformed. */
     @ParameterizedTest
     @EnumSource
     void anyBytesAreMalformedOrReadable(MessageType type) throws Exception {

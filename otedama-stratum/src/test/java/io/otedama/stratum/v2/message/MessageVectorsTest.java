@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Bytes that others wrote. */
+/** Tests the codec against externally produced test vectors. */
 class MessageVectorsTest {
     static Iterable<Vectors.Frame> frames() {
         return Vectors.frames();

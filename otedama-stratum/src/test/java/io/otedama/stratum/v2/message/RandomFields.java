@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Field values from a seed; lengths are often at their ends. */
+/** Generates field values from a seed. Lengths are often zero or the maximum. */
 final class RandomFields {
-    /** Long enough for a length of two bytes, short enough to cut at each byte. */
+    /** Long enough to need a two-byte length, and short enough to test truncation at every byte. */
     private static final int LONG = 300;
 
     private final Random random;
@@ -20,7 +20,7 @@ final class RandomFields {
         random = new Random(seed);
     }
 
-    /** A message with such fields. */
+    /** Returns a message with random fields. */
     Message message(MessageType type) throws ReflectiveOperationException {
         RecordComponent[] components = type.message().getRecordComponents();
         Object[] values = new Object[components.length];
@@ -31,7 +31,7 @@ final class RandomFields {
         return (Message) type.message().getConstructors()[0].newInstance(values);
     }
 
-    /** The same as a frame. */
+    /** Returns the frame of a message with random fields. */
     byte[] frame(MessageType type) throws ReflectiveOperationException {
         FrameWriter out = new FrameWriter();
         message(type).encode(out);

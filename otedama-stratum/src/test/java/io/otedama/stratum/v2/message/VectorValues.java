@@ -35,7 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the vectors say in words, as fields. */
+/** The field values that the test vectors describe, as message objects. */
 final class VectorValues {
     static final Map<String, Message> BY_NAME = new HashMap<>();
 
@@ -110,7 +110,7 @@ final class VectorValues {
     }
 
     private static void shares() {
-        int nonce = 0xdeadbeef; // as an int, negative
+        int nonce = 0xdeadbeef; // Negative as an int.
         BY_NAME.put("SubmitSharesStandard", new SubmitSharesStandard(2, 0, 9, nonce, NTIME + 1, VERSION | 0x20));
         BY_NAME.put(
                 "SubmitSharesExtended",

@@ -12,7 +12,9 @@ import java.util.Objects;
 /** Reads the vector files; their first lines name the origin. */
 final class Vectors {
     record Frame(String name, int payloadBytes, byte[] bytes) {
-        /** The name up to the first parenthesis, and the job of a second vector of its kind. */
+        /**
+         * Returns the name up to the first parenthesis, plus the job ID for the second vector of the same message type.
+         */
         String key() {
             String key = name.replaceFirst("\\(.*", "");
             return name.contains("job 10") ? key + " 10" : key;
@@ -45,7 +47,7 @@ final class Vectors {
                 .toList();
     }
 
-    /** Every message as the specification lists it, its types by the names that they have here. */
+    /** Returns every message as the specification lists it, with type names converted to this project's spelling. */
     static List<String> fields() {
         return lines("fields.txt").stream()
                 .map(columns -> String.join(" | ", columns).replace('[', '_').replace("]", ""))

@@ -11,7 +11,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
-/** The composition against the JDK's own ChaCha20-Poly1305. */
+/** Compares this implementation with the JDK's ChaCha20-Poly1305. */
 class ChaChaPolyTest {
     private static final long SEED = 20_260_801L;
 

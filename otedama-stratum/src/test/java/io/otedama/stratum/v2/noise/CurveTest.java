@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CurveTest {
     private static final String ORDER = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141";
 
-    /** The rows of BIP 340 whose message has 32 bytes: the others are outside what a certificate signs. */
+    /** Returns the BIP 340 vectors with 32-byte messages; a certificate never signs another length. */
     static Stream<Arguments> signatures() {
         return NoiseVectors.rows("bip340.csv").stream()
                 .filter(row -> row[4].length() == 2 * Sha256.HASH_BYTES)

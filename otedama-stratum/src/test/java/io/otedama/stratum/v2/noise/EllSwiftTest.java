@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** All vectors of BIP 324 about ElligatorSwift. */
+/** Runs all ElligatorSwift test vectors of BIP 324. */
 class EllSwiftTest {
     private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Both sides against each other, and against whoever sits between them. */
+/** Tests the initiator against the responder, with and without a man in the middle. */
 class HandshakeTest {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final AuthorityKeyPair AUTHORITY = AuthorityKeyPair.generate(RANDOM);
@@ -111,7 +111,9 @@ class HandshakeTest {
         }
     }
 
-    /** Act 1 is not authenticated by itself: the server answers any 64 bytes, but the client then cannot open the answer. */
+    /**
+     * Act 1 is not authenticated: the server responds to any 64 bytes, but the client then cannot decrypt the response.
+     */
     @Test
     void aChangedActOneLeadsNowhere() throws Exception {
         EllSwiftKeyPair ephemeral = EllSwiftKeyPair.generate(RANDOM);

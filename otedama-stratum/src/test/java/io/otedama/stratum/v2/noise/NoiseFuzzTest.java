@@ -8,7 +8,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.stratum.v2.frame.FrameException;
 import java.security.SecureRandom;
 
-/** Any bytes from a stranger: only the declared exceptions, and nothing opens. */
+/** Arbitrary untrusted bytes cause only the declared exceptions, and never decrypt. */
 class NoiseFuzzTest {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final AuthorityKeyPair AUTHORITY = AuthorityKeyPair.generate(RANDOM);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** The vector files beside these tests; each says in its first line where it is from. */
+/** Loads the test vector files of this package. The first line of each file gives its source. */
 final class NoiseVectors {
     /** SetupConnection, the payload of the transcript's first frame. */
     static final byte[] SETUP_CONNECTION = Hex.decode(
@@ -29,7 +29,7 @@ final class NoiseVectors {
 
     private NoiseVectors() {}
 
-    /** The fields of all rows but the heading. */
+    /** Returns the fields of every row except the header. */
     static List<String[]> rows(String file) {
         return lines(file).stream().skip(1).map(line -> line.split(",", -1)).toList();
     }
@@ -59,7 +59,10 @@ final class NoiseVectors {
         return new ServerIdentity.Current(keyPair("responder_static"), certificate(), 0, Long.MAX_VALUE);
     }
 
-    /** The transcript's signature was made with 32 zero bytes; of no use where a key is drawn. */
+    /**
+     * Returns a generator of zeros, because the transcript's signature used 32 zero bytes as randomness. Unsuitable for
+     * key generation.
+     */
     static SecureRandom zeros() {
         return new SecureRandom() {
             private static final long serialVersionUID = 1L;

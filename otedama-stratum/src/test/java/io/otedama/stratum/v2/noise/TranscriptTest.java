@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** One whole connection with fixed keys, byte for byte, from both sides. */
+/** Checks both sides of a complete connection with fixed keys, byte for byte, against a transcript. */
 class TranscriptTest {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int BIG_BYTES = 131_043;
