@@ -7,7 +7,7 @@ import io.otedama.chain.Network;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A whole pool mines coins whose block 0 the regtest chain knows by its hash only. */
+/** Runs a whole pool on custom coins whose genesis block the regtest chain knows only by its hash. */
 class OwnCoinTest {
     private static final String COIN = """
             name: kitcoin
