@@ -36,7 +36,10 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 
-/** Uses parts of Otedama with whatever its class path has. Prints {@code USE: ok} or {@code USE: what was thrown} for each. */
+/**
+ * Exercises parts of Otedama with whatever is on its class path. Prints {@code USE: ok} or {@code USE: what was thrown}
+ * for each use case.
+ */
 public final class Application {
     private static final InetSocketAddress FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final String KEY = "9auqWEzQDVyd2oe1JVGFLMLHZtCo2FFqZwtKA5gd9xbuEu7PH72";
@@ -51,7 +54,7 @@ public final class Application {
         this.daemon = daemon;
     }
 
-    /** @param args a directory with a certificate that this JVM trusts and its key, then the uses */
+    /** @param args a directory with a certificate that this JVM trusts and its key, followed by the use cases to run */
     public static void main(String[] args) throws Exception {
         try (RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();
                 RegtestServer daemon = RegtestServer.start(chain)) {

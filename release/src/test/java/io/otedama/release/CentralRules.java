@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What <a href="https://central.sonatype.org/publish/requirements">Maven Central asks</a> of a component. Each method lists what is wrong. */
+/**
+ * The <a href="https://central.sonatype.org/publish/requirements">requirements of Maven Central</a> for a component.
+ * Each check returns a list of violations.
+ */
 final class CentralRules {
     private static final List<String> OWN = List.of("artifactId", "name", "description");
     private static final List<String> INHERITED = List.of(
@@ -28,7 +31,11 @@ final class CentralRules {
 
     private CentralRules() {}
 
-    /** @param parents finds a POM by its artifact id */
+    /**
+     * Checks the metadata of a POM.
+     *
+     * @param parents finds a POM by its artifact id
+     */
     static List<String> ofPom(Pom pom, Function<String, Pom> parents) {
         List<Pom> line = Stream.iterate(
                         pom,
@@ -48,7 +55,7 @@ final class CentralRules {
         return problems;
     }
 
-    /** Of a release, which neither is a snapshot nor needs one. */
+    /** Checks that a release neither is a snapshot nor depends on one. */
     static List<String> ofVersions(Pom pom) {
         return pom.all(".//version | properties/*").stream()
                 .filter(version -> version.endsWith("-SNAPSHOT"))
@@ -56,7 +63,10 @@ final class CentralRules {
                 .toList();
     }
 
-    /** Of the files beside a deployed POM. Whether a signature is right, only gpg can say. */
+    /**
+     * Checks the files next to a deployed POM. Signatures are checked only for presence, because verifying them needs
+     * gpg.
+     */
     static List<String> ofFiles(Pom pom, boolean signed) throws IOException, NoSuchAlgorithmException {
         List<String> problems = new ArrayList<>();
         String base = pom.file().toString().replaceFirst("\\.pom$", "");
@@ -82,7 +92,7 @@ final class CentralRules {
         return problems;
     }
 
-    /** A deployed POM and what lies beside it, without checksums and signatures. */
+    /** Returns a deployed POM and the files next to it, without checksums and signatures. */
     static List<Path> artifacts(Pom pom) throws IOException {
         try (Stream<Path> files = Files.list(pom.file().getParent())) {
             return files.filter(

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rules find what they are there for. */
+/** The rules detect the violations that they are meant to. */
 class CentralRulesTest {
     @TempDir
     Path directory;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each application is a JVM of its own, which verifies classes: that alone may ask for a class that is missing. */
+/** Each application runs in its own JVM with bytecode verification, which by itself can load a missing class. */
 class ClassPathIT {
     private static final List<String> CLASS_PATH =
             List.of(System.getProperty("java.class.path").split(":", -1));
@@ -28,7 +28,7 @@ class ClassPathIT {
     private static final String OLD_NETTY = "4.1.";
     private static final String V2_JARS = ".*(secp256k1-|kotlin-stdlib|-jdk18on-).*";
 
-    /** The jars that the manual leaves on the class path, and those of the tests. */
+    /** The jars that the manual leaves on the class path instead of the module path, and the test jars. */
     private static final String NO_MODULES = "secp256k1-.*|.*-tests\\.jar|(junit|assertj|byte-buddy|surefire).*";
 
     private static final List<String> V2_USES =
@@ -78,7 +78,7 @@ class ClassPathIT {
         assertThat(line(output, "loop")).contains(REFUSED, "netty-" + jar + " " + OLD_NETTY, "otedama-parent");
     }
 
-    /** The JVM has to end too, which a thread of Vert.x would prevent. */
+    /** The JVM must also exit, which a Vert.x thread would prevent. */
     @ParameterizedTest
     @CsvSource({"netty-codec-http, 4.2.15, Netty 4.2.16", "vertx-auth-common, 4.5., Vert.x 5"})
     void theDashboardNamesAJarThatIsTooOld(String jar, String found, String needed) throws Exception {
@@ -109,7 +109,7 @@ class ClassPathIT {
         assertThat(line(output, "complete")).as(output).isEqualTo("complete: ok");
     }
 
-    /** Both in one JVM, since a pool that mines is the costly part. */
+    /** Checks both in one JVM, because running a mining pool is the expensive part. */
     @Test
     void aV1PoolNeedsNoLibraryOfV2AndOnlyWarnsOfOldJarsThatWork() throws Exception {
         List<String> uses = Stream.concat(Stream.of("mine", "plain-v2-client"), V2_USES.stream())
@@ -150,7 +150,7 @@ class ClassPathIT {
         return rest;
     }
 
-    /** The build has copied them. */
+    /** Prepends old Netty jars, which the build has copied, to a class path. */
     private static List<String> oldNetty(List<String> behind, String... jars) {
         Stream<String> old = Stream.of(jars)
                 .map(jar -> Path.of("target", "old-netty", "netty-" + jar + ".jar")
@@ -169,7 +169,7 @@ class ClassPathIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-XX:SoftRefLRUPolicyMSPerMB=0", // caches of the JDK give way at once
+                "-XX:SoftRefLRUPolicyMSPerMB=0", // Makes the JDK's soft-reference caches clear immediately.
                 "-Dio.netty.jfr.enabled=false", // as docs/embedding.md advises application servers
                 "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"),
                 "-cp",

@@ -15,7 +15,7 @@ final class Command {
 
     private Command() {}
 
-    /** Returns what it printed, on either stream. */
+    /** Runs the program and returns its combined standard output and standard error. */
     static String run(Path directory, List<String> words) throws IOException, InterruptedException {
         Path log = Files.createTempFile("otedama-command", ".log");
         Process process = new ProcessBuilder(words)

@@ -16,13 +16,15 @@ public final class Container {
 
     private Container() {}
 
-    /** @param args those of the application */
+    /** @param args the application's arguments */
     public static void main(String[] args) throws Exception {
         WeakReference<ClassLoader> deployed = deploy(args);
-        deploy(args); // Java 17 keeps the last loader whose records were compared, in a cache
+        // Java 17 caches the last class loader whose records were compared, so a second deployment displaces the first.
+        deploy(args);
         long start = System.nanoTime();
         while (!deployed.refersTo(null) && System.nanoTime() - start < PATIENCE.toNanos()) {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // nothing tells when garbage could be collected
+            // This has to poll, because nothing signals when garbage becomes collectable.
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             System.gc();
         }
         System.out.println("freed: " + deployed.refersTo(null));

@@ -19,7 +19,7 @@ final class Modules {
             .filter(pom -> !pom.first("properties/maven.deploy.skip").equals("true"))
             .toList();
 
-    /** Programs as others write them. */
+    /** The sample programs, written as third parties would write them. */
     static final List<Pom> SAMPLES = ALL.stream()
             .filter(pom -> pom.first("groupId").equals("io.otedama.examples"))
             .toList();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Maven as a user of the release has it: Otedama can come only from the release folder. Its local repository links to
- * the user's for every other group, so that other libraries are not downloaded again.
+ * Runs Maven as a user of the release would: Otedama can come only from the release folder. For every other group, its
+ * local repository links to the user's, so that other libraries are not downloaded again.
  */
 final class OutsideMaven implements AutoCloseable {
     static final Path RELEASE = Path.of(System.getProperty("release.directory"));

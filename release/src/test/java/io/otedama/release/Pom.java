@@ -29,7 +29,11 @@ record Pom(Path file, Element project) {
         }
     }
 
-    /** @param path XPath below {@code project} */
+    /**
+     * Returns the text of all matching elements.
+     *
+     * @param path an XPath relative to {@code project}
+     */
     List<String> all(String path) {
         try {
             NodeList found =
@@ -42,7 +46,7 @@ record Pom(Path file, Element project) {
         }
     }
 
-    /** Empty where there is none. */
+    /** Returns the text of the first matching element, or an empty string if there is none. */
     String first(String path) {
         return all(path).stream().findFirst().orElse("");
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What can be known of a release without making one. */
+/** Checks the release requirements that can be verified without building a release. */
 class PomsTest {
     private static final String OURS = "dependency[starts-with(groupId, 'io.otedama')]";
     private static final Pom BOM = Modules.named("otedama-bom");
@@ -88,7 +88,7 @@ class PomsTest {
                 .contains("Netty " + oldest.first("properties/netty.version") + " or later");
     }
 
-    /** Else {@link ReleaseCheck} could look before a module is in the folder. */
+    /** Otherwise {@link ReleaseCheck} could run before a module has been deployed to the folder. */
     @Test
     void thisModuleIsBuiltAfterAllThatArePublished() {
         Set<String> before = new TreeSet<>();

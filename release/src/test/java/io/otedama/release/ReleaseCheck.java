@@ -147,7 +147,7 @@ class ReleaseCheck {
         }
     }
 
-    /** With the changes that the sample's README lists. */
+    /** Applies the changes that the sample's README lists. */
     @Test
     void theSpringSampleAlsoRunsOnBoot3(@TempDir Path outside) throws Exception {
         Pom sample = Modules.named("spring-boot-pool");
