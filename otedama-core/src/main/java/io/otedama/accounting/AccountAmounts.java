@@ -53,36 +53,36 @@ public final class AccountAmounts {
      * receives the part that no account has earned.
      *
      * @param amount must not be negative
-     * @param except the accounts whose weights are ignored
+     * @param excluded the accounts whose weights are ignored
      * @return parts that add up to the amount; empty if no weight counts
      */
-    static AccountAmounts divide(long amount, BlockWeights weights, AccountAmounts except, AccountTable names) {
+    static AccountAmounts divide(long amount, BlockWeights weights, AccountAmounts excluded, AccountTable names) {
         IntArrayList accounts = new IntArrayList(weights.size() + 1, IntArrayList.DEFAULT_NULL_VALUE);
-        IntPredicate counts = account -> account != AccountTable.RESERVE && !except.has(account);
-        boolean isReserveExcept = except.has(AccountTable.RESERVE);
+        IntPredicate isCounted = account -> account != AccountTable.RESERVE && !excluded.contains(account);
+        boolean isReserveExcluded = excluded.contains(AccountTable.RESERVE);
         BigInteger reserve =
-                weights.retained().add(isReserveExcept ? BigInteger.ZERO : weights.weight(AccountTable.RESERVE));
+                weights.retained().add(isReserveExcluded ? BigInteger.ZERO : weights.weight(AccountTable.RESERVE));
         IntBinaryOperator byName = (a, b) -> names.compare(accounts.getInt(a), accounts.getInt(b));
         long[] parts = weights.fits128Bits() && reserve.bitLength() <= Apportionment128.WEIGHT_BITS
-                ? divide128(amount, weights, counts, reserve, accounts, byName)
-                : divideAnySize(amount, weights, counts, reserve, accounts, byName);
-        int others = reserve.signum() > 0 ? parts.length - 1 : parts.length;
+                ? divide128(amount, weights, isCounted, reserve, accounts, byName)
+                : divideAnySize(amount, weights, isCounted, reserve, accounts, byName);
+        int minerCount = reserve.signum() > 0 ? parts.length - 1 : parts.length;
         AccountAmounts miners =
-                new AccountAmounts(Arrays.copyOf(accounts.toIntArray(), others), Arrays.copyOf(parts, others));
-        return others == parts.length ? miners : miners.plus(AccountTable.RESERVE, parts[others]);
+                new AccountAmounts(Arrays.copyOf(accounts.toIntArray(), minerCount), Arrays.copyOf(parts, minerCount));
+        return minerCount == parts.length ? miners : miners.plus(AccountTable.RESERVE, parts[minerCount]);
     }
 
     /** Returns one part for each account that it adds to {@code accounts}; the reserve is last, if it has a weight. */
     private static long[] divideAnySize(
             long amount,
             BlockWeights weights,
-            IntPredicate counts,
+            IntPredicate isCounted,
             BigInteger reserve,
             IntArrayList accounts,
             IntBinaryOperator tieBreak) {
         List<BigInteger> counted = new ArrayList<>();
         weights.forEach((weight, account) -> {
-            if (counts.test(account)) {
+            if (isCounted.test(account)) {
                 accounts.addInt(account);
                 counted.add(weight);
             }
@@ -100,13 +100,13 @@ public final class AccountAmounts {
     private static long[] divide128(
             long amount,
             BlockWeights weights,
-            IntPredicate counts,
+            IntPredicate isCounted,
             BigInteger reserve,
             IntArrayList accounts,
             IntBinaryOperator tieBreak) {
         Apportionment128 counted = new Apportionment128(weights.size() + 1);
         weights.forEach128((account, hi, lo) -> {
-            if (counts.test(account)) {
+            if (isCounted.test(account)) {
                 accounts.addInt(account);
                 counted.add(hi, lo);
             }
@@ -120,21 +120,21 @@ public final class AccountAmounts {
 
     /** Returns a copy in which {@code amount} is added to one account. The account is inserted if it is absent. */
     AccountAmounts plus(int account, long amount) {
-        int found = Arrays.binarySearch(accounts, account);
-        if (found >= 0) {
+        int index = Arrays.binarySearch(accounts, account);
+        if (index >= 0) {
             long[] sums = amounts.clone();
-            sums[found] = Math.addExact(sums[found], amount);
+            sums[index] = Math.addExact(sums[index], amount);
             return new AccountAmounts(accounts, sums);
         }
-        int place = -found - 1;
-        int behind = accounts.length - place;
-        AccountAmounts more = new AccountAmounts(
+        int insertionPoint = -index - 1;
+        int tailLength = accounts.length - insertionPoint;
+        AccountAmounts result = new AccountAmounts(
                 Arrays.copyOf(accounts, accounts.length + 1), Arrays.copyOf(amounts, amounts.length + 1));
-        System.arraycopy(accounts, place, more.accounts, place + 1, behind);
-        System.arraycopy(amounts, place, more.amounts, place + 1, behind);
-        more.accounts[place] = account;
-        more.amounts[place] = amount;
-        return more;
+        System.arraycopy(accounts, insertionPoint, result.accounts, insertionPoint + 1, tailLength);
+        System.arraycopy(amounts, insertionPoint, result.amounts, insertionPoint + 1, tailLength);
+        result.accounts[insertionPoint] = account;
+        result.amounts[insertionPoint] = amount;
+        return result;
     }
 
     /** Passes every entry to the receiver, in ascending account order. */
@@ -153,14 +153,14 @@ public final class AccountAmounts {
         return accounts.length == 0;
     }
 
-    private boolean has(int account) {
+    private boolean contains(int account) {
         return Arrays.binarySearch(accounts, account) >= 0;
     }
 
     /** Returns the account's amount, or 0 if the account is absent. */
     public long get(int account) {
-        int found = Arrays.binarySearch(accounts, account);
-        return found < 0 ? 0 : amounts[found];
+        int index = Arrays.binarySearch(accounts, account);
+        return index < 0 ? 0 : amounts[index];
     }
 
     long total() {
@@ -169,9 +169,9 @@ public final class AccountAmounts {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof AccountAmounts its
-                && Arrays.equals(accounts, its.accounts)
-                && Arrays.equals(amounts, its.amounts);
+        return other instanceof AccountAmounts that
+                && Arrays.equals(accounts, that.accounts)
+                && Arrays.equals(amounts, that.amounts);
     }
 
     @Override

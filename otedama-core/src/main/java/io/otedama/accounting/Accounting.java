@@ -66,21 +66,21 @@ public final class Accounting implements AutoCloseable {
     public static final int KEPT_SPLITS = CoinbaseSplits.MAX_KEPT;
 
     private final CreditBook credits = new CreditBook();
-    private final BestShareBook bests = new BestShareBook();
+    private final BestShareBook bestShares = new BestShareBook();
     private final AccountTable accounts = new AccountTable();
     private final WorkerAccounts workers = new WorkerAccounts(accounts);
     private final CoinbaseSplits splits = new CoinbaseSplits();
     private final PayoutScripts scripts = new PayoutScripts();
     private final LedgerRules rules = new LedgerRules();
-    private final BlockBook blocks = new BlockBook(rules::recall);
+    private final BlockBook blocks = new BlockBook(rules::keepsHistory);
 
     private final Ledger ledger;
     private final PaymentBook payments;
-    private final ActiveSchemes inForce;
+    private final ActiveSchemes schemes;
 
-    private final CarriedDebts carries;
+    private final CarriedDebts carriedDebts;
     private final BlockWeigher weigher;
-    private final BlockLifecycle life;
+    private final BlockLifecycle lifecycle;
     private final Decisions decisions;
     private final Reversals reversals;
     private final Earnings earnings;
@@ -107,17 +107,17 @@ public final class Accounting implements AutoCloseable {
 
     public Accounting(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
-        payments = new PaymentBook(ledger, rules::recall);
-        inForce = new ActiveSchemes(rules, accounts, ledger, journal, workers, this::hasOpenRounds);
-        carries = new CarriedDebts(ledger);
-        reversals = new Reversals(ledger, carries);
+        payments = new PaymentBook(ledger, rules::keepsHistory);
+        schemes = new ActiveSchemes(rules, accounts, ledger, journal, workers, this::hasOpenRounds);
+        carriedDebts = new CarriedDebts(ledger);
+        reversals = new Reversals(ledger, carriedDebts);
         overpayments = new Overpayments(accounts, ledger);
         restoreStatus = new RestoreStatus(journal);
-        earnings = new Earnings(rules, accounts, ledger, inForce, overpayments);
+        earnings = new Earnings(rules, accounts, ledger, schemes, overpayments);
 
-        decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries, overpayments);
-        weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
-        life = new BlockLifecycle(rules, accounts, ledger, splits, carries, weigher);
+        decisions = new Decisions(rules, accounts, ledger, schemes, payments, carriedDebts, overpayments);
+        weigher = new BlockWeigher(rules, schemes, accounts, ledger, journal.isPoolPaid());
+        lifecycle = new BlockLifecycle(rules, accounts, ledger, splits, carriedDebts, weigher);
     }
 
     /**
@@ -134,10 +134,10 @@ public final class Accounting implements AutoCloseable {
         switch (record.type()) {
             case SHARE -> applyShare(record);
             case BLOCK -> applyBlock(record);
-            case WEIGHING -> life.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
+            case WEIGHING -> lifecycle.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
             case BOOT -> applyBoot((BootRecord) new BootRecord().wrap(record));
             case WORKER -> workers.add(record);
-            case BEST_SHARE -> bests.add(record);
+            case BEST_SHARE -> bestShares.add(record);
             case JOB -> applyJob(record);
             case EARNINGS -> earnings.onAccount((EarningsRecord) new EarningsRecord().wrap(record));
             case RECEIPT -> earnings.onReceipt(((ReceiptRecord) new ReceiptRecord().wrap(record)).receipt());
@@ -158,7 +158,7 @@ public final class Accounting implements AutoCloseable {
             case MERGED, TARGET -> {} // These records serve the ledgers of other coins and the round statistics.
         }
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
-            carries.settle();
+            carriedDebts.settle();
         }
         ledger.commit();
         lastSequence = sequence;
@@ -169,7 +169,7 @@ public final class Accounting implements AutoCloseable {
      * itself. The result is the same either way. The thread is created once a scheme has a window.
      */
     public void startReadingAhead(ThreadFactory threads) {
-        inForce.reader().start(threads);
+        schemes.reader().start(threads);
     }
 
     /**
@@ -177,14 +177,14 @@ public final class Accounting implements AutoCloseable {
      * stopped.
      */
     public void stopReadingAhead() {
-        inForce.reader().stop();
+        schemes.reader().stop();
     }
 
     private void applyBoot(BootRecord boot) {
         bootNumber = boot.bootNumber();
         poolName = boot.poolName();
         genesis = boot.genesis();
-        boolean isUpgrade = boot.tracksRestores() && !rules.restores();
+        boolean isUpgrade = boot.tracksRestores() && !rules.tracksRestores();
         rules.onBoot(boot);
         earnings.onBoot(isUpgrade);
     }
@@ -204,14 +204,14 @@ public final class Accounting implements AutoCloseable {
 
     private void applyWriteOff(WriteOffRecord writeOff) {
         if (!earnings.onWriteOff(writeOff)) {
-            decisions.refuse(writeOff);
+            decisions.reject(writeOff);
         }
     }
 
     private void applyJob(RecordView record) {
         job.wrap(record);
         if (job.hasTemplate()) {
-            inForce.onJob(job);
+            schemes.onJob(job);
             if (job.isUpstream()) {
                 earnings.onJob(job);
             }
@@ -220,23 +220,24 @@ public final class Accounting implements AutoCloseable {
 
     private void applyAssignment(AssignmentRecord assignment) {
         if (!earnings.onAssignment(assignment)) {
-            decisions.refuse(assignment);
+            decisions.reject(assignment);
         }
     }
 
     private void applyShare(RecordView record) {
-        ShareRecord share = record instanceof ShareRecord fresh ? fresh : (ShareRecord) shareView.wrap(record);
+        ShareRecord share =
+                record instanceof ShareRecord shareRecord ? shareRecord : (ShareRecord) shareView.wrap(record);
         int worker = share.workerId();
         int account = workers.account(worker);
-        credited.set(share, account, inForce.subsidyOf(share.jobNumber()));
+        credited.set(share, account, schemes.subsidyOf(share.jobNumber()));
         credits.credit(worker, credited.workHi(), credited.workLo());
         if (share.isUpstream()) {
             earnings.onShare(share, account);
             return;
         }
-        inForce.onShare(credited);
+        schemes.onShare(credited);
         if (share.isBlock()) {
-            life.onFound(share.headerHash(), account);
+            lifecycle.onFound(share.headerHash(), account);
         }
     }
 
@@ -249,15 +250,15 @@ public final class Accounting implements AutoCloseable {
         blocks.apply(block);
         int finder = workers.account(block.workerId());
         if (block.status() == Status.MATURE) {
-            overpayments.creditBlock(block.height(), () -> life.onRecord(block, finder));
+            overpayments.creditBlock(block.height(), () -> lifecycle.onRecord(block, finder));
         } else {
-            life.onRecord(block, finder);
+            lifecycle.onRecord(block, finder);
         }
-        life.forgetOrphans(blocks, block.height());
+        lifecycle.evictOrphans(blocks, block.height());
         if (block.status() == Status.MATURE) {
-            inForce.onMature(life.lastMatured());
+            schemes.onMature(lifecycle.lastMatured());
         }
-        inForce.tell();
+        schemes.publishTerms();
     }
 
     /** Moves a block between MATURE and LOST without dividing its reward again. Any other transition is ignored. */
@@ -265,7 +266,7 @@ public final class Accounting implements AutoCloseable {
         if (block.status() == Status.MATURE) {
             blocks.apply(block);
             overpayments.creditBlock(block.height(), () -> reversals.onReturned(block.hash()));
-            inForce.tell();
+            schemes.publishTerms();
         } else if (blocks.hasStatus(block.hash(), Status.MATURE)) {
             blocks.apply(block);
             reversals.onLost(block.hash());
@@ -275,23 +276,23 @@ public final class Accounting implements AutoCloseable {
     private void applyReversal(ReversalRecord reversal) {
         if (blocks.hasStatus(reversal.block(), Status.LOST) && reversals.accepts(reversal)) {
             reversals.apply(reversal);
-            inForce.tell();
+            schemes.publishTerms();
         } else {
             // In the meantime the block returned to the chain, or the loss was already resolved.
-            decisions.refuse(reversal);
+            decisions.reject(reversal);
         }
     }
 
     /** Returns whether every reader of the journal supports lost blocks, reversals and withdrawals. */
     public boolean takesReversals() {
-        return rules.reversals();
+        return rules.supportsReversals();
     }
 
     /**
      * Returns whether every reader of the journal supports overpayments, write-offs, payout scripts and restore notes.
      */
     public boolean tracksRestores() {
-        return rules.restores();
+        return rules.tracksRestores();
     }
 
     /** Returns the amounts by which payments recorded after a restore exceeded the balances. */
@@ -308,7 +309,7 @@ public final class Accounting implements AutoCloseable {
      * yet recorded in the ledger.
      */
     public boolean awaitsCoinbaseCheck() {
-        return restoreStatus.hasUncheckedCoinbases() && splits.carryBalances();
+        return restoreStatus.hasUncheckedCoinbases() && splits.paysEarlierBalances();
     }
 
     /** Returns whether the reversal of a lost block is complete. */
@@ -328,7 +329,7 @@ public final class Accounting implements AutoCloseable {
     public List<CoinbasePayment> coinbasePayments(Hash256 blockHash) {
         AccountAmounts direct =
                 Objects.requireNonNullElse(shares(blockHash), BlockShares.NONE).direct();
-        AccountAmounts carried = carries.amounts(blockHash);
+        AccountAmounts carried = carriedDebts.amounts(blockHash);
         return IntStream.concat(direct.accounts(), carried.accounts())
                 .distinct()
                 .mapToObj(payee -> new CoinbasePayment(payee, direct.get(payee), carried.get(payee)))
@@ -346,8 +347,8 @@ public final class Accounting implements AutoCloseable {
      */
     public List<BlockBook.Entry> creditedBlocks() {
         return blocks.list().stream()
-                .filter(one -> one.status() == Status.MATURE
-                        || (one.status() == Status.LOST && !reversals.isReversed(one.hash())))
+                .filter(entry -> entry.status() == Status.MATURE
+                        || (entry.status() == Status.LOST && !reversals.isReversed(entry.hash())))
                 .toList();
     }
 
@@ -373,11 +374,11 @@ public final class Accounting implements AutoCloseable {
     /**
      * Throws unless the current ledger state has the given digest.
      *
-     * @param record the sequence of the record that holds the expected digest
+     * @param recordSequence the sequence of the record that holds the expected digest
      */
-    void requireDigest(Hash256 digest, long record) {
+    void requireDigest(Hash256 digest, long recordSequence) {
         if (!digest.equals(LedgerSnapshot.digest(state()))) {
-            throw new IllegalStateException("record " + record
+            throw new IllegalStateException("record " + recordSequence
                     + " stores a ledger digest that differs from the replayed ledger at record " + lastSequence);
         }
     }
@@ -387,7 +388,7 @@ public final class Accounting implements AutoCloseable {
     }
 
     public BestShareBook bestShares() {
-        return bests;
+        return bestShares;
     }
 
     public BlockBook blocks() {
@@ -413,7 +414,7 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns a description of each payment that this instance has rejected, oldest first. */
     public List<String> refusals() {
-        return decisions.refusals();
+        return decisions.rejections();
     }
 
     /**
@@ -421,12 +422,12 @@ public final class Accounting implements AutoCloseable {
      * that exceeded a balance. A rejected record changes nothing.
      */
     public boolean isRefused(long sequence) {
-        return decisions.isRefused(sequence);
+        return decisions.isRejected(sequence);
     }
 
     /** Returns the earlier debts that the coinbases of found blocks pay. */
     public CarriedDebts carries() {
-        return carries;
+        return carriedDebts;
     }
 
     public PayoutScripts payoutScripts() {
@@ -440,17 +441,17 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns the current payout scheme and its parameters; empty if the pool keeps all rewards. */
     public Optional<PayoutTerms> terms() {
-        return Optional.ofNullable(inForce.terms());
+        return Optional.ofNullable(schemes.terms());
     }
 
     /** Returns the state of the current payout scheme, or null if the pool keeps all rewards. */
     public @Nullable PayoutBook book() {
-        return inForce.book();
+        return schemes.book();
     }
 
     /** Returns the current payout scheme and the replaced schemes that still have unpaid shares. */
     public ActiveSchemes schemes() {
-        return inForce;
+        return schemes;
     }
 
     /** Returns the weights by which a block found now would be divided. */
@@ -473,7 +474,7 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns whether every reader of the journal supports the records of a {@link LateWeighing}. */
     public boolean takesLateWeighings() {
-        return rules.recall();
+        return rules.keepsHistory();
     }
 
     /** Returns the highest recorded coinbase split id. */
@@ -486,23 +487,23 @@ public final class Accounting implements AutoCloseable {
      * Returns the same instance until the division changes.
      */
     public @Nullable BlockShares shares(Hash256 blockHash) {
-        return life.shares(blockHash);
+        return lifecycle.shares(blockHash);
     }
 
     /** Explains the reward division of a block that is not yet mature. */
     public Optional<BlockExplanation> explain(Hash256 blockHash) {
-        return life.explain(blockHash);
+        return lifecycle.explain(blockHash);
     }
 
     /** Returns whether a scheme that pays from the reserve cannot afford another share. */
     public boolean isReserveSpent() {
-        PayoutBook book = inForce.book();
+        PayoutBook book = schemes.book();
         return book != null && book.isReserveSpent();
     }
 
     /** Returns the first journal sequence that the ledger may re-read, or {@link Long#MAX_VALUE} if it needs none. */
     public long retainFrom() {
-        return inForce.retainFrom();
+        return schemes.retainFrom();
     }
 
     /** Returns the number of the latest pool start in the journal, or 0 if there is none. */
@@ -527,7 +528,7 @@ public final class Accounting implements AutoCloseable {
 
     /** Returns the format version that {@link #state()} writes. */
     public int stateFormat() {
-        return rules.number();
+        return rules.version();
     }
 
     /** Returns whether {@link #restore} can read the given state format. */
@@ -540,14 +541,14 @@ public final class Accounting implements AutoCloseable {
      * {@link LedgerRules} is still written in its old format.
      */
     public byte[] state() {
-        int format = rules.number();
+        int format = rules.version();
         StateWriter out = new StateWriter().putInt(format).putLong(lastSequence);
         out.putLong(bootNumber).putText(poolName).putHash(genesis);
         accounts.write(out);
         workers.write(out);
         credits.write(out);
-        if (format >= LedgerRules.RECALL) {
-            bests.write(out);
+        if (format >= LedgerRules.KEEP_HISTORY) {
+            bestShares.write(out);
         }
         blocks.write(out);
         ledger.write(out);
@@ -555,10 +556,10 @@ public final class Accounting implements AutoCloseable {
             ledger.writeJoined(out);
         }
         splits.write(out);
-        carries.write(out);
+        carriedDebts.write(out);
         payments.write(out);
-        inForce.write(out, format >= LedgerRules.KEEP_WORK);
-        life.write(out, format);
+        schemes.write(out, format >= LedgerRules.KEEP_WORK);
+        lifecycle.write(out, format);
         if (format >= LedgerRules.REVERSALS) {
             reversals.write(out, format);
         }
@@ -580,10 +581,10 @@ public final class Accounting implements AutoCloseable {
      */
     public void restore(byte[] bytes) {
         StateReader in = readWorkers(bytes);
-        int format = rules.number();
+        int format = rules.version();
         credits.read(in);
-        if (format >= LedgerRules.RECALL) {
-            bests.read(in);
+        if (format >= LedgerRules.KEEP_HISTORY) {
+            bestShares.read(in);
         }
         blocks.read(in);
         ledger.read(in);
@@ -591,10 +592,10 @@ public final class Accounting implements AutoCloseable {
             ledger.readJoined(in);
         }
         splits.read(in);
-        carries.read(in);
+        carriedDebts.read(in);
         payments.read(in);
-        inForce.read(in, format >= LedgerRules.KEEP_WORK);
-        life.read(in, format);
+        schemes.read(in, format >= LedgerRules.KEEP_WORK);
+        lifecycle.read(in, format);
         if (format >= LedgerRules.REVERSALS) {
             reversals.read(in, format);
         }
@@ -619,11 +620,11 @@ public final class Accounting implements AutoCloseable {
 
     private StateReader readWorkers(byte[] bytes) {
         StateReader in = new StateReader(bytes);
-        int itsFormat = in.getInt();
-        if (!isKnownFormat(itsFormat) || lastSequence != 0) {
-            throw new IllegalStateException("ledger state format " + itsFormat + " cannot be read by this version");
+        int format = in.getInt();
+        if (!isKnownFormat(format) || lastSequence != 0) {
+            throw new IllegalStateException("ledger state format " + format + " cannot be read by this version");
         }
-        rules.begin(itsFormat);
+        rules.upgradeTo(format);
         lastSequence = in.getLong();
         bootNumber = in.getLong();
         poolName = in.getText();
@@ -634,12 +635,12 @@ public final class Accounting implements AutoCloseable {
     }
 
     private boolean hasOpenRounds() {
-        return life.hasOpenRounds();
+        return lifecycle.hasOpenRounds();
     }
 
     /** Closes the journal cursors. No record may be applied afterwards, but the ledger can still be queried. */
     @Override
     public void close() {
-        inForce.close();
+        schemes.close();
     }
 }

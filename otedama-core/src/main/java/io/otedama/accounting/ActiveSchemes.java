@@ -61,7 +61,7 @@ public final class ActiveSchemes implements ReserveAccount {
     private @Nullable JobTerms jobTerms;
     private Hash256 previousBlock = Hash256.ZERO;
     private long deposited;
-    private boolean modern;
+    private boolean hasModernTerms;
 
     /** @param openRounds whether any block has a round that may still count towards another block */
     ActiveSchemes(
@@ -86,12 +86,12 @@ public final class ActiveSchemes implements ReserveAccount {
     /** Returns the current payout terms, or null if the pool keeps all rewards. */
     @Nullable
     PayoutTerms terms() {
-        return current == null || pauses.isNow() ? null : current.terms();
+        return current == null || pauses.isPaused() ? null : current.terms();
     }
 
     @Nullable
     PayoutBook book() {
-        return current == null || pauses.isNow() ? null : current.book();
+        return current == null || pauses.isPaused() ? null : current.book();
     }
 
     /**
@@ -99,7 +99,7 @@ public final class ActiveSchemes implements ReserveAccount {
      * not write.
      */
     public boolean hasModernTerms() {
-        return modern;
+        return hasModernTerms;
     }
 
     /** Returns the replaced schemes that still have unpaid shares, oldest first. Callers must not modify the list. */
@@ -124,14 +124,14 @@ public final class ActiveSchemes implements ReserveAccount {
 
     /** Returns whether a share counts for a scheme. Shares submitted while the pool keeps all rewards do not. */
     public boolean isCounted(long sequence) {
-        return pauses.after(sequence) == 0;
+        return pauses.endOfPause(sequence) == 0;
     }
 
     void onShare(CreditedShare share) {
-        if (!pauses.isNow()) {
+        if (!pauses.isPaused()) {
             for (int i = 0; i < replaced.size(); i++) { // An indexed loop avoids allocating an iterator for each share.
                 replaced.get(i).onLaterShare(share);
-                if (rules.restores()) {
+                if (rules.tracksRestores()) {
                     replaced.get(i)
                             .prepaid()
                             .onShare(share, current != null && current.book().bearsRisk());
@@ -144,26 +144,26 @@ public final class ActiveSchemes implements ReserveAccount {
     }
 
     void onConfig(ConfigRecord record) {
-        modern = false;
-        end();
+        hasModernTerms = false;
+        endCurrent();
         open(termsOf(record));
         deposit();
-        tell();
+        publishTerms();
     }
 
     void onTerms(ConfigRecord record) {
-        modern = true;
+        hasModernTerms = true;
         if (record.scheme().isEmpty()) {
             if (current != null && current.book().bearsRisk()) {
-                end();
+                endCurrent();
             }
-            pauses.begin(ledger.sequence());
+            pauses.start(ledger.sequence());
         } else {
             pauses.end(ledger.sequence(), firstNeeded());
-            change(termsOf(record));
+            changeTerms(termsOf(record));
         }
         deposit();
-        tell();
+        publishTerms();
     }
 
     static PayoutTerms termsOf(ConfigRecord record) {
@@ -177,27 +177,27 @@ public final class ActiveSchemes implements ReserveAccount {
 
     /** Returns what would happen to unpaid shares if these terms were recorded now. */
     public UnpaidWork unpaidWork(PayoutTerms next) {
-        SchemeInstance now = current;
-        if (now == null || now.book().bearsRisk()) {
+        SchemeInstance scheme = current;
+        if (scheme == null || scheme.book().bearsRisk()) {
             return UnpaidWork.NONE;
         }
-        if (next.countsLike(now.terms())) {
+        if (next.countsLike(scheme.terms())) {
             return UnpaidWork.GOES_ON;
         }
-        return hasUnpaid(now) ? UnpaidWork.PAID_BESIDE : UnpaidWork.NONE;
+        return hasUnpaid(scheme) ? UnpaidWork.PAID_BESIDE : UnpaidWork.NONE;
     }
 
     /** Returns whether any scheme, in force, replaced or paused, has shares that a future block would pay for. */
     public boolean hasUnpaidWork() {
-        SchemeInstance now = current;
-        return !replaced.isEmpty() || (now != null && !now.book().bearsRisk() && hasUnpaid(now));
+        SchemeInstance scheme = current;
+        return !replaced.isEmpty() || (scheme != null && !scheme.book().bearsRisk() && hasUnpaid(scheme));
     }
 
     /** Returns how the last scheme with unpaid shares would divide a block if payouts resumed. Changes nothing. */
     BlockWeights pausedWeights() {
         SchemeInstance last = current;
         ReplacedScheme scheme = last != null && last.book().weighsShares() && hasUnpaid(last)
-                ? new ReplacedScheme(last, SchemePart.IN_FORCE)
+                ? new ReplacedScheme(last, SchemePart.CURRENT)
                 : replaced.isEmpty() ? null : replaced.get(replaced.size() - 1);
         if (scheme == null) {
             return BlockWeights.reserve();
@@ -210,13 +210,13 @@ public final class ActiveSchemes implements ReserveAccount {
         return weigh(copy.toBytes(), AccountTable.POOL);
     }
 
-    private boolean hasUnpaid(SchemeInstance now) {
-        if (now.book().firstShare() != 0 || !now.book().isRoundBased()) {
-            return now.book().firstShare() != 0;
+    private boolean hasUnpaid(SchemeInstance scheme) {
+        if (scheme.book().firstShare() != 0 || !scheme.book().isRoundBased()) {
+            return scheme.book().firstShare() != 0;
         }
-        byte[] empty = state(SchemeInstance.open(now.terms(), 0, source)
+        byte[] empty = state(SchemeInstance.open(scheme.terms(), 0, source)
                 .book()); // A round may contain shares even if it reports no first share.
-        return openRounds.getAsBoolean() || !Arrays.equals(state(now.book()), empty);
+        return openRounds.getAsBoolean() || !Arrays.equals(state(scheme.book()), empty);
     }
 
     private static byte[] state(PayoutBook book) {
@@ -231,16 +231,16 @@ public final class ActiveSchemes implements ReserveAccount {
      */
     Map<Long, byte[]> rounds() {
         Map<Long, byte[]> rounds = new TreeMap<>();
-        Consumer<ReplacedScheme> keep = scheme -> {
+        Consumer<ReplacedScheme> addRound = scheme -> {
             if (scheme.book().isRoundBased()) {
                 StateWriter out = new StateWriter();
                 scheme.write(out);
                 rounds.put(scheme.lastShare(), out.toBytes());
             }
         };
-        replaced.forEach(keep);
+        replaced.forEach(addRound);
         if (current != null) {
-            keep.accept(new ReplacedScheme(current, SchemePart.IN_FORCE));
+            addRound.accept(new ReplacedScheme(current, SchemePart.CURRENT));
         }
         return rounds;
     }
@@ -255,17 +255,17 @@ public final class ActiveSchemes implements ReserveAccount {
         }
     }
 
-    private void change(PayoutTerms next) {
-        SchemeInstance before = current;
+    private void changeTerms(PayoutTerms next) {
+        SchemeInstance previous = current;
         UnpaidWork work = unpaidWork(next);
-        if (before == null || work == UnpaidWork.NONE) {
-            end();
+        if (previous == null || work == UnpaidWork.NONE) {
+            endCurrent();
             open(next);
         } else if (work == UnpaidWork.GOES_ON) {
-            before.close();
-            open(next).read(new StateReader(state(before.book())));
+            previous.close();
+            open(next).read(new StateReader(state(previous.book())));
         } else {
-            replaced.add(new ReplacedScheme(before, ledger.sequence()));
+            replaced.add(new ReplacedScheme(previous, ledger.sequence()));
             if (replaced.size() > MAX_REPLACED) {
                 replaced.remove(0).close();
             }
@@ -273,7 +273,7 @@ public final class ActiveSchemes implements ReserveAccount {
         }
     }
 
-    private void end() {
+    private void endCurrent() {
         if (current != null) {
             current.book().end(this);
             current.close();
@@ -285,17 +285,18 @@ public final class ActiveSchemes implements ReserveAccount {
         if (!next.donationAccount().isEmpty()) {
             accounts.acquire(next.donationAccount());
         }
-        int taken = modern ? next.feeBasisPoints() + next.donationBasisPoints() : next.feeBasisPoints();
-        SchemeInstance opened = SchemeInstance.open(next, taken, source);
+        int deductedBasisPoints =
+                hasModernTerms ? next.feeBasisPoints() + next.donationBasisPoints() : next.feeBasisPoints();
+        SchemeInstance opened = SchemeInstance.open(next, deductedBasisPoints, source);
         current = opened;
         return opened.book();
     }
 
     private void deposit() {
-        long now = current == null ? 0 : current.book().deposit();
-        ledger.post(AccountTable.RESERVE, Bucket.PAYABLE, now - deposited);
-        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, deposited - now);
-        deposited = now;
+        long required = current == null ? 0 : current.book().deposit();
+        ledger.post(AccountTable.RESERVE, Bucket.PAYABLE, required - deposited);
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, deposited - required);
+        deposited = required;
     }
 
     /** Returns the block subsidy of a job, in base units. */
@@ -305,22 +306,22 @@ public final class ActiveSchemes implements ReserveAccount {
 
     void onJob(JobRecord job) {
         subsidies.onJob(job.jobNumber(), job.subsidy());
-        JobTerms now = new JobTerms(job.bits(), job.networkWork(), job.subsidy());
-        boolean changed = !now.equals(jobTerms) || !job.ownTip().equals(previousBlock);
-        jobTerms = now;
+        JobTerms newTerms = new JobTerms(job.bits(), job.networkWork(), job.subsidy());
+        boolean changed = !newTerms.equals(jobTerms) || !job.ownTip().equals(previousBlock);
+        jobTerms = newTerms;
         previousBlock = job.ownTip();
         if (changed) {
-            tell();
+            publishTerms();
         }
     }
 
     /** Passes the current job terms to every scheme, after an event that may affect them. */
-    void tell() {
-        if (jobTerms != null && !pauses.isNow()) {
+    void publishTerms() {
+        if (jobTerms != null && !pauses.isPaused()) {
             for (ReplacedScheme scheme : replaced) {
                 scheme.book().onTerms(jobTerms, this);
             }
-            leave(ReplacedScheme::isPaid);
+            removeReplaced(ReplacedScheme::isPaid);
             if (current != null) {
                 current.book().onTerms(jobTerms, this);
             }
@@ -333,12 +334,12 @@ public final class ActiveSchemes implements ReserveAccount {
      * @param block null if the block had already matured
      */
     void onMature(@Nullable UnsettledBlock block) {
-        leave(scheme -> block != null && scheme.endsWith(block));
+        removeReplaced(scheme -> block != null && scheme.endsWith(block));
     }
 
-    private void leave(Predicate<ReplacedScheme> isOver) {
-        replaced.stream().filter(isOver).forEach(ReplacedScheme::close);
-        replaced.removeIf(isOver);
+    private void removeReplaced(Predicate<ReplacedScheme> isFinished) {
+        replaced.stream().filter(isFinished).forEach(ReplacedScheme::close);
+        replaced.removeIf(isFinished);
     }
 
     @Override
@@ -356,7 +357,7 @@ public final class ActiveSchemes implements ReserveAccount {
 
     /** Returns the first journal sequence that a scheme may re-read, or {@link Long#MAX_VALUE} if there is none. */
     long retainFrom() {
-        return books(current == null ? null : current.book())
+        return payoutBooks(current == null ? null : current.book())
                 .mapToLong(PayoutBook::retainFrom)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -367,7 +368,7 @@ public final class ActiveSchemes implements ReserveAccount {
      * weighs shares.
      */
     long firstShare(@Nullable PayoutBook newest) {
-        return books(newest)
+        return payoutBooks(newest)
                 .mapToLong(PayoutBook::firstShare)
                 .filter(first -> first != 0)
                 .min()
@@ -375,7 +376,7 @@ public final class ActiveSchemes implements ReserveAccount {
     }
 
     /** Returns the states of the replaced schemes, followed by {@code newest} unless it is null. */
-    Stream<PayoutBook> books(@Nullable PayoutBook newest) {
+    Stream<PayoutBook> payoutBooks(@Nullable PayoutBook newest) {
         return Stream.concat(replaced.stream().map(ReplacedScheme::book), Stream.ofNullable(newest));
     }
 
@@ -391,51 +392,51 @@ public final class ActiveSchemes implements ReserveAccount {
         }
     }
 
-    void write(StateWriter out, boolean newer) {
-        SchemeInstance now = current;
+    void write(StateWriter out, boolean hasKeepWorkFormat) {
+        SchemeInstance current = this.current;
         subsidies.write(out);
         out.putHash(previousBlock).putLong(deposited).putBoolean(jobTerms != null);
         if (jobTerms != null) {
             out.putInt(jobTerms.bits()).putWork(jobTerms.networkWork()).putLong(jobTerms.subsidy());
         }
-        if (newer) {
-            out.putBoolean(modern);
+        if (hasKeepWorkFormat) {
+            out.putBoolean(hasModernTerms);
             pauses.write(out);
             out.putAll(replaced, scheme -> scheme.write(out));
         }
-        if (rules.restores()) {
+        if (rules.tracksRestores()) {
             replaced.forEach(scheme -> scheme.prepaid().write(out));
         }
-        out.putBoolean(now != null);
-        if (now != null) {
-            PayoutTerms by = now.terms();
-            out.putText(by.scheme()).putText(by.parameterText()).putInt(by.feeBasisPoints());
-            out.putInt(by.donationBasisPoints()).putText(by.donationAccount());
-            now.book().write(out);
+        out.putBoolean(current != null);
+        if (current != null) {
+            PayoutTerms terms = current.terms();
+            out.putText(terms.scheme()).putText(terms.parameterText()).putInt(terms.feeBasisPoints());
+            out.putInt(terms.donationBasisPoints()).putText(terms.donationAccount());
+            current.book().write(out);
         }
     }
 
-    void read(StateReader in, boolean newer) {
+    void read(StateReader in, boolean hasKeepWorkFormat) {
         subsidies.read(in);
         previousBlock = in.getHash();
         deposited = in.getLong();
         if (in.getBoolean()) {
             jobTerms = new JobTerms(in.getInt(), in.getWork(), in.getLong());
         }
-        if (newer) {
-            modern = in.getBoolean();
+        if (hasKeepWorkFormat) {
+            hasModernTerms = in.getBoolean();
             pauses.read(in);
             replaced.addAll(in.getList(() -> ReplacedScheme.read(in, source)));
         }
-        if (rules.restores()) {
+        if (rules.tracksRestores()) {
             replaced.forEach(scheme -> scheme.prepaid().read(in));
         }
         if (in.getBoolean()) {
             String scheme = in.getText();
             String parameters = in.getText();
-            PayoutTerms by = new PayoutTerms(
+            PayoutTerms terms = new PayoutTerms(
                     scheme, PayoutTerms.parametersOf(parameters), in.getInt(), in.getInt(), in.getText());
-            open(by).read(in);
+            open(terms).read(in);
         }
     }
 }

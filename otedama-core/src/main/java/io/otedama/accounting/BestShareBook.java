@@ -32,9 +32,9 @@ public final class BestShareBook {
     void add(RecordView view) {
         record.wrap(view);
         Share newest = new Share(record.difficulty(), record.epochMillis());
-        List<Share> before = of(record.workerId());
-        boolean isBest = before.isEmpty() || newest.difficulty.compareTo(before.get(0).difficulty) > 0;
-        byWorker.put(record.workerId(), List.of(isBest ? newest : before.get(0), newest));
+        List<Share> previous = of(record.workerId());
+        boolean isBest = previous.isEmpty() || newest.difficulty.compareTo(previous.get(0).difficulty) > 0;
+        byWorker.put(record.workerId(), List.of(isBest ? newest : previous.get(0), newest));
     }
 
     /**
@@ -46,9 +46,9 @@ public final class BestShareBook {
     }
 
     void write(StateWriter out) {
-        out.putAll(byWorker, (id, both) -> {
+        out.putAll(byWorker, (id, shares) -> {
             out.putInt(id);
-            both.forEach(share -> share.write(out));
+            shares.forEach(share -> share.write(out));
         });
     }
 

@@ -39,24 +39,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockLifecycle {
     /** The maximum number of blocks outside the chain to remember; the oldest are evicted first. */
-    static final int MAX_DEAD = 1_024;
+    static final int MAX_ORPHANS = 1_024;
 
     /**
      * The depth at which an orphan is assumed never to return: ten times the depth to which the node is polled for it.
      * With thousands of accounts, each orphan's weights take about 100 kB, in memory and in every snapshot.
      */
-    static final int GONE_DEPTH = 10_000;
+    static final int ORPHAN_EVICTION_DEPTH = 10_000;
 
     private final LedgerRules rules;
     private final AccountTable accounts;
     private final Ledger ledger;
     private final CoinbaseSplits splits;
-    private final CarriedDebts carries;
+    private final CarriedDebts carriedDebts;
     private final BlockWeigher weigher;
-    private final LateRounds late;
+    private final LateRounds lateRounds;
 
     /** The blocks that are not yet mature, in the order in which they were weighed. */
-    private final LinkedHashMap<Hash256, UnsettledBlock> live = new LinkedHashMap<>();
+    private final LinkedHashMap<Hash256, UnsettledBlock> unsettled = new LinkedHashMap<>();
 
     /** The block that matured last, kept for queries right after its record. Not part of the snapshot. */
     private @Nullable UnsettledBlock lastMatured;
@@ -64,22 +64,22 @@ final class BlockLifecycle {
     /** The orphaned blocks whose rounds counted towards the block that matured last. */
     private List<UnsettledBlock> lastTakenOver = List.of();
 
-    private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
+    private final Set<Hash256> matured = RecentMap.set(MAX_ORPHANS);
 
     BlockLifecycle(
             LedgerRules rules,
             AccountTable accounts,
             Ledger ledger,
             CoinbaseSplits splits,
-            CarriedDebts carries,
+            CarriedDebts carriedDebts,
             BlockWeigher weigher) {
         this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
         this.splits = splits;
-        this.carries = carries;
+        this.carriedDebts = carriedDebts;
         this.weigher = weigher;
-        this.late = new LateRounds(weigher);
+        this.lateRounds = new LateRounds(weigher);
     }
 
     /**
@@ -88,44 +88,46 @@ final class BlockLifecycle {
      */
     void onFound(Hash256 hash, int finder) {
         if (!matured.contains(hash)) {
-            live.computeIfAbsent(hash, h -> weigh(h, finder));
-            RecentMap.trim(live.values(), block -> !block.posted, MAX_DEAD);
+            unsettled.computeIfAbsent(hash, h -> weigh(h, finder));
+            RecentMap.trim(unsettled.values(), block -> !block.posted, MAX_ORPHANS);
         }
     }
 
     private UnsettledBlock weigh(Hash256 hash, int finder) {
         UnsettledBlock block = weigher.weigh(hash, finder);
-        late.onWeighed(block);
+        lateRounds.onWeighed(block);
         return block;
     }
 
     /** Inserts a block that is recorded late at the position that it would have had if recorded on time. */
     void onWeighing(WeighingRecord record) {
-        LateWeighing told = late.collect(record);
-        if (told == null || matured.contains(told.block().hash) || live.containsKey(told.block().hash)) {
+        LateWeighing weighing = lateRounds.collect(record);
+        if (weighing == null
+                || matured.contains(weighing.block().hash)
+                || unsettled.containsKey(weighing.block().hash)) {
             return;
         }
-        UnsettledBlock block = told.block();
-        List<UnsettledBlock> all = new ArrayList<>(live.values());
-        int place = all.size();
-        if (told.rounds() != null && block.terms.roundBased()) {
+        UnsettledBlock block = weighing.block();
+        List<UnsettledBlock> all = new ArrayList<>(unsettled.values());
+        int position = all.size();
+        if (weighing.rounds() != null && block.terms.roundBased()) {
             UnsettledBlock next = all.stream()
                     .filter(other -> other.terms.roundBased() && other.lastShare > block.lastShare)
                     .findFirst()
                     .orElse(null);
-            late.cut(block, told.rounds(), next);
-            place = next == null ? place : all.indexOf(next);
+            lateRounds.assignRounds(block, weighing.rounds(), next);
+            position = next == null ? position : all.indexOf(next);
         }
-        all.add(place, block);
-        live.clear();
-        all.forEach(one -> live.put(one.hash, one));
+        all.add(position, block);
+        unsettled.clear();
+        all.forEach(each -> unsettled.put(each.hash, each));
         repost();
     }
 
     private void describe(UnsettledBlock block, BlockRecord record) {
         long split = record.splitId();
-        boolean isLost = split == Accounting.UNKNOWN_SPLIT || (!splits.has(split) && weigher.paysDirectly());
-        block.describe(record, splits.find(split), isLost && rules.recall());
+        boolean isSplitLost = split == Accounting.UNKNOWN_SPLIT || (!splits.has(split) && weigher.paysDirectly());
+        block.setDetails(record, splits.find(split), isSplitLost && rules.keepsHistory());
     }
 
     void onRecord(BlockRecord record, int finder) {
@@ -133,11 +135,11 @@ final class BlockLifecycle {
         if (matured.contains(hash)) {
             return; // Maturity is final.
         }
-        carries.onRecord(record, splits);
-        if (record.status() == Status.FOUND && rules.weighWhenFound()) {
+        carriedDebts.onRecord(record, splits);
+        if (record.status() == Status.FOUND && rules.weighsWhenFound()) {
             onFound(hash, finder);
         }
-        UnsettledBlock block = live.get(hash);
+        UnsettledBlock block = unsettled.get(hash);
         if (record.status() == Status.FOUND || record.status() == Status.ORPHANED) {
             if (block != null) {
                 describe(block, record);
@@ -150,7 +152,7 @@ final class BlockLifecycle {
         }
         if (block == null) {
             block = weigh(hash, finder);
-            live.put(hash, block);
+            unsettled.put(hash, block);
         }
         describe(block, record);
         if (!block.posted) {
@@ -167,28 +169,28 @@ final class BlockLifecycle {
         forEachImmature(this::repost);
     }
 
-    private void repost(UnsettledBlock block, Basis now) {
-        if (now.equals(block.basis)) {
+    private void repost(UnsettledBlock block, Basis basis) {
+        if (basis.equals(block.basis)) {
             // Skip the recomputation: shares wait for this thread, and there may be hundreds of blocks with thousands
             // of accounts each.
             return;
         }
-        BlockShares shares = BlockShares.of(block, weigher.weights(block, now.orphans()), accounts);
+        BlockShares shares = BlockShares.of(block, weigher.weights(block, basis.orphans()), accounts);
         if (!shares.equals(block.shares)) {
             post(block.shares, -1);
             block.shares = shares;
             post(shares, 1);
         }
-        block.basis = now;
+        block.basis = basis;
     }
 
     private void forEachImmature(BiConsumer<UnsettledBlock, Basis> action) {
-        List<UnsettledBlock> open = new ArrayList<>();
-        for (UnsettledBlock block : live.values()) {
+        List<UnsettledBlock> openRounds = new ArrayList<>();
+        for (UnsettledBlock block : unsettled.values()) {
             if (block.posted) {
-                action.accept(block, new Basis(roundsFor(block, open), ledger.joins()));
+                action.accept(block, new Basis(roundsFor(block, openRounds), ledger.joins()));
             }
-            pass(block, open);
+            updateOpenRounds(block, openRounds);
         }
     }
 
@@ -210,42 +212,42 @@ final class BlockLifecycle {
         shares.owed().forEach((account, amount) -> ledger.move(account, Bucket.IMMATURE, Bucket.PAYABLE, amount));
         shares.direct().forEach((account, amount) -> ledger.move(account, Bucket.IMMATURE, Bucket.PAID, amount));
         ledger.move(AccountTable.CHAIN, Bucket.IMMATURE, Bucket.PAYABLE, -shares.total());
-        lastTakenOver = earlierOutsideTheChain(block);
+        lastTakenOver = precedingOrphans(block);
         lastTakenOver.forEach(earlier -> earlier.consumed = true);
-        live.remove(block.hash);
-        if (rules.recall()) {
-            late.onMature(block);
+        unsettled.remove(block.hash);
+        if (rules.keepsHistory()) {
+            lateRounds.onMature(block);
         }
         lastMatured = block;
         matured.add(block.hash);
     }
 
     /** Returns the orphaned blocks directly before this one whose rounds it takes over. */
-    private List<UnsettledBlock> earlierOutsideTheChain(UnsettledBlock block) {
-        List<UnsettledBlock> open = new ArrayList<>();
-        for (UnsettledBlock earlier : live.values()) {
+    private List<UnsettledBlock> precedingOrphans(UnsettledBlock block) {
+        List<UnsettledBlock> openRounds = new ArrayList<>();
+        for (UnsettledBlock earlier : unsettled.values()) {
             if (earlier == block) {
                 break;
             }
-            pass(earlier, open);
+            updateOpenRounds(earlier, openRounds);
         }
-        return roundsFor(block, open);
+        return roundsFor(block, openRounds);
     }
 
-    private static List<UnsettledBlock> roundsFor(UnsettledBlock block, List<UnsettledBlock> open) {
-        return block.terms.roundBased() ? List.copyOf(open) : List.of();
+    private static List<UnsettledBlock> roundsFor(UnsettledBlock block, List<UnsettledBlock> openRounds) {
+        return block.terms.roundBased() ? List.copyOf(openRounds) : List.of();
     }
 
     /**
      * Updates the list of open rounds while iterating past a block.
      *
-     * @param open the blocks whose rounds the next block would take over
+     * @param openRounds the blocks whose rounds the next block would take over
      */
-    private static void pass(UnsettledBlock block, List<UnsettledBlock> open) {
+    private static void updateOpenRounds(UnsettledBlock block, List<UnsettledBlock> openRounds) {
         if (block.posted && (block.terms.roundBased() || !block.terms.leavesRounds())) {
-            open.clear();
+            openRounds.clear();
         } else if (!block.posted && block.hasOpenRound()) {
-            open.add(block);
+            openRounds.add(block);
         }
     }
 
@@ -254,13 +256,13 @@ final class BlockLifecycle {
      *
      * @param height a lower bound of the current chain height
      */
-    void forgetOrphans(BlockBook blocks, int height) {
-        if (rules.forgetOrphans()) {
-            live.values().removeIf(block -> {
-                BlockBook.Entry last = blocks.find(block.hash);
-                return last != null
-                        && last.status() == Status.ORPHANED
-                        && last.height() <= height - GONE_DEPTH
+    void evictOrphans(BlockBook blocks, int height) {
+        if (rules.evictsOrphans()) {
+            unsettled.values().removeIf(block -> {
+                BlockBook.Entry entry = blocks.find(block.hash);
+                return entry != null
+                        && entry.status() == Status.ORPHANED
+                        && entry.height() <= height - ORPHAN_EVICTION_DEPTH
                         && !block.hasOpenRound();
             });
         }
@@ -271,7 +273,7 @@ final class BlockLifecycle {
      * over its round.
      */
     boolean hasOpenRounds() {
-        return live.values().stream().anyMatch(UnsettledBlock::hasOpenRound);
+        return unsettled.values().stream().anyMatch(UnsettledBlock::hasOpenRound);
     }
 
     /** Returns the block that matured last, or null. */
@@ -291,7 +293,7 @@ final class BlockLifecycle {
 
     private @Nullable UnsettledBlock find(Hash256 hash) {
         UnsettledBlock last = lastMatured;
-        return last != null && last.hash.equals(hash) ? last : live.get(hash);
+        return last != null && last.hash.equals(hash) ? last : unsettled.get(hash);
     }
 
     /** Explains the reward division of a block that is not yet mature or was the last to mature. */
@@ -300,34 +302,41 @@ final class BlockLifecycle {
         if (block == null) {
             return Optional.empty();
         }
-        List<UnsettledBlock> orphans = block == lastMatured ? lastTakenOver : earlierOutsideTheChain(block);
+        List<UnsettledBlock> orphans = block == lastMatured ? lastTakenOver : precedingOrphans(block);
         long firstShare = Stream.concat(orphans.stream(), Stream.of(block))
-                .mapToLong(UnsettledBlock::firstCounted)
+                .mapToLong(UnsettledBlock::firstCountedShare)
                 .filter(first -> first != 0)
                 .min()
                 .orElse(0);
         BlockWeights weights = weigher.weights(block, orphans);
         return Optional.of(new BlockExplanation(
-                block.finder, block.value, weights, firstShare, block.lastShare, block.shares, carries.amounts(hash)));
+                block.finder,
+                block.value,
+                weights,
+                firstShare,
+                block.lastShare,
+                block.shares,
+                carriedDebts.amounts(hash)));
     }
 
     void write(StateWriter out, int format) {
-        out.putAll(live.values(), block -> block.write(out, format));
+        out.putAll(unsettled.values(), block -> block.write(out, format));
         out.putAll(matured, out::putHash);
-        if (format >= LedgerRules.RECALL) {
-            late.write(out);
+        if (format >= LedgerRules.KEEP_HISTORY) {
+            lateRounds.write(out);
         }
     }
 
     void read(StateReader in, int format) {
-        in.getList(() -> UnsettledBlock.read(in, format)).forEach(block -> live.put(block.hash, block));
+        in.getList(() -> UnsettledBlock.read(in, format)).forEach(block -> unsettled.put(block.hash, block));
         matured.addAll(in.getList(in::getHash));
-        if (format >= LedgerRules.RECALL) {
-            late.read(in);
+        if (format >= LedgerRules.KEEP_HISTORY) {
+            lateRounds.read(in);
         }
-        long dead = live.values().stream().filter(block -> !block.posted).count();
-        if (dead < MAX_DEAD) { // Otherwise a round may have been evicted since it was used to divide a block.
-            forEachImmature(this::recall);
+        long orphanCount =
+                unsettled.values().stream().filter(block -> !block.posted).count();
+        if (orphanCount < MAX_ORPHANS) { // Otherwise a round may have been evicted since it was used to divide a block.
+            forEachImmature(this::restoreBasis);
         }
     }
 
@@ -335,9 +344,9 @@ final class BlockLifecycle {
      * Restores a block's basis, which snapshots do not store, in the common case that its credits can depend only on
      * the block itself.
      */
-    private void recall(UnsettledBlock block, Basis now) {
-        if (now.orphans().isEmpty() && !block.shares.hasJoined(ledger)) {
-            block.basis = now;
+    private void restoreBasis(UnsettledBlock block, Basis basis) {
+        if (basis.orphans().isEmpty() && !block.shares.hasJoined(ledger)) {
+            block.basis = basis;
         }
     }
 

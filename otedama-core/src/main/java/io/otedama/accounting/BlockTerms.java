@@ -20,16 +20,21 @@ record BlockTerms(
         boolean toReserve,
         boolean roundBased,
         boolean leavesRounds) {
-    void write(StateWriter out, boolean newer) {
+    void write(StateWriter out, boolean hasKeepWorkFormat) {
         out.putInt(feeBasisPoints).putInt(donationBasisPoints).putInt(donationAccount);
         out.putBoolean(toReserve).putBoolean(roundBased);
-        if (newer) {
+        if (hasKeepWorkFormat) {
             out.putBoolean(leavesRounds);
         }
     }
 
-    static BlockTerms read(StateReader in, boolean newer) {
+    static BlockTerms read(StateReader in, boolean hasKeepWorkFormat) {
         return new BlockTerms(
-                in.getInt(), in.getInt(), in.getInt(), in.getBoolean(), in.getBoolean(), newer && in.getBoolean());
+                in.getInt(),
+                in.getInt(),
+                in.getInt(),
+                in.getBoolean(),
+                in.getBoolean(),
+                hasKeepWorkFormat && in.getBoolean());
     }
 }

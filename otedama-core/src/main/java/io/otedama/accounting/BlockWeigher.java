@@ -27,7 +27,7 @@ import java.util.function.Function;
 final class BlockWeigher {
 
     private final LedgerRules rules;
-    private final ActiveSchemes inForce;
+    private final ActiveSchemes activeSchemes;
     private final AccountTable accounts;
     private final Ledger ledger;
     private final boolean isPoolPaid;
@@ -35,9 +35,10 @@ final class BlockWeigher {
     /**
      * @param isPoolPaid as {@link io.otedama.spi.JournalSource#isPoolPaid()}
      */
-    BlockWeigher(LedgerRules rules, ActiveSchemes inForce, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
+    BlockWeigher(
+            LedgerRules rules, ActiveSchemes activeSchemes, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
         this.rules = rules;
-        this.inForce = inForce;
+        this.activeSchemes = activeSchemes;
         this.accounts = accounts;
         this.ledger = ledger;
         this.isPoolPaid = isPoolPaid;
@@ -49,84 +50,96 @@ final class BlockWeigher {
     }
 
     /** Weighs a block that is recorded late. The ledger must be discarded afterwards. */
-    LateWeighing weighLate(Hash256 hash, int finder, long moment, int knownBlocks) {
-        Map<Long, byte[]> rounds = inForce.rounds();
-        rules.begin(LedgerRules.WEIGH_WHEN_FOUND);
-        UnsettledBlock block = weigh(hash, finder, moment);
+    LateWeighing weighLate(Hash256 hash, int finder, long sequence, int knownBlocks) {
+        Map<Long, byte[]> rounds = activeSchemes.rounds();
+        rules.upgradeTo(LedgerRules.WEIGH_WHEN_FOUND);
+        UnsettledBlock block = weigh(hash, finder, sequence);
         block.weighing.schemes().stream().filter(SchemePart::isEmpty).forEach(part -> rounds.remove(part.lastShare()));
-        return new LateWeighing(block, new EndedRounds(moment, knownBlocks, !rules.recall(), rounds));
+        return new LateWeighing(block, new EndedRounds(sequence, knownBlocks, !rules.keepsHistory(), rounds));
     }
 
     /** Returns the first share that a block found now would count; 0 if there is none or no scheme weighs shares. */
     long firstShare() {
-        return inForce.firstShare(inForce.book());
+        return activeSchemes.firstShare(activeSchemes.book());
     }
 
     /** Returns whether coinbases currently pay accounts directly. */
     boolean paysDirectly() {
-        return inForce.direct() != DirectPayment.NONE;
+        return activeSchemes.direct() != DirectPayment.NONE;
     }
 
     /** Returns a block's weights minus the first part of its rounds, which an earlier block has ended. */
-    BlockWeighing without(BlockWeighing whole, int finder, EndedRounds ended) {
+    BlockWeighing withoutEndedRounds(BlockWeighing whole, int finder, EndedRounds ended) {
         List<SchemePart> schemes = new ArrayList<>(whole.schemes());
-        ended.books()
+        ended.schemeStates()
                 .forEach((lastShare, book) -> schemes.replaceAll(part -> {
-                    if (!part.isRound() || part.isEmpty() || !whole.isSame(part, lastShare, ended.moment())) {
+                    if (!part.isRound()
+                            || part.isEmpty()
+                            || !whole.isSameScheme(part, lastShare, ended.lastSequence())) {
                         return part;
                     }
-                    int by = part.lastShare() == SchemePart.IN_FORCE ? finder : ReplacedScheme.LATER;
-                    BlockWeights begin = inForce.weigh(book, by);
-                    return part.minus(whole.isScaled() ? ReplacedScheme.scale(begin) : begin, by);
+                    int roundFinder =
+                            part.lastShare() == SchemePart.CURRENT ? finder : ReplacedScheme.LATER_SHARES_ACCOUNT;
+                    BlockWeights firstPart = activeSchemes.weigh(book, roundFinder);
+                    return part.minus(whole.isScaled() ? ReplacedScheme.scale(firstPart) : firstPart, roundFinder);
                 }));
         return new BlockWeighing(
-                List.copyOf(schemes), whole.isOlder(), whole.isScaled(), whole.shareFee(), whole.isAmongNamed());
+                List.copyOf(schemes), whole.isLegacy(), whole.isScaled(), whole.shareFee(), whole.scalesReserve());
     }
 
-    private UnsettledBlock weigh(Hash256 hash, int finder, long moment) {
-        PayoutBook now = inForce.book();
-        PayoutTerms by = inForce.terms();
-        if (now == null || by == null) {
-            BlockTerms all = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, inForce.hasModernTerms());
-            BlockWeighing pool = BlockWeighing.older(BlockWeights.single(AccountTable.POOL), false, false);
+    private UnsettledBlock weigh(Hash256 hash, int finder, long sequence) {
+        PayoutBook current = activeSchemes.book();
+        PayoutTerms payoutTerms = activeSchemes.terms();
+        if (current == null || payoutTerms == null) {
+            BlockTerms all = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, activeSchemes.hasModernTerms());
+            BlockWeighing pool = BlockWeighing.legacy(BlockWeights.single(AccountTable.POOL), false, false);
             return new UnsettledBlock(hash, finder, all, pool, 0, 0);
         }
         long firstShare = firstShare();
-        BlockTerms terms = terms(now, by);
-        BlockWeighing weighing = weighing(now, by, book -> book.weigh(book == now ? finder : ReplacedScheme.LATER));
-        inForce.replaced().stream()
-                .filter(before -> before.book().isRoundBased())
-                .forEach(before -> before.prepaid().endRound());
+        BlockTerms terms = terms(current, payoutTerms);
+        BlockWeighing weighing = weighing(
+                current,
+                payoutTerms,
+                book -> book.weigh(book == current ? finder : ReplacedScheme.LATER_SHARES_ACCOUNT));
+        activeSchemes.replaced().stream()
+                .filter(replaced -> replaced.book().isRoundBased())
+                .forEach(replaced -> replaced.prepaid().endRound());
         return new UnsettledBlock(
-                hash, finder, terms, rules.weighWhenFound() ? weighing : asBefore(weighing, terms), firstShare, moment);
+                hash,
+                finder,
+                terms,
+                rules.weighsWhenFound() ? weighing : combineByLegacyRules(weighing, terms),
+                firstShare,
+                sequence);
     }
 
-    private BlockTerms terms(PayoutBook now, PayoutTerms by) {
-        boolean modern = inForce.hasModernTerms();
-        int donation = by.donationAccount().isEmpty() ? AccountTable.ROUNDING : accounts.acquire(by.donationAccount());
-        boolean isAllKept = now.bearsRisk() && !modern;
+    private BlockTerms terms(PayoutBook current, PayoutTerms terms) {
+        boolean modern = activeSchemes.hasModernTerms();
+        int donation =
+                terms.donationAccount().isEmpty() ? AccountTable.ROUNDING : accounts.acquire(terms.donationAccount());
+        boolean isAllKept = current.bearsRisk() && !modern;
         // The fee is already deducted from the price of each share and stays in the reserve.
-        int fee = now.bearsRisk() && modern ? 0 : by.feeBasisPoints();
-        boolean isRoundBased = inForce.books(now).anyMatch(PayoutBook::isRoundBased);
-        return new BlockTerms(fee, by.donationBasisPoints(), donation, isAllKept, isRoundBased, modern);
+        int fee = current.bearsRisk() && modern ? 0 : terms.feeBasisPoints();
+        boolean isRoundBased = activeSchemes.payoutBooks(current).anyMatch(PayoutBook::isRoundBased);
+        return new BlockTerms(fee, terms.donationBasisPoints(), donation, isAllKept, isRoundBased, modern);
     }
 
-    private BlockWeighing weighing(PayoutBook now, PayoutTerms by, Function<PayoutBook, BlockWeights> ask) {
+    private BlockWeighing weighing(PayoutBook current, PayoutTerms terms, Function<PayoutBook, BlockWeights> weigh) {
         List<SchemePart> schemes = new ArrayList<>();
-        for (ReplacedScheme before : inForce.replaced()) {
-            schemes.add(part(before.lastShare(), before.book(), ask.andThen(before.prepaid()::separate)));
+        for (ReplacedScheme replaced : activeSchemes.replaced()) {
+            schemes.add(part(replaced.lastShare(), replaced.book(), weigh.andThen(replaced.prepaid()::separate)));
         }
-        schemes.add(part(SchemePart.IN_FORCE, now, ask));
-        int shareFee = now.bearsRisk() && schemes.size() > 1 ? by.feeBasisPoints() : 0;
-        boolean isAmongNamed =
-                PplnsScheme.isAmongNamed(by) || inForce.replaced().stream().anyMatch(ReplacedScheme::isAmongNamed);
-        return new BlockWeighing(List.copyOf(schemes), false, false, shareFee, isAmongNamed);
+        schemes.add(part(SchemePart.CURRENT, current, weigh));
+        int shareFee = current.bearsRisk() && schemes.size() > 1 ? terms.feeBasisPoints() : 0;
+        boolean scalesReserve = PplnsScheme.isAmongNamed(terms)
+                || activeSchemes.replaced().stream().anyMatch(ReplacedScheme::scalesReserve);
+        return new BlockWeighing(List.copyOf(schemes), false, false, shareFee, scalesReserve);
     }
 
-    private static SchemePart part(long lastShare, PayoutBook book, Function<PayoutBook, BlockWeights> ask) {
+    private static SchemePart part(long lastShare, PayoutBook book, Function<PayoutBook, BlockWeights> weigh) {
         boolean isRound = book.isRoundBased();
         boolean isEmpty = isRound && book.firstShare() == 0;
-        BlockWeights weights = ask.apply(book);
+        BlockWeights weights = weigh.apply(book);
         return new SchemePart(lastShare, isRound, isEmpty && weights.total().equals(BigInteger.ONE), weights);
     }
 
@@ -136,22 +149,23 @@ final class BlockWeigher {
      * @param orphans the orphaned blocks whose rounds count towards it
      */
     BlockWeights weights(UnsettledBlock block, List<UnsettledBlock> orphans) {
-        BlockWeighing own = block.weighing;
-        List<BlockWeights> schemes = own.schemes().stream()
-                .map(part -> part.isRound() ? withRounds(part, own, orphans) : part.weights())
+        BlockWeighing weighing = block.weighing;
+        List<BlockWeights> schemes = weighing.schemes().stream()
+                .map(part -> part.isRound() ? withRounds(part, weighing, orphans) : part.weights())
                 .toList();
-        return own.isOlder() ? schemes.get(0) : together(own, schemes, block.terms.donationBasisPoints());
+        return weighing.isLegacy() ? schemes.get(0) : combine(weighing, schemes, block.terms.donationBasisPoints());
     }
 
-    private static BlockWeights withRounds(SchemePart part, BlockWeighing own, List<UnsettledBlock> orphans) {
+    private static BlockWeights withRounds(SchemePart part, BlockWeighing weighing, List<UnsettledBlock> orphans) {
         List<UnsettledBlock> counted = orphans.stream()
-                .filter(orphan -> orphan.roundOf(part, own) != null)
+                .filter(orphan -> orphan.roundOf(part, weighing) != null)
                 .toList();
-        boolean isScaled = own.isScaled() || counted.stream().anyMatch(orphan -> orphan.weighing.isScaled());
-        BlockWeights sum = own.weights(part, isScaled);
-        boolean isEmpty = part.isEmpty() && !own.isOlder();
+        boolean isScaled = weighing.isScaled() || counted.stream().anyMatch(orphan -> orphan.weighing.isScaled());
+        BlockWeights sum = weighing.weights(part, isScaled);
+        boolean isEmpty = part.isEmpty() && !weighing.isLegacy();
         for (UnsettledBlock orphan : counted) {
-            BlockWeights round = orphan.weighing.weights(Objects.requireNonNull(orphan.roundOf(part, own)), isScaled);
+            BlockWeights round =
+                    orphan.weighing.weights(Objects.requireNonNull(orphan.roundOf(part, weighing)), isScaled);
             sum = isEmpty ? round : sum.plus(round);
             isEmpty = false;
         }
@@ -162,27 +176,27 @@ final class BlockWeigher {
      * Combines the weights of all schemes. Each replaced scheme pays what it would have paid, out of what the older
      * schemes leave.
      */
-    private BlockWeights together(BlockWeighing block, List<BlockWeights> weights, int donation) {
+    private BlockWeights combine(BlockWeighing block, List<BlockWeights> weights, int donation) {
         List<BlockWeights> paying = new ArrayList<>();
         for (int i = 0; i < weights.size(); i++) {
-            BlockWeights own = weights.get(i);
-            if (i == weights.size() - 1 || !ReplacedScheme.isPaid(own)) {
-                BlockWeights repaying = PrepaidWork.toReserve(own);
+            BlockWeights schemeWeights = weights.get(i);
+            if (i == weights.size() - 1 || !ReplacedScheme.isPaid(schemeWeights)) {
+                BlockWeights repaying = PrepaidWork.toReserve(schemeWeights);
                 paying.add(paying.isEmpty() ? repaying : ReplacedScheme.withoutReserve(repaying));
             }
         }
         BlockWeights all = paying.get(paying.size() - 1);
         for (int i = paying.size() - 2; i >= 0; i--) {
-            all = ReplacedScheme.share(paying.get(i), all);
+            all = ReplacedScheme.combine(paying.get(i), all);
         }
         // Scale the weights up first, because both of the following steps divide by these factors.
-        if (block.shareFee() > 0 || block.isAmongNamed()) {
+        if (block.shareFee() > 0 || block.scalesReserve()) {
             BigInteger filled = all.total().subtract(all.retained()).max(BigInteger.ONE);
             BigInteger rest =
                     BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS - donation).max(BigInteger.ONE);
             all = ReplacedScheme.times(all, filled.multiply(rest), BigInteger.ONE);
         }
-        return byOwner(takeFee(all, block.shareFee(), donation), block.isAmongNamed());
+        return byOwner(deductFee(all, block.shareFee(), donation), block.scalesReserve());
     }
 
     /**
@@ -192,7 +206,7 @@ final class BlockWeigher {
      * @param shareFee the fee, in basis points
      * @param donation the donation that the engine does deduct, in basis points
      */
-    private static BlockWeights takeFee(BlockWeights weights, int shareFee, int donation) {
+    private static BlockWeights deductFee(BlockWeights weights, int shareFee, int donation) {
         if (shareFee == 0) {
             return weights;
         }
@@ -200,24 +214,24 @@ final class BlockWeigher {
         BigInteger rest = BigInteger.valueOf(Math.max(1, PayoutTerms.ALL_BASIS_POINTS - donation));
         TreeMap<Integer, BigInteger> after = new TreeMap<>();
         weights.byAccount().forEach((account, weight) -> {
-            BigInteger kept = weight.multiply(fee).divide(rest);
-            after.merge(account, weight.subtract(kept), BigInteger::add);
-            after.merge(AccountTable.POOL, kept, BigInteger::add);
+            BigInteger feePart = weight.multiply(fee).divide(rest);
+            after.merge(account, weight.subtract(feePart), BigInteger::add);
+            after.merge(AccountTable.POOL, feePart, BigInteger::add);
         });
         return BlockWeights.of(after, weights.retained());
     }
 
     /** Combines the weights immediately, with rounding, as the rules of older releases did. */
-    private BlockWeighing asBefore(BlockWeighing block, BlockTerms terms) {
+    private BlockWeighing combineByLegacyRules(BlockWeighing block, BlockTerms terms) {
         List<SchemePart> schemes = block.schemes();
         int newest = schemes.size() - 1;
         BlockWeights all = schemes.get(newest).weights();
         for (int i = newest - 1; i >= 0; i--) {
             SchemePart part = schemes.get(i);
-            all = ReplacedScheme.share(part.weights(), all, i < newest - 1, part.isRound());
+            all = ReplacedScheme.combine(part.weights(), all, i < newest - 1, part.isRound());
         }
-        all = byOwner(takeFee(all, block.shareFee(), terms.donationBasisPoints()), block.isAmongNamed());
-        return BlockWeighing.older(all, newest > 0, terms.roundBased());
+        all = byOwner(deductFee(all, block.shareFee(), terms.donationBasisPoints()), block.scalesReserve());
+        return BlockWeighing.legacy(all, newest > 0, terms.roundBased());
     }
 
     /**
@@ -225,22 +239,22 @@ final class BlockWeigher {
      * rounds, and the recipient of a solo block, are known only when the block is found.
      */
     BlockWeights forecast() {
-        PayoutBook now = inForce.book();
-        PayoutTerms by = inForce.terms();
-        if (now == null || by == null || now.direct() == DirectPayment.OWNER) {
+        PayoutBook current = activeSchemes.book();
+        PayoutTerms terms = activeSchemes.terms();
+        if (current == null || terms == null || current.direct() == DirectPayment.OWNER) {
             return BlockWeights.reserve();
         }
         BlockWeighing next = weighing(
-                now,
-                by,
+                current,
+                terms,
                 book -> book.isRoundBased()
                         ? BlockWeights.reserve()
-                        : book.weigh(book == now ? AccountTable.POOL : ReplacedScheme.LATER));
-        return together(next, next.schemes().stream().map(SchemePart::weights).toList(), by.donationBasisPoints());
+                        : book.weigh(book == current ? AccountTable.POOL : ReplacedScheme.LATER_SHARES_ACCOUNT));
+        return combine(next, next.schemes().stream().map(SchemePart::weights).toList(), terms.donationBasisPoints());
     }
 
     /** Moves the weights of merged accounts to the accounts that now hold their balances. */
-    private BlockWeights byOwner(BlockWeights weights, boolean isAmongNamed) {
+    private BlockWeights byOwner(BlockWeights weights, boolean scalesReserve) {
         if (ledger.joins() == 0
                 && (isPoolPaid || weights.weight(AccountTable.POOL).signum() == 0)) {
             return weights;
@@ -250,7 +264,7 @@ final class BlockWeigher {
         BigInteger retained = weights.retained();
         if (!isPoolPaid && owners.size() > 1) {
             BigInteger unnamed = owners.remove(AccountTable.POOL);
-            if (unnamed != null && isAmongNamed) {
+            if (unnamed != null && scalesReserve) {
                 BigInteger filled = weights.total().subtract(retained);
                 retained = retained.multiply(filled.subtract(unnamed)).divide(filled);
             }

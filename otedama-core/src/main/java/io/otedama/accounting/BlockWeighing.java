@@ -11,31 +11,32 @@ import java.util.List;
  *
  * @param schemes the weights of every scheme that had shares to pay for, oldest scheme first; a single entry if
  *     {@code isLegacy} is true
- * @param isOlder whether the block was weighed by the {@linkplain LedgerRules rules of an older release}, which
+ * @param isLegacy whether the block was weighed by the {@linkplain LedgerRules rules of an older release}, which
  *     combined all schemes into one entry immediately
- * @param isScaled whether the weights have already been converted to the common scale that {@link ReplacedScheme#share}
+ * @param isScaled whether the weights have already been converted to the common scale that {@link ReplacedScheme#combine}
  *     uses to combine schemes
  * @param shareFee the pool fee to deduct from every account's part, in basis points. It is set only when a
  *     pay-per-share scheme, which normally deducts the fee from each share instead, runs beside a replaced scheme
- * @param isAmongNamed whether the reserve's weight is reduced in proportion when miners who gave no address for this
+ * @param scalesReserve whether the reserve's weight is reduced in proportion when miners who gave no address for this
  *     merge-mined coin are left out, so that the reserve's fraction of the reward does not grow
  */
-record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled, int shareFee, boolean isAmongNamed) {
+record BlockWeighing(
+        List<SchemePart> schemes, boolean isLegacy, boolean isScaled, int shareFee, boolean scalesReserve) {
     /** Creates a weighing under the rules of older releases, with a single combined entry. */
-    static BlockWeighing older(BlockWeights weights, boolean isScaled, boolean isRound) {
+    static BlockWeighing legacy(BlockWeights weights, boolean isScaled, boolean isRound) {
         return new BlockWeighing(
-                List.of(new SchemePart(SchemePart.IN_FORCE, isRound, false, weights)), true, isScaled, 0, false);
+                List.of(new SchemePart(SchemePart.CURRENT, isRound, false, weights)), true, isScaled, 0, false);
     }
 
     /**
      * Returns whether {@code scheme} is the scheme that an earlier block identified by {@code lastShare}.
      *
      * @param lastShare the value stored in the earlier block
-     * @param found the journal sequence at which the earlier block was weighed
+     * @param weighedAt the journal sequence at which the earlier block was weighed
      */
-    boolean isSame(SchemePart scheme, long lastShare, long found) {
+    boolean isSameScheme(SchemePart scheme, long lastShare, long weighedAt) {
         return scheme.lastShare()
-                == (lastShare == SchemePart.IN_FORCE ? schemeAt(found).lastShare() : lastShare);
+                == (lastShare == SchemePart.CURRENT ? schemeAt(weighedAt).lastShare() : lastShare);
     }
 
     /** Returns the scheme that was current at the given journal sequence. */
@@ -59,19 +60,19 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
             }
             return;
         }
-        out.putBoolean(isOlder).putBoolean(isScaled).putInt(shareFee).putBoolean(isAmongNamed);
+        out.putBoolean(isLegacy).putBoolean(isScaled).putInt(shareFee).putBoolean(scalesReserve);
         out.putAll(schemes, part -> part.write(out));
     }
 
     static BlockWeighing read(StateReader in, int format, boolean isRound) {
         if (format < LedgerRules.WEIGH_WHEN_FOUND) {
-            return older(BlockWeights.read(in), format >= LedgerRules.KEEP_WORK && in.getBoolean(), isRound);
+            return legacy(BlockWeights.read(in), format >= LedgerRules.KEEP_WORK && in.getBoolean(), isRound);
         }
-        boolean isOlder = in.getBoolean();
+        boolean isLegacy = in.getBoolean();
         boolean isScaled = in.getBoolean();
         int shareFee = in.getInt();
-        boolean isAmongNamed = in.getBoolean();
+        boolean scalesReserve = in.getBoolean();
         List<SchemePart> schemes = in.getList(() -> SchemePart.read(in));
-        return new BlockWeighing(List.copyOf(schemes), isOlder, isScaled, shareFee, isAmongNamed);
+        return new BlockWeighing(List.copyOf(schemes), isLegacy, isScaled, shareFee, scalesReserve);
     }
 }

@@ -38,11 +38,11 @@ import java.util.TreeMap;
  */
 public final class CarriedDebts {
     /** The maximum number of orphaned blocks to remember; the oldest are evicted first. */
-    static final int MAX_LOST = BlockLifecycle.MAX_DEAD;
+    static final int MAX_ORPHANS = BlockLifecycle.MAX_ORPHANS;
 
     private final Ledger ledger;
     private final TreeMap<Integer, Debt> debts = new TreeMap<>();
-    private final LinkedHashMap<Hash256, Carry> blocks = new LinkedHashMap<>();
+    private final LinkedHashMap<Hash256, CarriedPayment> blocks = new LinkedHashMap<>();
 
     /**
      * The debts that the last matured block paid, kept for queries right after its record. Not part of the snapshot.
@@ -58,37 +58,38 @@ public final class CarriedDebts {
     /** Applies a status record of a block that is not final yet. */
     void onRecord(BlockRecord record, CoinbaseSplits splits) {
         Hash256 hash = record.hash();
-        Carry known = blocks.get(hash);
-        Carry carry =
-                known == null ? new Carry(false, splits.find(record.splitId()).carried()) : known;
-        if (carry.amounts.isEmpty()) {
+        CarriedPayment existing = blocks.get(hash);
+        CarriedPayment payment = existing == null
+                ? new CarriedPayment(false, splits.find(record.splitId()).carried())
+                : existing;
+        if (payment.amounts.isEmpty()) {
             return;
         }
-        blocks.put(hash, carry);
-        if (record.status() != Status.FOUND || known == null) { // A resubmitted orphan is still an orphan.
-            promise(carry, record.status() != Status.ORPHANED);
+        blocks.put(hash, payment);
+        if (record.status() != Status.FOUND || existing == null) { // A resubmitted orphan is still an orphan.
+            setActive(payment, record.status() != Status.ORPHANED);
         }
         if (record.status() == Status.MATURE) {
-            pay(carry);
+            pay(payment);
             blocks.remove(hash);
-            lastPaid = carry.amounts;
+            lastPaid = payment.amounts;
             lastMature = hash;
         }
-        RecentMap.trim(blocks.values(), lost -> !lost.stands, MAX_LOST);
+        RecentMap.trim(blocks.values(), candidate -> !candidate.isActive, MAX_ORPHANS);
     }
 
-    private void promise(Carry carry, boolean stands) {
-        if (carry.stands != stands) {
-            carry.stands = stands;
-            carry.amounts.forEach((account, amount) -> {
+    private void setActive(CarriedPayment payment, boolean isActive) {
+        if (payment.isActive != isActive) {
+            payment.isActive = isActive;
+            payment.amounts.forEach((account, amount) -> {
                 Debt debt = debts.computeIfAbsent(ledger.owner(account), a -> new Debt());
-                debt.promised = Math.addExact(debt.promised, stands ? amount : -amount);
+                debt.promised = Math.addExact(debt.promised, isActive ? amount : -amount);
             });
         }
     }
 
-    private void pay(Carry carry) {
-        carry.amounts.forEach((account, amount) -> {
+    private void pay(CarriedPayment payment) {
+        payment.amounts.forEach((account, amount) -> {
             Debt debt = debts.computeIfAbsent(ledger.owner(account), a -> new Debt());
             long covered = Math.min(amount, debt.held);
             debt.promised -= amount;
@@ -159,17 +160,17 @@ public final class CarriedDebts {
      * account.
      */
     public AccountAmounts amounts(Hash256 block) {
-        Carry carry = blocks.get(block);
-        if (carry != null) {
-            return carry.amounts;
+        CarriedPayment payment = blocks.get(block);
+        if (payment != null) {
+            return payment.amounts;
         }
         return block.equals(lastMature) ? lastPaid : AccountAmounts.NONE;
     }
 
     void write(StateWriter out) {
-        out.putAll(blocks, (hash, carry) -> {
-            out.putHash(hash).putBoolean(carry.stands);
-            carry.amounts.write(out);
+        out.putAll(blocks, (hash, payment) -> {
+            out.putHash(hash).putBoolean(payment.isActive);
+            payment.amounts.write(out);
         });
         out.putAll(
                 debts,
@@ -180,7 +181,7 @@ public final class CarriedDebts {
     }
 
     void read(StateReader in) {
-        blocks.putAll(in.getMap(in::getHash, () -> new Carry(in.getBoolean(), AccountAmounts.read(in))));
+        blocks.putAll(in.getMap(in::getHash, () -> new CarriedPayment(in.getBoolean(), AccountAmounts.read(in))));
         for (int i = in.getInt(); i > 0; i--) {
             Debt debt = new Debt();
             debts.put(in.getInt(), debt);
@@ -191,14 +192,14 @@ public final class CarriedDebts {
     }
 
     /** The balances from earlier blocks that one coinbase pays. */
-    private static final class Carry {
+    private static final class CarriedPayment {
         private final AccountAmounts amounts;
 
         /** Whether the block is in the chain or may still enter it. */
-        private boolean stands;
+        private boolean isActive;
 
-        private Carry(boolean stands, AccountAmounts amounts) {
-            this.stands = stands;
+        private CarriedPayment(boolean isActive, AccountAmounts amounts) {
+            this.isActive = isActive;
             this.amounts = amounts;
         }
     }

@@ -43,30 +43,35 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      * Computes the claims of all accounts that the current scheme weighs. Call on the ledger's thread.
      *
      * @param rest the block reward after fee and donation, in base units
-     * @param debts whether to include debts; after a restore they are deferred until the chain has been checked
+     * @param includeDebts whether to include debts; after a restore they are deferred until the chain has been checked
      */
-    public static CoinbaseClaims byWeight(Accounting books, long rest, boolean debts) {
-        BlockWeights weights = books.forecast();
-        return of(books, AccountAmounts.divide(rest, weights, AccountAmounts.NONE, books.accounts()), debts);
+    public static CoinbaseClaims byWeight(Accounting accounting, long rest, boolean includeDebts) {
+        BlockWeights weights = accounting.forecast();
+        return of(
+                accounting,
+                AccountAmounts.divide(rest, weights, AccountAmounts.NONE, accounting.accounts()),
+                includeDebts);
     }
 
     /** Computes claims for debts only. Call on the ledger's thread. */
-    public static CoinbaseClaims debts(Accounting books) {
-        return of(books, AccountAmounts.NONE, true);
+    public static CoinbaseClaims debts(Accounting accounting) {
+        return of(accounting, AccountAmounts.NONE, true);
     }
 
-    private static CoinbaseClaims of(Accounting books, AccountAmounts shares, boolean debts) {
-        List<Claim> found = new ArrayList<>();
-        boolean paysDebts = debts && books.restoreStatus().uncheckedSince() == 0;
-        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
-            long debt = paysDebts ? books.ledger().balance(account, Bucket.PAYABLE) : 0;
-            Claim claim = new Claim(account, books.accounts().name(account), shares.get(account), debt);
-            if (claim.total() >= MIN_OUTPUT && books.accounts().isMiner(account)) {
-                found.add(claim);
+    private static CoinbaseClaims of(Accounting accounting, AccountAmounts shares, boolean includeDebts) {
+        List<Claim> claims = new ArrayList<>();
+        boolean paysDebts = includeDebts && accounting.restoreStatus().uncheckedSince() == 0;
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            long debt = paysDebts ? accounting.ledger().balance(account, Bucket.PAYABLE) : 0;
+            Claim claim = new Claim(account, accounting.accounts().name(account), shares.get(account), debt);
+            if (claim.total() >= MIN_OUTPUT && accounting.accounts().isMiner(account)) {
+                claims.add(claim);
             }
         }
-        found.sort(LARGEST_FIRST);
-        return new CoinbaseClaims(List.copyOf(found), books.lastSequence());
+        claims.sort(LARGEST_FIRST);
+        return new CoinbaseClaims(List.copyOf(claims), accounting.lastSequence());
     }
 
     /** Returns a copy without the accounts that have no output script. */
@@ -80,7 +85,7 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      *
      * @param scripts the output script for the address of every claim
      */
-    public int fitting(CoinbaseRoom room, Function<String, byte[]> scripts) {
+    public int countFitting(CoinbaseRoom room, Function<String, byte[]> scripts) {
         int count = 0;
         while (count < claims.size() && room.take(scripts.apply(claims.get(count).address))) {
             count++;
@@ -95,19 +100,19 @@ public record CoinbaseClaims(List<Claim> claims, long computedAt) {
      * @param available the total available to the claims and the pool's output, in base units
      */
     public List<Payment> pay(int count, long available) {
-        List<Claim> first = claims.subList(0, count);
-        long left = first.stream().mapToLong(Claim::share).reduce(available, Math::subtractExact);
+        List<Claim> selected = claims.subList(0, count);
+        long remaining = selected.stream().mapToLong(Claim::share).reduce(available, Math::subtractExact);
         TreeMap<Integer, Long> carried = new TreeMap<>();
-        for (Claim claim : first.stream().sorted(LARGEST_DEBT_FIRST).toList()) {
-            long part = Math.min(claim.debt, left);
+        for (Claim claim : selected.stream().sorted(LARGEST_DEBT_FIRST).toList()) {
+            long part = Math.min(claim.debt, remaining);
             if (claim.share + part >= MIN_OUTPUT) {
                 carried.put(claim.account, part);
-                left -= part;
+                remaining -= part;
             } else {
-                left += claim.share;
+                remaining += claim.share;
             }
         }
-        return first.stream()
+        return selected.stream()
                 .filter(claim -> carried.containsKey(claim.account))
                 .map(claim ->
                         new Payment(claim.account, claim.address, claim.share, carried.getOrDefault(claim.account, 0L)))

@@ -68,7 +68,7 @@ final class CoinbaseSplits {
     }
 
     /** Returns whether any recent split pays a balance from earlier blocks. */
-    boolean carryBalances() {
+    boolean paysEarlierBalances() {
         return byId.values().stream().anyMatch(split -> !split.carried.isEmpty());
     }
 

@@ -25,32 +25,32 @@ import java.util.TreeMap;
  */
 final class Decisions {
     /** The maximum number of rejected payments to remember; the oldest are evicted first. */
-    private static final int MAX_REFUSALS = 100;
+    private static final int MAX_REJECTIONS = 100;
 
     private final AccountTable accounts;
     private final Ledger ledger;
-    private final ActiveSchemes inForce;
+    private final ActiveSchemes schemes;
     private final PaymentBook payments;
-    private final CarriedDebts carries;
+    private final CarriedDebts carriedDebts;
     private final Overpayments overpayments;
     private final LedgerRules rules;
-    private final Set<String> refusals = RecentMap.set(MAX_REFUSALS);
-    private long lastRefused;
+    private final Set<String> rejections = RecentMap.set(MAX_REJECTIONS);
+    private long lastRejected;
 
     Decisions(
             LedgerRules rules,
             AccountTable accounts,
             Ledger ledger,
-            ActiveSchemes inForce,
+            ActiveSchemes schemes,
             PaymentBook payments,
-            CarriedDebts carries,
+            CarriedDebts carriedDebts,
             Overpayments overpayments) {
         this.rules = rules;
         this.accounts = accounts;
         this.ledger = ledger;
-        this.inForce = inForce;
+        this.schemes = schemes;
         this.payments = payments;
-        this.carries = carries;
+        this.carriedDebts = carriedDebts;
         this.overpayments = overpayments;
     }
 
@@ -59,11 +59,11 @@ final class Decisions {
             return;
         }
         if (!terms.keepsUnpaidWork()) {
-            inForce.onConfig(terms);
+            schemes.onConfig(terms);
             return;
         }
-        rules.begin(LedgerRules.KEEP_WORK);
-        inForce.onTerms(terms);
+        rules.upgradeTo(LedgerRules.KEEP_WORK);
+        schemes.onTerms(terms);
         if (!terms.scheme().isEmpty()) {
             payments.begin(terms.epochMillis());
         }
@@ -85,7 +85,7 @@ final class Decisions {
     void apply(CorrectionRecord correction) {
         int from = ledger.owner(accounts.acquire(correction.from()));
         if (from >= AccountTable.FIRST_MINER && correction.amount() > owed(from)) {
-            lastRefused = correction.sequence();
+            lastRejected = correction.sequence();
             return;
         }
         ledger.post(from, Bucket.PAYABLE, -correction.amount());
@@ -94,7 +94,7 @@ final class Decisions {
         if (!correction.isAdditional()) {
             overpayments.onCorrection(to, correction.amount());
         }
-        inForce.tell();
+        schemes.publishTerms();
     }
 
     /**
@@ -104,15 +104,15 @@ final class Decisions {
     void apply(WithdrawalRecord withdrawal) {
         int account = accounts.find(withdrawal.account());
         if (account < 0 || account >= AccountTable.CHAIN) {
-            refuse(withdrawal);
+            reject(withdrawal);
             return;
         }
         ledger.move(account, Bucket.PAYABLE, Bucket.PAID, withdrawal.amount());
-        inForce.tell();
+        schemes.publishTerms();
     }
 
-    void refuse(RecordView record) {
-        lastRefused = record.sequence();
+    void reject(RecordView record) {
+        lastRejected = record.sequence();
     }
 
     void apply(PaymentIntentRecord payment) {
@@ -123,8 +123,8 @@ final class Decisions {
             payments.onIntent(payment); // This throws before its first posting if the payment is invalid.
             overpayments.onPayment(payment);
         } catch (IllegalStateException e) {
-            lastRefused = payment.sequence();
-            refusals.add("payment " + payment.paymentId() + " of record " + lastRefused
+            lastRejected = payment.sequence();
+            rejections.add("payment " + payment.paymentId() + " of record " + lastRejected
                     + " was never sent and is skipped: " + e.getMessage());
         }
     }
@@ -155,24 +155,24 @@ final class Decisions {
      * and a correction can still move.
      */
     private long owed(int account) {
-        return Math.addExact(ledger.balance(account, Bucket.PAYABLE), carries.held(account));
+        return Math.addExact(ledger.balance(account, Bucket.PAYABLE), carriedDebts.held(account));
     }
 
     /** Returns whether the record with this sequence is the most recently rejected one. */
-    boolean isRefused(long sequence) {
-        return sequence == lastRefused;
+    boolean isRejected(long sequence) {
+        return sequence == lastRejected;
     }
 
-    List<String> refusals() {
-        return List.copyOf(refusals);
+    List<String> rejections() {
+        return List.copyOf(rejections);
     }
 
-    void apply(JoinRecord names) {
-        rules.begin(LedgerRules.KEEP_WORK);
-        int from = accounts.acquire(names.from());
-        int to = accounts.acquire(names.to());
+    void apply(JoinRecord join) {
+        rules.upgradeTo(LedgerRules.KEEP_WORK);
+        int from = accounts.acquire(join.from());
+        int to = accounts.acquire(join.to());
         if (ledger.join(from, to)) {
-            carries.join(from, ledger.owner(to));
+            carriedDebts.join(from, ledger.owner(to));
         }
     }
 }

@@ -79,11 +79,11 @@ public final class Earnings {
     void onBoot(boolean isUpgrade) {
         Arrays.fill(bySlot, null);
         if (isUpgrade) {
-            List<WalletReceipt> unshared = receipts.values().stream()
-                    .filter(one -> one.sharedAt() == 0)
+            List<WalletReceipt> undistributed = receipts.values().stream()
+                    .filter(receipt -> receipt.sharedAt() == 0)
                     .map(Receipt::paid)
                     .toList();
-            waiting.inherit(unshared, unassigned(), this::followsUnsettledWork);
+            waiting.inherit(undistributed, unassigned(), this::followsUnsettledWork);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Earnings {
     void onJob(JobRecord job) {
         WorkPrice price = new WorkPrice(job.networkWork(), job.coinbaseValue());
         for (EarningsAccount account : byAddress.values()) {
-            if (rules.restores()) {
+            if (rules.tracksRestores()) {
                 account.onHeight(job.height());
             }
             account.onPrice(price);
@@ -125,32 +125,32 @@ public final class Earnings {
         if (!byAddress.containsKey(reported.address()) || reported.amount() <= 0) {
             return;
         }
-        Receipt known = find(reported.txid(), reported.address());
-        if (known != null) {
-            matchAgain(known.paid());
+        Receipt existing = find(reported.txid(), reported.address());
+        if (existing != null) {
+            matchAgain(existing.paid());
             return;
         }
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -reported.amount());
-        if (!shareIfMatched(reported)) {
+        if (!distributeIfMatched(reported)) {
             ledger.post(accounts.acquire(AccountTable.UNASSIGNED), Bucket.PAYABLE, reported.amount());
             put(new Receipt(reported, 0));
-            if (rules.restores()) {
+            if (rules.tracksRestores()) {
                 waiting.add(reported);
             }
         }
     }
 
     private void matchAgain(WalletReceipt paid) {
-        if (waiting.contains(paid) && shareIfMatched(paid)) {
+        if (waiting.contains(paid) && distributeIfMatched(paid)) {
             ledger.post(accounts.find(AccountTable.UNASSIGNED), Bucket.PAYABLE, -paid.amount());
         }
     }
 
-    private boolean shareIfMatched(WalletReceipt paid) {
+    private boolean distributeIfMatched(WalletReceipt paid) {
         EarningsAccount account = accountOf(paid);
         List<EarningsPeriod> periods = account.periods();
         Optional<Match> match = match(paid, periods);
-        match.ifPresent(found -> share(paid, periods, found, found.work().endMillis(account.rule(), paid), false));
+        match.ifPresent(found -> distribute(paid, periods, found, found.work().endMillis(account.rule(), paid), false));
         return match.isPresent();
     }
 
@@ -186,7 +186,7 @@ public final class Earnings {
                 EarningsMatch.days(periods, account.rule().cutoffHour(), record.firstDay(), record.lastDay());
         if (match.isPresent()) {
             ledger.post(accounts.find(AccountTable.UNASSIGNED), Bucket.PAYABLE, -paid.amount());
-            share(paid, periods, new Match(match.get(), List.of()), CHOSEN_BY_OPERATOR, record.isAdditional());
+            distribute(paid, periods, new Match(match.get(), List.of()), CHOSEN_BY_OPERATOR, record.isAdditional());
             waiting.limitTo(unassigned());
         }
         return match.isPresent();
@@ -237,11 +237,11 @@ public final class Earnings {
         return paid.height() + (paid.coinbase() ? Math.max(0, accountOf(paid).maturity() - 1) : 0);
     }
 
-    private void share(
+    private void distribute(
             WalletReceipt paid, List<EarningsPeriod> periods, Match match, long workEndMillis, boolean isAdditional) {
         PayoutTerms terms = Objects.requireNonNull(schemes.terms());
         accountOf(paid).settle(periods, match.work(), paid.amount());
-        waiting.onShared(paid, match);
+        waiting.onDistributed(paid, match);
         ReceiptShares shares = ReceiptShares.of(paid, match.work(), terms, accounts);
         String donee = terms.donationAccount();
         ledger.post(AccountTable.POOL, Bucket.PAYABLE, shares.fee());
@@ -311,7 +311,7 @@ public final class Earnings {
     }
 
     void write(StateWriter out) {
-        out.putAll(byAddress, (address, account) -> account.write(out.putText(address), rules.restores()));
+        out.putAll(byAddress, (address, account) -> account.write(out.putText(address), rules.tracksRestores()));
         for (EarningsAccount account : bySlot) {
             out.putText(account == null ? "" : account.address());
         }
@@ -321,18 +321,18 @@ public final class Earnings {
             out.putHash(paid.block()).putInt(paid.height()).putLong(paid.blockMillis());
             out.putBoolean(paid.coinbase()).putInt(paid.confirmations()).putLong(receipt.sharedAt());
         });
-        if (rules.restores()) {
+        if (rules.tracksRestores()) {
             waiting.write(out, paid -> out.putHash(paid.txid()).putText(paid.address()));
         }
     }
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            byAddress.computeIfAbsent(in.getText(), EarningsAccount::new).read(in, rules.restores());
+            byAddress.computeIfAbsent(in.getText(), EarningsAccount::new).read(in, rules.tracksRestores());
         }
         Arrays.setAll(bySlot, slot -> byAddress.get(in.getText()));
         in.getList(() -> new Receipt(readPaid(in), in.getLong())).forEach(this::put);
-        if (rules.restores()) {
+        if (rules.tracksRestores()) {
             waiting.read(
                     in,
                     () -> Objects.requireNonNull(find(in.getHash(), in.getText()))

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EarningsAccount {
     /** The age in hours beyond which hourly periods are merged into days. */
-    private static final long HOURLY_HOURS = 30L * EarningsPeriod.HOURS_PER_DAY;
+    private static final long HOURLY_RETENTION_HOURS = 30L * EarningsPeriod.HOURS_PER_DAY;
 
     /** How long settled days of a {@code daily} account are kept, so that a later payment can be assigned to them. */
-    private static final long SETTLED_HOURS = 90L * EarningsPeriod.HOURS_PER_DAY;
+    private static final long SETTLED_RETENTION_HOURS = 90L * EarningsPeriod.HOURS_PER_DAY;
 
     /**
      * How many heights beyond the coinbase maturity are tracked separately. A block's receipt is recorded at maturity.
@@ -70,10 +70,10 @@ public final class EarningsAccount {
     }
 
     /** Sets the current price of work. Work that arrived before the first price is valued at that first price. */
-    void onPrice(WorkPrice now) {
-        if (!now.equals(price)) {
+    void onPrice(WorkPrice newPrice) {
+        if (!newPrice.equals(price)) {
             convertWork();
-            price = now;
+            price = newPrice;
         }
     }
 
@@ -103,17 +103,17 @@ public final class EarningsAccount {
         }
         EarningsPeriod hour = new EarningsPeriod(
                 unpricedHour, unpricedHour + 1, unpricedHeight, BlockWeights.of(values, BigInteger.ZERO), false);
-        int place = all.size();
-        while (place > 0 && all.get(place - 1).startHour() > unpricedHour) { // The clock was set back.
-            place--;
+        int position = all.size();
+        while (position > 0 && all.get(position - 1).startHour() > unpricedHour) { // The clock was set back.
+            position--;
         }
-        if (place > 0
-                && all.get(place - 1).endHour() > unpricedHour
-                && all.get(place - 1).height() == unpricedHeight
-                && !all.get(place - 1).settled()) {
-            all.set(place - 1, all.get(place - 1).plus(hour));
+        if (position > 0
+                && all.get(position - 1).endHour() > unpricedHour
+                && all.get(position - 1).height() == unpricedHeight
+                && !all.get(position - 1).settled()) {
+            all.set(position - 1, all.get(position - 1).plus(hour));
         } else {
-            all.add(place, hour);
+            all.add(position, hour);
         }
         return all;
     }
@@ -142,16 +142,16 @@ public final class EarningsAccount {
             EarningsPeriod period = all.get(i);
             long age = unpricedHour - period.endHour();
             boolean isDone = period.settled() && rule instanceof EarningsRule.Daily;
-            if (isDone && age > SETTLED_HOURS) {
+            if (isDone && age > SETTLED_RETENTION_HOURS) {
                 continue;
             }
             int last = kept.size() - 1;
-            boolean joinsItsHour = last >= 0
+            boolean mergesWithSameHour = last >= 0
                     && i < firstRecent
                     && period.height() > 0
                     && kept.get(last).startHour() == period.startHour();
             if (last >= 0
-                    && (isDone || age > HOURLY_HOURS || joinsItsHour)
+                    && (isDone || age > HOURLY_RETENTION_HOURS || mergesWithSameHour)
                     && kept.get(last).settled() == period.settled()
                     && kept.get(last).day(cutoff) == period.day(cutoff)) {
                 kept.set(last, kept.get(last).plus(period));
@@ -162,8 +162,8 @@ public final class EarningsAccount {
         return kept;
     }
 
-    private static BigInteger unsettled(List<EarningsPeriod> some) {
-        return some.stream()
+    private static BigInteger unsettled(List<EarningsPeriod> periods) {
+        return periods.stream()
                 .filter(period -> !period.settled())
                 .map(EarningsPeriod::total)
                 .reduce(BigInteger.ZERO, BigInteger::add);

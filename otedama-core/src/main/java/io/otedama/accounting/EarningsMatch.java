@@ -38,23 +38,23 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
             List<EarningsPeriod> periods, EarningsRule.Daily rule, long amount, long blockMillis) {
         int cutoff = rule.cutoffHour();
         long blockHour = EarningsPeriod.hourOf(blockMillis);
-        List<EarningsPeriod> open = periods.stream()
+        List<EarningsPeriod> unsettled = periods.stream()
                 .filter(period -> !period.settled() && period.endOfDay(cutoff) <= blockHour)
                 .toList();
         BigInteger paid = EarningsPeriod.toValue(amount);
         BigInteger tolerance = BigInteger.valueOf(rule.tolerancePercent());
         BigInteger expected = BigInteger.ZERO;
         int matched = 0;
-        for (int i = 0; i < open.size(); i++) {
-            expected = expected.add(open.get(i).total());
-            boolean endsDay = i + 1 == open.size()
-                    || open.get(i + 1).day(cutoff) != open.get(i).day(cutoff);
+        for (int i = 0; i < unsettled.size(); i++) {
+            expected = expected.add(unsettled.get(i).total());
+            boolean endsDay = i + 1 == unsettled.size()
+                    || unsettled.get(i + 1).day(cutoff) != unsettled.get(i).day(cutoff);
             BigInteger difference = paid.subtract(expected).abs();
             if (endsDay && difference.multiply(HUNDRED).compareTo(expected.multiply(tolerance)) <= 0) {
                 matched = i + 1;
             }
         }
-        return whole(open.subList(0, matched));
+        return matchAll(unsettled.subList(0, matched));
     }
 
     /**
@@ -93,12 +93,12 @@ record EarningsMatch(BlockWeights weights, long fromHour, long toHour, List<Earn
 
     /** Matches all the work in a range of days, settled or not. */
     static Optional<EarningsMatch> days(List<EarningsPeriod> periods, int cutoff, long firstDay, long lastDay) {
-        return whole(periods.stream()
+        return matchAll(periods.stream()
                 .filter(period -> period.isWithin(cutoff, firstDay, lastDay))
                 .toList());
     }
 
-    private static Optional<EarningsMatch> whole(List<EarningsPeriod> counted) {
+    private static Optional<EarningsMatch> matchAll(List<EarningsPeriod> counted) {
         Map<Integer, BigInteger> weights = new TreeMap<>();
         counted.forEach(period -> add(weights, period, period.total()));
         return counted.isEmpty() ? Optional.empty() : Optional.of(of(weights, counted, counted));

@@ -11,20 +11,22 @@ import org.jspecify.annotations.Nullable;
  * must subtract them or they would be paid twice. The rounds are stored as scheme state rather than as weights, because
  * a scheme's weights may depend on who finds the block.
  *
- * @param moment the sequence of the last journal record that belongs to these rounds
+ * @param lastSequence the sequence of the last journal record that belongs to these rounds
  * @param knownBlocks the number of blocks in the ledger at that record; rounds with the same number began at the same
  *     point
- * @param isOlder whether the {@linkplain LedgerRules rules of an older release} applied, which did not track the rounds
+ * @param isLegacy whether the {@linkplain LedgerRules rules of an older release} applied, which did not track the rounds
  *     paid by mature blocks
- * @param books the state of each scheme as serialised by {@link ReplacedScheme#write}, keyed by the scheme's
+ * @param schemeStates the state of each scheme as serialised by {@link ReplacedScheme#write}, keyed by the scheme's
  *     {@link SchemePart#lastShare}
  */
-record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte[]> books) {
+record EndedRounds(long lastSequence, int knownBlocks, boolean isLegacy, Map<Long, byte[]> schemeStates) {
     static void write(StateWriter out, @Nullable EndedRounds rounds) {
         out.putBoolean(rounds != null);
         if (rounds != null) {
-            out.putLong(rounds.moment).putInt(rounds.knownBlocks).putBoolean(rounds.isOlder);
-            out.putAll(rounds.books, (lastShare, book) -> out.putLong(lastShare).putBytes(book));
+            out.putLong(rounds.lastSequence).putInt(rounds.knownBlocks).putBoolean(rounds.isLegacy);
+            out.putAll(
+                    rounds.schemeStates,
+                    (lastShare, state) -> out.putLong(lastShare).putBytes(state));
         }
     }
 

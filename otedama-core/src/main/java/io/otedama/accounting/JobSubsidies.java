@@ -21,13 +21,13 @@ final class JobSubsidies {
     private record Change(long firstJob, long subsidy) {}
 
     /** Records a job's subsidy. Call in journal order; job numbers restart with every start of the pool. */
-    void onJob(long number, long itsSubsidy) {
-        if (number <= newestJob) {
+    void onJob(long jobNumber, long subsidy) {
+        if (jobNumber <= newestJob) {
             changes.clear(); // No share can belong to a job from before the restart.
         }
-        newestJob = number;
-        if (changes.isEmpty() || of(number) != itsSubsidy) {
-            changes.add(new Change(number, itsSubsidy));
+        newestJob = jobNumber;
+        if (changes.isEmpty() || of(jobNumber) != subsidy) {
+            changes.add(new Change(jobNumber, subsidy));
         }
         if (changes.size() > MAX_CHANGES) {
             changes.remove(0);
@@ -38,12 +38,12 @@ final class JobSubsidies {
      * Returns a job's subsidy in base units: the oldest remembered subsidy for an older job, and 0 before the first
      * job.
      */
-    long of(long number) {
-        int at = changes.size() - 1;
-        while (at > 0 && number < changes.get(at).firstJob) {
-            at--;
+    long of(long jobNumber) {
+        int index = changes.size() - 1;
+        while (index > 0 && jobNumber < changes.get(index).firstJob) {
+            index--;
         }
-        return at < 0 ? 0 : changes.get(at).subsidy;
+        return index < 0 ? 0 : changes.get(index).subsidy;
     }
 
     void write(StateWriter out) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * prefetched when there are any. It opens the journal on first use. Used only on the ledger's thread.
  */
 final class JournalTail implements ShareTail, AutoCloseable {
-    private static final long BEGIN = 1;
+    private static final long FIRST_SEQUENCE = 1;
 
     /**
      * The number of shares consumed between wake-ups of the prefetch thread. A wake-up costs more than many shares, and
@@ -20,29 +20,29 @@ final class JournalTail implements ShareTail, AutoCloseable {
     private static final int WAKE_STEP = ShareBatch.CAPACITY;
 
     private final SchemeTails.Source source;
-    private final LongSupplier toldApartUntil;
+    private final LongSupplier lastOwnShare;
     private final CreditedShare share;
-    private final CreditedShare later = new CreditedShare();
+    private final CreditedShare laterShare = new CreditedShare();
     private ShareBatch batch = new ShareBatch();
-    private long from = BEGIN;
-    private int sinceWake;
+    private long from = FIRST_SEQUENCE;
+    private int sharesSinceWake;
     private int firstPause;
 
-    private @Nullable ReadAhead ahead;
+    private @Nullable ReadAhead readAhead;
 
     /**
-     * @param toldApartUntil shares after this sequence are reported as {@linkplain ReplacedScheme#asLater later shares}
+     * @param lastOwnShare shares after this sequence are reported as {@linkplain ReplacedScheme#asLater later shares}
      */
-    JournalTail(SchemeTails.Source source, LongSupplier toldApartUntil) {
+    JournalTail(SchemeTails.Source source, LongSupplier lastOwnShare) {
         this.source = source;
-        this.toldApartUntil = toldApartUntil;
+        this.lastOwnShare = lastOwnShare;
         this.share = new CreditedShare(source.owners()::name);
-        this.firstPause = source.pauses().kept();
+        this.firstPause = source.pauses().firstRetained();
     }
 
     @Override
     public void seek(long sequence) {
-        firstPause = source.pauses().kept();
+        firstPause = source.pauses().firstRetained();
         moveTo(sequence);
     }
 
@@ -54,7 +54,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
 
     private ReadAhead open() {
         ReadAhead opened = new ReadAhead(source.journal(), from);
-        ahead = opened;
+        readAhead = opened;
         source.reader().add(opened);
         return opened;
     }
@@ -65,25 +65,25 @@ final class JournalTail implements ShareTail, AutoCloseable {
             refill();
         }
         batch.take(share, source.owners());
-        long behind = source.pauses().after(share.sequence(), firstPause);
-        if (behind != 0) {
-            moveTo(behind);
+        long afterPause = source.pauses().endOfPause(share.sequence(), firstPause);
+        if (afterPause != 0) {
+            moveTo(afterPause);
             return next();
         }
-        return share.sequence() <= toldApartUntil.getAsLong() ? share : ReplacedScheme.asLater(share, later);
+        return share.sequence() <= lastOwnShare.getAsLong() ? share : ReplacedScheme.asLater(share, laterShare);
     }
 
     private void refill() {
-        ReadAhead open = ahead;
-        batch = (open == null ? open() : open).exchange(batch);
+        ReadAhead current = readAhead;
+        batch = (current == null ? open() : current).exchange(batch);
         if (batch.isEmpty()) {
             throw new JournalException(
                     "the journal ends before the oldest share of the payout window; reading started at" + " record "
                             + from);
         }
-        sinceWake += batch.size();
-        if (sinceWake >= WAKE_STEP) {
-            sinceWake = 0;
+        sharesSinceWake += batch.size();
+        if (sharesSinceWake >= WAKE_STEP) {
+            sharesSinceWake = 0;
             source.reader().wake();
         }
     }
@@ -91,9 +91,9 @@ final class JournalTail implements ShareTail, AutoCloseable {
     @Override
     public void close() {
         batch.clear();
-        if (ahead != null) {
-            source.reader().remove(ahead);
-            ahead = null;
+        if (readAhead != null) {
+            source.reader().remove(readAhead);
+            readAhead = null;
         }
     }
 }

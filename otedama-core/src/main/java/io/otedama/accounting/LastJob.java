@@ -26,17 +26,17 @@ public record LastJob(long epochMillis, Hash256 tip, int tipHeight) {
         Optional<LastJob> found = Optional.empty();
         long first = journal.firstSequence();
         for (long end = lastSequence + 1, window = FIRST_WINDOW; end > first && found.isEmpty(); window *= 10) {
-            long begin = Math.max(first, end - window);
-            found = between(journal, begin, end);
-            end = begin;
+            long start = Math.max(first, end - window);
+            found = between(journal, start, end);
+            end = start;
         }
         return found;
     }
 
-    private static Optional<LastJob> between(JournalSource journal, long begin, long end) {
+    private static Optional<LastJob> between(JournalSource journal, long start, long end) {
         JobRecord job = new JobRecord();
         LastJob last = null;
-        try (JournalCursor cursor = journal.readFrom(begin)) {
+        try (JournalCursor cursor = journal.readFrom(start)) {
             while (cursor.next() && cursor.record().sequence() < end) {
                 if (job.wrap(cursor.record()).type() == RecordType.JOB && job.hasTemplate()) {
                     last = new LastJob(job.epochMillis(), job.ownTip(), job.height() - 1);

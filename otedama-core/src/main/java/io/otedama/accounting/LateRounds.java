@@ -57,30 +57,32 @@ final class LateRounds {
      *
      * @param next the first later block that has ended a round and is not mature
      */
-    void cut(UnsettledBlock late, EndedRounds rounds, @Nullable UnsettledBlock next) {
+    void assignRounds(UnsettledBlock late, EndedRounds rounds, @Nullable UnsettledBlock next) {
         long firstShare = next == null ? weigher.firstShare() : next.firstShare;
-        boolean isUnpaid = paidUntil <= rounds.moment() || (next != null && next.consumed);
-        boolean hasBegunSince = rounds.isOlder() && late.firstShare != 0 && firstShare > rounds.moment();
-        if (!isUnpaid || hasBegunSince) {
+        boolean isUnpaid = paidUntil <= rounds.lastSequence() || (next != null && next.consumed);
+        boolean hasStartedSince = rounds.isLegacy() && late.firstShare != 0 && firstShare > rounds.lastSequence();
+        if (!isUnpaid || hasStartedSince) {
             late.consumed = true;
-            if (paid != null && paid.knownBlocks() == rounds.knownBlocks() && paid.moment() <= rounds.moment()) {
-                late.leaveOut(paid, weigher);
+            if (paid != null
+                    && paid.knownBlocks() == rounds.knownBlocks()
+                    && paid.lastSequence() <= rounds.lastSequence()) {
+                late.excludeRounds(paid, weigher);
             }
             paid = rounds;
         } else if (next == null) {
-            late.leaveOut(open, weigher);
+            late.excludeRounds(open, weigher);
             open = rounds;
         } else {
             late.consumed = next.consumed;
-            late.leaveOut(next.leftOut(), weigher);
-            next.leaveOut(rounds, weigher);
+            late.excludeRounds(next.excludedRounds(), weigher);
+            next.excludeRounds(rounds, weigher);
         }
     }
 
     /** Excludes the rounds of late blocks from a block that has just been found. */
     void onWeighed(UnsettledBlock block) {
         if (block.terms.roundBased()) {
-            block.leaveOut(open, weigher);
+            block.excludeRounds(open, weigher);
             open = null;
         }
     }

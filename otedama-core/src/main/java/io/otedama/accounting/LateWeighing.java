@@ -26,17 +26,17 @@ public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
      * Creates the weighing of a block for whose time the journal is no longer available. Whatever its coinbase does not
      * pay stays unassigned until the operator assigns it.
      */
-    public static LateWeighing unshared(Hash256 hash, int finder) {
-        return new LateWeighing(UnsettledBlock.unshared(hash, finder), null);
+    public static LateWeighing unassigned(Hash256 hash, int finder) {
+        return new LateWeighing(UnsettledBlock.unassigned(hash, finder), null);
     }
 
     /** Returns the records to append to the journal, in order. */
     public List<RecordView> records(long epochMillis) {
-        StateWriter out = new StateWriter().putInt(LedgerRules.RECALL);
-        block.write(out, LedgerRules.RECALL);
+        StateWriter out = new StateWriter().putInt(LedgerRules.KEEP_HISTORY);
+        block.write(out, LedgerRules.KEEP_HISTORY);
         EndedRounds.write(out, rounds);
         byte[] all = out.toBytes();
-        long moment = rounds == null ? WeighingRecord.NO_MOMENT : rounds.moment();
+        long lastSequence = rounds == null ? WeighingRecord.NO_MOMENT : rounds.lastSequence();
         int parts = (all.length - 1) / PART_BYTES + 1;
         List<RecordView> records = new ArrayList<>();
         for (int part = 0; part < parts; part++) {
@@ -46,7 +46,7 @@ public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
                             LittleEndian.bytes(WeighingRecord.bytes(content.length)),
                             epochMillis,
                             block.hash,
-                            moment,
+                            lastSequence,
                             part,
                             parts,
                             content));

@@ -34,63 +34,63 @@ final class LedgerRules {
     static final int KEEP_WORK = 3;
     static final int WEIGH_WHEN_FOUND = 4;
     static final int FORGET_ORPHANS = 5;
-    static final int RECALL = 6;
+    static final int KEEP_HISTORY = 6;
     static final int REVERSALS = 7;
     static final int RESTORES = 8;
     static final int NEWEST = RESTORES;
 
-    private int number = OLDEST;
+    private int version = OLDEST;
 
     /**
      * Activates the rules that a BOOT record declares.
      *
      * @throws JournalException if it was written by a newer version whose rules are unknown
      */
-    void onBoot(BootRecord start) {
-        if (start.isNewer()) {
-            throw new JournalException("from record " + start.sequence()
+    void onBoot(BootRecord boot) {
+        if (boot.isNewer()) {
+            throw new JournalException("from record " + boot.sequence()
                     + " on, the journal uses the accounting rules of a newer version of Otedama. Run that"
                     + " version or a later one");
         }
-        if (start.tracksRestores()) {
-            begin(RESTORES);
-        } else if (start.allowsReversals()) {
-            begin(REVERSALS);
-        } else if (start.recalls()) {
-            begin(RECALL);
-        } else if (start.forgetsOrphans()) {
-            begin(FORGET_ORPHANS);
-        } else if (start.weighsWhenFound()) {
-            begin(WEIGH_WHEN_FOUND);
+        if (boot.tracksRestores()) {
+            upgradeTo(RESTORES);
+        } else if (boot.allowsReversals()) {
+            upgradeTo(REVERSALS);
+        } else if (boot.recalls()) {
+            upgradeTo(KEEP_HISTORY);
+        } else if (boot.forgetsOrphans()) {
+            upgradeTo(FORGET_ORPHANS);
+        } else if (boot.weighsWhenFound()) {
+            upgradeTo(WEIGH_WHEN_FOUND);
         }
     }
 
-    void begin(int rules) {
-        number = Math.max(number, rules);
+    void upgradeTo(int newVersion) {
+        version = Math.max(version, newVersion);
     }
 
     /** Returns the version of the rules, which is also the format number of the ledger state. */
-    int number() {
-        return number;
+    int version() {
+        return version;
     }
 
-    boolean weighWhenFound() {
-        return number >= WEIGH_WHEN_FOUND;
+    boolean weighsWhenFound() {
+        return version >= WEIGH_WHEN_FOUND;
     }
 
-    boolean forgetOrphans() {
-        return number >= FORGET_ORPHANS;
+    boolean evictsOrphans() {
+        return version >= FORGET_ORPHANS;
     }
 
-    boolean recall() {
-        return number >= RECALL;
+    boolean keepsHistory() {
+        return version >= KEEP_HISTORY;
     }
 
-    boolean reversals() {
-        return number >= REVERSALS;
+    boolean supportsReversals() {
+        return version >= REVERSALS;
     }
 
-    boolean restores() {
-        return number >= RESTORES;
+    boolean tracksRestores() {
+        return version >= RESTORES;
     }
 }

@@ -46,7 +46,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     }
 
     private static RecordView share(RecordView record) {
-        ShareRecord share = record instanceof ShareRecord fresh ? fresh : (ShareRecord) new ShareRecord().wrap(record);
+        ShareRecord share =
+                record instanceof ShareRecord shareRecord ? shareRecord : (ShareRecord) new ShareRecord().wrap(record);
         return share.isBlock() ? share.copyWithoutFlags() : record;
     }
 
@@ -57,9 +58,10 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
             return foreign(record);
         }
 
-        WorkerRecord here = WorkerRecord.of(worker.epochMillis(), worker.workerId(), worker.workerName(), account);
-        here.assignSequence(worker.sequence());
-        return here;
+        WorkerRecord translated =
+                WorkerRecord.of(worker.epochMillis(), worker.workerId(), worker.workerName(), account);
+        translated.assignSequence(worker.sequence());
+        return translated;
     }
 
     @Override
@@ -88,19 +90,19 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
     }
 
     private final class Cursor implements JournalCursor {
-        private final JournalCursor all;
+        private final JournalCursor delegate;
         private final RecordView view = new RecordView();
 
-        private Cursor(JournalCursor all) {
-            this.all = all;
+        private Cursor(JournalCursor delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public boolean next() {
-            if (!all.next()) {
+            if (!delegate.next()) {
                 return false;
             }
-            view.wrap(translate(all.record()));
+            view.wrap(translate(delegate.record()));
             return true;
         }
 
@@ -111,7 +113,7 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
 
         @Override
         public void close() {
-            all.close();
+            delegate.close();
         }
     }
 }

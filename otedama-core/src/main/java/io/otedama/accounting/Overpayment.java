@@ -71,10 +71,10 @@ final class Overpayment {
     }
 
     static Overpayment read(StateReader in) {
-        Overpayment one = new Overpayment(
+        Overpayment overpayment = new Overpayment(
                 in.getHash(), new Timing(in.getInt(), in.getInt(), in.getLong()), in.getMap(in::getInt, in::getLong));
-        one.recovered.putAll(in.getMap(in::getInt, in::getLong));
-        one.outstanding = in.getLong();
-        return one;
+        overpayment.recovered.putAll(in.getMap(in::getInt, in::getLong));
+        overpayment.outstanding = in.getLong();
+        return overpayment;
     }
 }

@@ -64,7 +64,8 @@ public final class Overpayments {
         if (!record.isCoinbase()) {
             announced = overpayment;
         } else if (overpayment != null
-                && byPayment.values().stream().noneMatch(known -> known.txid().equals(record.txid()))) {
+                && byPayment.values().stream()
+                        .noneMatch(existing -> existing.txid().equals(record.txid()))) {
             byPayment.put(-record.sequence(), overpayment); // No payment has a negative id.
         }
     }
@@ -141,9 +142,9 @@ public final class Overpayments {
                 .offsets;
     }
 
-    private List<Overpayment> matching(Predicate<Timing> wanted) {
+    private List<Overpayment> matching(Predicate<Timing> filter) {
         return byPayment.values().stream()
-                .filter(overpayment -> wanted.test(overpayment.timing()))
+                .filter(overpayment -> filter.test(overpayment.timing()))
                 .toList();
     }
 
@@ -192,8 +193,8 @@ public final class Overpayments {
             for (Overpayment overpayment : matching(mayHavePaid)) {
                 overpayment.excess().forEach((account, excess) -> {
                     long credit = credits.getOrDefault(ledger.owner(account), 0L);
-                    long most = isCapped ? Math.min(excess, uncovered(overpayment)) : excess;
-                    add(new Offset(overpayment, account, Math.min(most, credit), true));
+                    long limit = isCapped ? Math.min(excess, uncovered(overpayment)) : excess;
+                    add(new Offset(overpayment, account, Math.min(limit, credit), true));
                 });
             }
             return this;

@@ -16,48 +16,48 @@ final class PayoutPauses {
      * The index in {@code edges} of the first pause that the snapshot retains. A window's tail may still be before an
      * older pause and must skip it.
      */
-    private int kept;
+    private int firstRetained;
 
     /** The sequence at which the current pause started, or 0 if there is none. */
-    private long since;
+    private long pausedSince;
 
-    boolean isNow() {
-        return since != 0;
+    boolean isPaused() {
+        return pausedSince != 0;
     }
 
-    void begin(long sequence) {
-        since = since == 0 ? sequence : since;
+    void start(long sequence) {
+        pausedSince = pausedSince == 0 ? sequence : pausedSince;
     }
 
     /**
      * Ends the current pause.
      *
-     * @param needed the first share that may still be queried; pauses that ended before it are no longer retained
+     * @param firstNeeded the first share that may still be queried; pauses that ended before it are no longer retained
      */
-    void end(long sequence, long needed) {
-        if (since != 0) {
+    void end(long sequence, long firstNeeded) {
+        if (pausedSince != 0) {
             edges = Arrays.copyOf(edges, edges.length + 2);
-            edges[edges.length - 2] = since;
+            edges[edges.length - 2] = pausedSince;
             edges[edges.length - 1] = sequence;
         }
-        while (kept < edges.length && (edges[kept + 1] < needed || sequence <= needed)) {
-            kept += 2;
+        while (firstRetained < edges.length && (edges[firstRetained + 1] < firstNeeded || sequence <= firstNeeded)) {
+            firstRetained += 2;
         }
-        since = 0;
+        pausedSince = 0;
     }
 
-    /** Returns the index of the first retained pause, for use with {@link #after(long, int)}. */
-    int kept() {
-        return kept;
+    /** Returns the index of the first retained pause, for use with {@link #endOfPause(long, int)}. */
+    int firstRetained() {
+        return firstRetained;
     }
 
     /** Returns the first sequence after the pause that contains a share, or 0 if the share is not in a pause. */
-    long after(long sequence) {
-        return after(sequence, kept);
+    long endOfPause(long sequence) {
+        return endOfPause(sequence, firstRetained);
     }
 
-    /** Like {@link #after(long)}, but searches all pauses from an index that {@link #kept()} returned earlier. */
-    long after(long sequence, int first) {
+    /** Like {@link #endOfPause(long)}, but searches all pauses from an index that {@link #firstRetained()} returned earlier. */
+    long endOfPause(long sequence, int first) {
         for (int i = edges.length - 2; i >= first && sequence <= edges[i + 1]; i -= 2) {
             if (sequence >= edges[i]) {
                 return edges[i + 1] + 1;
@@ -67,14 +67,14 @@ final class PayoutPauses {
     }
 
     void write(StateWriter out) {
-        out.putLong(since).putInt(edges.length - kept);
-        for (int i = kept; i < edges.length; i++) {
+        out.putLong(pausedSince).putInt(edges.length - firstRetained);
+        for (int i = firstRetained; i < edges.length; i++) {
             out.putLong(edges[i]);
         }
     }
 
     void read(StateReader in) {
-        since = in.getLong();
+        pausedSince = in.getLong();
         edges = in.getList(in::getLong).stream().mapToLong(Long::longValue).toArray();
     }
 }

@@ -42,7 +42,7 @@ public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained
             return BlockWeights.reserve();
         }
         // Weighing ends a round, so a round-based scheme is weighed on a copy.
-        byte[] round = book.isRoundBased() ? accounting.schemes().rounds().get(SchemePart.IN_FORCE) : null;
+        byte[] round = book.isRoundBased() ? accounting.schemes().rounds().get(SchemePart.CURRENT) : null;
         return round == null ? accounting.forecast() : accounting.schemes().weigh(round, AccountTable.POOL);
     }
 }

@@ -36,10 +36,10 @@ final class PrepaidWork {
         if (work.get(PREPAID).signum() == 0) {
             return weights;
         }
-        BigInteger later = weights.weight(ReplacedScheme.LATER);
+        BigInteger later = weights.weight(ReplacedScheme.LATER_SHARES_ACCOUNT);
         BigInteger prepaid = later.multiply(work.get(PREPAID)).divide(work.total());
         Map<Integer, BigInteger> byAccount = weights.byAccount();
-        byAccount.put(ReplacedScheme.LATER, later.subtract(prepaid));
+        byAccount.put(ReplacedScheme.LATER_SHARES_ACCOUNT, later.subtract(prepaid));
         byAccount.put(ACCOUNT, prepaid);
         return BlockWeights.of(byAccount, weights.retained());
     }

@@ -25,7 +25,7 @@ final class ReadAhead {
     static final int BATCHES = 32;
 
     /** The number of shares that the owner reads itself when no batch is ready. */
-    static final int OWN_SHARES = 64;
+    static final int OWNER_READ_SHARES = 64;
 
     private final JournalSource journal;
     private final ArrayBlockingQueue<ShareBatch> filled = new ArrayBlockingQueue<>(BATCHES);
@@ -37,14 +37,14 @@ final class ReadAhead {
     // The next four fields are guarded by the lock.
     private final ShareRecord share = new ShareRecord();
     private @Nullable JournalCursor cursor;
-    private long next;
-    private int made;
+    private long nextSequence;
+    private int allocatedBatches;
 
     private volatile boolean closed;
 
     ReadAhead(JournalSource journal, long from) {
         this.journal = journal;
-        this.next = from;
+        this.nextSequence = from;
     }
 
     /**
@@ -62,7 +62,7 @@ final class ReadAhead {
             try {
                 ready = filled.poll();
                 if (ready == null) {
-                    fill(used, OWN_SHARES);
+                    fill(used, OWNER_READ_SHARES);
                     return used;
                 }
             } finally {
@@ -81,8 +81,8 @@ final class ReadAhead {
     boolean fillOne() {
         lock.lock();
         try {
-            ShareBatch batch = closed ? null : spare();
-            return batch != null && fillSpare(batch);
+            ShareBatch batch = closed ? null : takeFreeBatch();
+            return batch != null && prefetch(batch);
         } finally {
             lock.unlock();
             if (closed) {
@@ -91,7 +91,7 @@ final class ReadAhead {
         }
     }
 
-    private boolean fillSpare(ShareBatch batch) {
+    private boolean prefetch(ShareBatch batch) {
         batch.clear();
         try {
             fill(batch, ShareBatch.CAPACITY);
@@ -103,10 +103,10 @@ final class ReadAhead {
         return full;
     }
 
-    private @Nullable ShareBatch spare() {
+    private @Nullable ShareBatch takeFreeBatch() {
         ShareBatch batch = free.poll();
-        if (batch == null && made < BATCHES) {
-            made++;
+        if (batch == null && allocatedBatches < BATCHES) {
+            allocatedBatches++;
             batch = new ShareBatch();
         }
         return batch;
@@ -115,18 +115,18 @@ final class ReadAhead {
     /** Fills a batch. Shares read before an error are kept, and the error is thrown by the next call. */
     private void fill(ShareBatch batch, int limit) {
         try {
-            JournalCursor open = cursor;
-            if (open == null) {
-                open = journal.readFrom(next);
-                cursor = open;
+            JournalCursor current = cursor;
+            if (current == null) {
+                current = journal.readFrom(nextSequence);
+                cursor = current;
             }
-            while (batch.size() < limit && open.next()) {
-                RecordView record = open.record();
+            while (batch.size() < limit && current.next()) {
+                RecordView record = current.record();
                 share.wrap(record);
                 if (record.type() == RecordType.SHARE && !share.isUpstream()) {
                     batch.add(share);
                 }
-                next = record.sequence() + 1;
+                nextSequence = record.sequence() + 1;
             }
         } catch (RuntimeException | Error e) {
             closeCursor();

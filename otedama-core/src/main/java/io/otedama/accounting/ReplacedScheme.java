@@ -28,9 +28,9 @@ import java.util.TreeMap;
  */
 final class ReplacedScheme {
     /** The placeholder account for shares after the replacement. No real share has this account. */
-    static final int LATER = AccountTable.CHAIN;
+    static final int LATER_SHARES_ACCOUNT = AccountTable.CHAIN;
 
-    /** The weights that {@link #share} returns are in units of 2^-64 of the scheme's own weights. */
+    /** The weights that {@link #combine} returns are in units of 2^-64 of the scheme's own weights. */
     static final int SCALE_BITS = 64;
 
     private final SchemeInstance scheme;
@@ -44,7 +44,7 @@ final class ReplacedScheme {
         this.scheme = scheme;
         this.book = scheme.book();
         this.lastShare = lastShare;
-        scheme.tails().tellApartUntil(lastShare);
+        scheme.tails().setLastOwnShare(lastShare);
     }
 
     long lastShare() {
@@ -59,7 +59,7 @@ final class ReplacedScheme {
         return prepaid;
     }
 
-    boolean isAmongNamed() {
+    boolean scalesReserve() {
         return PplnsScheme.isAmongNamed(scheme.terms());
     }
 
@@ -73,7 +73,13 @@ final class ReplacedScheme {
      * neither account nor worker.
      */
     static CreditedShare asLater(CreditedShare share, CreditedShare later) {
-        return later.set(share.sequence(), LATER, share.workHi(), share.workLo(), share.bits(), share.subsidy())
+        return later.set(
+                        share.sequence(),
+                        LATER_SHARES_ACCOUNT,
+                        share.workHi(),
+                        share.workLo(),
+                        share.bits(),
+                        share.subsidy())
                 .by(0, share.epochMillis());
     }
 
@@ -97,8 +103,8 @@ final class ReplacedScheme {
      * @param own the weights computed by the replaced scheme
      * @param after the weights of the later schemes, each {@link #withoutReserve}
      */
-    static BlockWeights share(BlockWeights own, BlockWeights after) {
-        BigInteger later = own.weight(LATER);
+    static BlockWeights combine(BlockWeights own, BlockWeights after) {
+        BigInteger later = own.weight(LATER_SHARES_ACCOUNT);
         return later.signum() == 0
                 ? own
                 : times(withoutLater(own), after.total(), BigInteger.ONE).plus(times(after, later, BigInteger.ONE));
@@ -109,17 +115,17 @@ final class ReplacedScheme {
      * orphans can be added.
      *
      * @param areScaled whether {@code after} is a result of this method
-     * @param isMeasure whether {@code own} is a round to which other rounds may be added later
+     * @param isRound whether {@code own} is a round to which other rounds may be added later
      */
-    static BlockWeights share(BlockWeights own, BlockWeights after, boolean areScaled, boolean isMeasure) {
+    static BlockWeights combine(BlockWeights own, BlockWeights after, boolean areScaled, boolean isRound) {
         BigInteger one = BigInteger.ONE.shiftLeft(SCALE_BITS);
-        BigInteger later = own.weight(LATER);
+        BigInteger later = own.weight(LATER_SHARES_ACCOUNT);
         BlockWeights old = withoutLater(own);
         if (later.signum() == 0) {
             return scale(old);
         }
         BlockWeights rest = withoutReserve(after);
-        if (isMeasure) {
+        if (isRound) {
             return scale(old).plus(times(rest, later.multiply(one), rest.total()));
         }
         BigInteger scale = areScaled ? BigInteger.ONE : one;
@@ -128,7 +134,7 @@ final class ReplacedScheme {
 
     private static BlockWeights withoutLater(BlockWeights own) {
         Map<Integer, BigInteger> before = own.byAccount();
-        before.remove(LATER);
+        before.remove(LATER_SHARES_ACCOUNT);
         return BlockWeights.of(before, own.retained());
     }
 
@@ -143,10 +149,11 @@ final class ReplacedScheme {
     /** Returns whether these weights pay nobody who worked before the scheme was replaced. */
     static boolean isPaid(BlockWeights own) {
         Set<Integer> accounts = own.byAccount().keySet();
-        return !accounts.isEmpty() && Set.of(LATER, PrepaidWork.ACCOUNT).containsAll(accounts);
+        return !accounts.isEmpty()
+                && Set.of(LATER_SHARES_ACCOUNT, PrepaidWork.ACCOUNT).containsAll(accounts);
     }
 
-    /** Converts weights to the scale that {@link #share} uses. */
+    /** Converts weights to the scale that {@link #combine} uses. */
     static BlockWeights scale(BlockWeights weights) {
         return times(weights, BigInteger.ONE.shiftLeft(SCALE_BITS), BigInteger.ONE);
     }

@@ -30,7 +30,7 @@ import java.util.TreeMap;
  */
 final class Reversals {
     private final Ledger ledger;
-    private final CarriedDebts carries;
+    private final CarriedDebts carriedDebts;
     /** The credits that were actually reversed, by block and account. */
     private final Map<Hash256, Map<Integer, Credit>> reversed = new LinkedHashMap<>();
 
@@ -42,9 +42,9 @@ final class Reversals {
     /** Blocks whose last reversal record is still to come. */
     private final Set<Hash256> unfinished = new LinkedHashSet<>();
 
-    Reversals(Ledger ledger, CarriedDebts carries) {
+    Reversals(Ledger ledger, CarriedDebts carriedDebts) {
         this.ledger = ledger;
-        this.carries = carries;
+        this.carriedDebts = carriedDebts;
     }
 
     /** Returns whether the record is consistent with earlier decisions about its block. */
@@ -66,7 +66,7 @@ final class Reversals {
         }
         List<CoinbasePayment> payments = record.coinbasePayments();
         if (!payments.isEmpty() && coinbases.putIfAbsent(record.block(), payments) == null) {
-            payments.forEach(this::takeBack);
+            payments.forEach(this::reversePayment);
         }
         Map<Integer, Credit> posted = reversed.computeIfAbsent(record.block(), block -> new TreeMap<>());
         for (Credit credit : record.credits()) {
@@ -98,7 +98,7 @@ final class Reversals {
 
     void onReturned(Hash256 block) {
         for (CoinbasePayment payment : reissued.getOrDefault(block, List.of())) {
-            carries.payInAdvance(payment.account(), payment.share() + payment.carried());
+            carriedDebts.payInAdvance(payment.account(), payment.share() + payment.carried());
         }
         Map<Integer, Credit> posted = reversed.remove(block);
         if (posted != null) {
@@ -109,7 +109,7 @@ final class Reversals {
         unfinished.remove(block);
     }
 
-    private void takeBack(CoinbasePayment payment) {
+    private void reversePayment(CoinbasePayment payment) {
         ledger.post(payment.account(), Bucket.PAID, -payment.share());
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, payment.share());
         ledger.move(payment.account(), Bucket.PAID, Bucket.PAYABLE, payment.carried());
@@ -122,7 +122,7 @@ final class Reversals {
     private void restore(CoinbasePayment payment) {
         ledger.post(payment.account(), Bucket.PAID, payment.share());
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, -payment.share());
-        carries.payInAdvance(payment.account(), payment.carried());
+        carriedDebts.payInAdvance(payment.account(), payment.carried());
     }
 
     private void post(Credit credit, int sign) {
@@ -149,9 +149,9 @@ final class Reversals {
                 (block, posted) -> out.putHash(block)
                         .putAll(
                                 posted.values(),
-                                one -> out.putInt(one.account())
-                                        .putLong(one.credited())
-                                        .putLong(one.unpaid())));
+                                entry -> out.putInt(entry.account())
+                                        .putLong(entry.credited())
+                                        .putLong(entry.unpaid())));
         if (format >= LedgerRules.RESTORES) {
             out.putAll(unfinished, out::putHash);
             write(out, coinbases);
@@ -165,9 +165,9 @@ final class Reversals {
                 (block, payments) -> out.putHash(block)
                         .putAll(
                                 payments,
-                                one -> out.putInt(one.account())
-                                        .putLong(one.share())
-                                        .putLong(one.carried())));
+                                entry -> out.putInt(entry.account())
+                                        .putLong(entry.share())
+                                        .putLong(entry.carried())));
     }
 
     void read(StateReader in, int format) {

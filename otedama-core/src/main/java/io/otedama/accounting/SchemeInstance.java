@@ -12,10 +12,10 @@ record SchemeInstance(PayoutTerms terms, PayoutBook book, SchemeTails tails) {
     /**
      * Opens a scheme with an empty state.
      *
-     * @param taken the basis points that the pool deducts from every block
+     * @param deductedBasisPoints the basis points that the pool deducts from every block
      */
-    static SchemeInstance open(PayoutTerms terms, int taken, SchemeTails.Source source) {
-        SchemeTails tails = new SchemeTails(source, taken);
+    static SchemeInstance open(PayoutTerms terms, int deductedBasisPoints, SchemeTails.Source source) {
+        SchemeTails tails = new SchemeTails(source, deductedBasisPoints);
         SchemeParameters parameters = new SchemeParameters(terms.scheme(), terms.parameters());
         return new SchemeInstance(terms, PayoutSchemes.byName(terms.scheme()).open(parameters, tails), tails);
     }

@@ -14,7 +14,7 @@ final class SchemeTails implements SchemeContext {
     private final Source source;
     private final int feeBasisPoints;
     private final List<JournalTail> tails = new ArrayList<>();
-    private long toldApartUntil = Long.MAX_VALUE;
+    private long lastOwnShare = Long.MAX_VALUE;
 
     /**
      * What the journal readers of all payout schemes share.
@@ -31,7 +31,7 @@ final class SchemeTails implements SchemeContext {
 
     @Override
     public ShareTail openTail() {
-        JournalTail tail = new JournalTail(source, () -> toldApartUntil);
+        JournalTail tail = new JournalTail(source, () -> lastOwnShare);
         tails.add(tail);
         return tail;
     }
@@ -42,8 +42,8 @@ final class SchemeTails implements SchemeContext {
     }
 
     /** Makes the tails report shares after this sequence as {@linkplain ReplacedScheme#asLater later shares}. */
-    void tellApartUntil(long sequence) {
-        toldApartUntil = sequence;
+    void setLastOwnShare(long sequence) {
+        lastOwnShare = sequence;
     }
 
     void close() {

@@ -16,44 +16,50 @@ final class ShareBatch {
     /** The maximum number of shares in a batch. */
     static final int CAPACITY = 512;
 
-    private static final int LONGS = 5;
-    private static final long LOWER = 0xFFFF_FFFFL;
+    private static final int LONGS_PER_SHARE = 5;
+    private static final long LOW_32_BITS = 0xFFFF_FFFFL;
 
-    private final long[] values = new long[CAPACITY * LONGS];
-    private int filled;
-    private int taken;
+    private final long[] values = new long[CAPACITY * LONGS_PER_SHARE];
+    private int writeIndex;
+    private int readIndex;
 
     void clear() {
-        filled = 0;
-        taken = 0;
+        writeIndex = 0;
+        readIndex = 0;
     }
 
     /** Returns whether every share has been consumed. */
     boolean isEmpty() {
-        return taken == filled;
+        return readIndex == writeIndex;
     }
 
     /** Returns the number of shares not yet consumed. */
     int size() {
-        return (filled - taken) / LONGS;
+        return (writeIndex - readIndex) / LONGS_PER_SHARE;
     }
 
     void add(ShareRecord share) {
-        values[filled] = share.sequence();
-        values[filled + 1] = share.workHi();
-        values[filled + 2] = share.workLo();
-        values[filled + 3] = share.epochMillis();
-        values[filled + 4] = ((long) share.workerId() << Integer.SIZE) | (share.bits() & LOWER);
-        filled += LONGS;
+        values[writeIndex] = share.sequence();
+        values[writeIndex + 1] = share.workHi();
+        values[writeIndex + 2] = share.workLo();
+        values[writeIndex + 3] = share.epochMillis();
+        values[writeIndex + 4] = ((long) share.workerId() << Integer.SIZE) | (share.bits() & LOW_32_BITS);
+        writeIndex += LONGS_PER_SHARE;
     }
 
     /** Moves the oldest share to {@code target}. */
     CreditedShare take(CreditedShare target, ShareOwners owners) {
-        int at = taken;
-        taken += LONGS;
-        long last = values[at + 4];
-        int worker = (int) (last >>> Integer.SIZE);
-        return target.set(values[at], owners.account(worker), values[at + 1], values[at + 2], (int) last, 0)
-                .by(worker, values[at + 3]);
+        int offset = readIndex;
+        readIndex += LONGS_PER_SHARE;
+        long workerAndBits = values[offset + 4];
+        int worker = (int) (workerAndBits >>> Integer.SIZE);
+        return target.set(
+                        values[offset],
+                        owners.account(worker),
+                        values[offset + 1],
+                        values[offset + 2],
+                        (int) workerAndBits,
+                        0)
+                .by(worker, values[offset + 3]);
     }
 }

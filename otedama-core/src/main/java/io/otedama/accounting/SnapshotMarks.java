@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public final class SnapshotMarks {
     private final TreeMap<Long, Mark> bySequence = new TreeMap<>();
-    private long next;
+    private long nextSequence;
 
     /**
      * Collects the SNAPSHOT records by scanning the journal, skipping shares.
@@ -24,7 +24,7 @@ public final class SnapshotMarks {
      */
     public SnapshotMarks(JournalSource journal, long from) {
         JournalScan.withoutShares(journal, from, this::add);
-        next = bySequence.isEmpty() ? Long.MAX_VALUE : bySequence.firstKey();
+        nextSequence = bySequence.isEmpty() ? Long.MAX_VALUE : bySequence.firstKey();
     }
 
     private void add(RecordView record) {
@@ -39,17 +39,17 @@ public final class SnapshotMarks {
      *
      * @throws IllegalStateException if they differ; the message names the SNAPSHOT record
      */
-    public void check(Accounting books) {
-        long sequence = books.lastSequence();
-        if (sequence < next) {
+    public void check(Accounting accounting) {
+        long sequence = accounting.lastSequence();
+        if (sequence < nextSequence) {
             return;
         }
         Mark mark = bySequence.get(sequence);
         if (mark != null) {
-            books.requireDigest(mark.digest, mark.record);
+            accounting.requireDigest(mark.digest, mark.record);
         }
 
-        next = Objects.requireNonNullElse(bySequence.higherKey(sequence), Long.MAX_VALUE);
+        nextSequence = Objects.requireNonNullElse(bySequence.higherKey(sequence), Long.MAX_VALUE);
     }
 
     private record Mark(long record, Hash256 digest) {}

@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
  * the component that manages that thread.
  */
 final class TailReader implements Runnable {
-    private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     private volatile ReadAhead[] tails = {};
     private volatile @Nullable Thread thread;
     private volatile boolean stopped;
-    private @Nullable ThreadFactory threads;
+    private @Nullable ThreadFactory threadFactory;
 
     /** Enables prefetching. The thread starts as soon as there is a tail to read. */
     synchronized void start(ThreadFactory factory) {
-        threads = factory;
-        begin();
+        threadFactory = factory;
+        startIfNeeded();
     }
 
-    private void begin() {
-        ThreadFactory factory = threads;
+    private void startIfNeeded() {
+        ThreadFactory factory = threadFactory;
         if (factory != null && thread == null && tails.length > 0) {
             Thread reader = factory.newThread(this);
             thread = reader;
@@ -39,10 +39,10 @@ final class TailReader implements Runnable {
     }
 
     synchronized void add(ReadAhead tail) {
-        ReadAhead[] more = Arrays.copyOf(tails, tails.length + 1);
-        more[tails.length] = tail;
-        tails = more;
-        begin();
+        ReadAhead[] extended = Arrays.copyOf(tails, tails.length + 1);
+        extended[tails.length] = tail;
+        tails = extended;
+        startIfNeeded();
         wake();
     }
 
@@ -59,11 +59,11 @@ final class TailReader implements Runnable {
     @Override
     public void run() {
         while (!stopped) {
-            boolean more = false;
+            boolean hasMore = false;
             for (ReadAhead tail : tails) {
-                more |= !stopped && tail.fillOne();
+                hasMore |= !stopped && tail.fillOne();
             }
-            if (!more && !stopped) {
+            if (!hasMore && !stopped) {
                 LockSupport.park(this);
             }
         }
@@ -74,14 +74,14 @@ final class TailReader implements Runnable {
     void stop() {
         Thread reader;
         synchronized (this) {
-            threads = null;
+            threadFactory = null;
             stopped = true;
             reader = thread;
         }
         if (reader != null) {
             LockSupport.unpark(reader);
             // This times out only if the disk hangs; the thread then exits as soon as the disk responds.
-            Threads.join(reader, JOIN_MS);
+            Threads.join(reader, JOIN_TIMEOUT_MS);
         }
         release();
     }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The mutable accounting state of a block that has been found and is not mature yet. Not thread-safe. */
 final class UnsettledBlock {
     private static final BlockTerms NO_TERMS = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, true);
-    private static final BlockWeighing NOBODYS =
-            BlockWeighing.older(BlockWeights.single(AccountTable.ROUNDING), false, false);
+    private static final BlockWeighing UNASSIGNED_WEIGHING =
+            BlockWeighing.legacy(BlockWeights.single(AccountTable.ROUNDING), false, false);
 
     final Hash256 hash;
     final int finder;
@@ -20,9 +20,9 @@ final class UnsettledBlock {
     BlockWeighing weighing;
 
     /** The weights before the rounds of a late block were excluded; the same as {@code weighing} if none were. */
-    private BlockWeighing whole;
+    private BlockWeighing fullWeighing;
 
-    private @Nullable EndedRounds leftOut;
+    private @Nullable EndedRounds excludedRounds;
 
     /**
      * The sequence range of the weighed shares, both ends inclusive. The first is 0 if the scheme does not weigh
@@ -41,7 +41,7 @@ final class UnsettledBlock {
     /** The part of this block's reward that the coinbase pays directly. */
     AccountAmounts direct = AccountAmounts.NONE;
 
-    boolean known;
+    boolean hasDetails;
     boolean posted;
 
     /** Whether its round was paid by a later block that is mature, and so cannot count for another block. */
@@ -58,34 +58,34 @@ final class UnsettledBlock {
         this.finder = finder;
         this.terms = terms;
         this.weighing = weighing;
-        this.whole = weighing;
+        this.fullWeighing = weighing;
         this.firstShare = firstShare;
         this.lastShare = lastShare;
     }
 
     /** Creates a block that is credited to no miner, because it is unknown who earned it. */
-    static UnsettledBlock unshared(Hash256 hash, int finder) {
-        return new UnsettledBlock(hash, finder, NO_TERMS, NOBODYS, 0, 0);
+    static UnsettledBlock unassigned(Hash256 hash, int finder) {
+        return new UnsettledBlock(hash, finder, NO_TERMS, UNASSIGNED_WEIGHING, 0, 0);
     }
 
     @Nullable
-    EndedRounds leftOut() {
-        return leftOut;
+    EndedRounds excludedRounds() {
+        return excludedRounds;
     }
 
     /** Excludes the rounds that an earlier, late-recorded block has ended, replacing any previous exclusion. */
-    void leaveOut(@Nullable EndedRounds rounds, BlockWeigher weigher) {
+    void excludeRounds(@Nullable EndedRounds rounds, BlockWeigher weigher) {
         if (rounds != null) {
-            leftOut = rounds;
-            weighing = weigher.without(whole, finder, rounds);
+            excludedRounds = rounds;
+            weighing = weigher.withoutEndedRounds(fullWeighing, finder, rounds);
             basis = null;
         }
     }
 
     /** Returns the first share that counts for this block; 0 if the scheme does not weigh shares. */
-    long firstCounted() {
-        boolean isCut = firstShare != 0 && weighing.schemes().stream().allMatch(SchemePart::isRound);
-        return leftOut != null && isCut ? leftOut.moment() + 1 : firstShare;
+    long firstCountedShare() {
+        boolean isRoundsOnly = firstShare != 0 && weighing.schemes().stream().allMatch(SchemePart::isRound);
+        return excludedRounds != null && isRoundsOnly ? excludedRounds.lastSequence() + 1 : firstShare;
     }
 
     /** Returns whether this block's round would count for a later block if this one is orphaned. */
@@ -100,7 +100,7 @@ final class UnsettledBlock {
     @Nullable
     SchemePart roundOf(SchemePart scheme, BlockWeighing later) {
         for (SchemePart part : weighing.schemes()) {
-            if (later.isSame(scheme, part.lastShare(), lastShare) && part.isRound() && !part.isEmpty()) {
+            if (later.isSameScheme(scheme, part.lastShare(), lastShare) && part.isRound() && !part.isEmpty()) {
                 return part;
             }
         }
@@ -112,14 +112,14 @@ final class UnsettledBlock {
      *
      * @param isSplitLost whether it is unknown whom its coinbase paid, in which case no miner can be credited
      */
-    void describe(BlockRecord record, CoinbaseSplits.Split split, boolean isSplitLost) {
-        if (!known) {
+    void setDetails(BlockRecord record, CoinbaseSplits.Split split, boolean isSplitLost) {
+        if (!hasDetails) {
             if (isSplitLost) {
                 terms = NO_TERMS;
-                weighing = NOBODYS;
-                leftOut = null;
+                weighing = UNASSIGNED_WEIGHING;
+                excludedRounds = null;
             }
-            known = true;
+            hasDetails = true;
             height = record.height();
             value = record.coinbaseValue();
             restToFinder = split.restToOwner();
@@ -133,13 +133,13 @@ final class UnsettledBlock {
         weighing.write(out, format);
         out.putLong(firstShare).putLong(lastShare);
         out.putInt(height).putLong(value).putBoolean(restToFinder);
-        out.putBoolean(known).putBoolean(posted).putBoolean(consumed);
+        out.putBoolean(hasDetails).putBoolean(posted).putBoolean(consumed);
         direct.write(out);
         shares.write(out);
-        if (format >= LedgerRules.RECALL) {
-            EndedRounds.write(out, leftOut);
-            if (leftOut != null) {
-                whole.write(out, format);
+        if (format >= LedgerRules.KEEP_HISTORY) {
+            EndedRounds.write(out, excludedRounds);
+            if (excludedRounds != null) {
+                fullWeighing.write(out, format);
             }
         }
     }
@@ -153,14 +153,14 @@ final class UnsettledBlock {
         block.height = in.getInt();
         block.value = in.getLong();
         block.restToFinder = in.getBoolean();
-        block.known = in.getBoolean();
+        block.hasDetails = in.getBoolean();
         block.posted = in.getBoolean();
         block.consumed = in.getBoolean();
         block.direct = AccountAmounts.read(in);
         block.shares = BlockShares.read(in);
-        block.leftOut = format >= LedgerRules.RECALL ? EndedRounds.read(in) : null;
-        if (block.leftOut != null) {
-            block.whole = BlockWeighing.read(in, format, terms.roundBased());
+        block.excludedRounds = format >= LedgerRules.KEEP_HISTORY ? EndedRounds.read(in) : null;
+        if (block.excludedRounds != null) {
+            block.fullWeighing = BlockWeighing.read(in, format, terms.roundBased());
         }
         return block;
     }

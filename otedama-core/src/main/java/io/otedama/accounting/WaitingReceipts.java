@@ -71,9 +71,9 @@ final class WaitingReceipts {
      * @param balance the balance of {@code pool:unassigned}, from which the operator may have moved some of them
      * @param hasOpenWork whether a receipt may belong to work that is still unsettled
      */
-    void inherit(List<WalletReceipt> unshared, long balance, Predicate<WalletReceipt> hasOpenWork) {
-        unshared.forEach(this::add);
-        onMovedOut(total(unshared) - balance);
+    void inherit(List<WalletReceipt> undistributed, long balance, Predicate<WalletReceipt> hasOpenWork) {
+        undistributed.forEach(this::add);
+        onMovedOut(total(undistributed) - balance);
         limitTo(balance);
         waiting.keySet().removeIf(hasOpenWork.negate());
         manual.addAll(waiting.keySet());
@@ -104,9 +104,9 @@ final class WaitingReceipts {
         }
         List<WalletReceipt> older = olderThan(receipt);
         List<WalletReceipt> partners = older.stream()
-                .filter(one -> upstreams > 1 && !manual.contains(one))
+                .filter(other -> upstreams > 1 && !manual.contains(other))
                 .toList();
-        if (older.stream().anyMatch(one -> isSubstantial(one, receipt) && !partners.contains(one))) {
+        if (older.stream().anyMatch(other -> isSubstantial(other, receipt) && !partners.contains(other))) {
             return Optional.empty();
         }
         return EarningsMatch.oldestDays(periods, daily, receipt.amount() + total(partners), receipt.blockMillis())
@@ -118,7 +118,7 @@ final class WaitingReceipts {
                 .takeWhile(entry -> !entry.getKey().equals(receipt))
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
-                .filter(one -> one.address().equals(receipt.address()))
+                .filter(other -> other.address().equals(receipt.address()))
                 .toList();
     }
 
@@ -130,14 +130,14 @@ final class WaitingReceipts {
         return receipts.stream().mapToLong(WalletReceipt::amount).reduce(0, Math::addExact);
     }
 
-    void onShared(WalletReceipt receipt, Match match) {
+    void onDistributed(WalletReceipt receipt, Match match) {
         remove(receipt);
         match.partners.forEach(partner -> waiting.put(partner, Optional.of(match.work.withoutSettlement())));
     }
 
     /** Removes the first receipt with this amount. A correction names no receipt, so the amount has to identify it. */
     void onMovedOut(long amount) {
-        list().stream().filter(one -> one.amount() == amount).findFirst().ifPresent(this::remove);
+        list().stream().filter(other -> other.amount() == amount).findFirst().ifPresent(this::remove);
     }
 
     /** Drops the oldest receipts until the balance of {@code pool:unassigned} covers the rest. */

@@ -118,7 +118,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
                     ? new CoinbaseSplit(POOL_SPLIT, List.of(new Output(poolScript, value)))
                     : ofThisJob.computeIfAbsent(0, n -> split(n, value, pool));
         }
-        int count = claims.fitting(room, address -> Objects.requireNonNull(script(address)));
+        int count = claims.countFitting(room, address -> Objects.requireNonNull(script(address)));
         return ofThisJob.computeIfAbsent(count, n -> split(n, value, pool));
     }
 

@@ -196,7 +196,7 @@ final class ForgottenCoinbases implements AutoCloseable {
         if (carried > 0) {
             long splitId = LateBlocks.splitIdOf(hash);
             gate.write(DirectSplits.record(now, splitId, 0, booking.value(), false, booking.payees()));
-            LateWeighing.unshared(hash, AccountTable.POOL).records(now).forEach(gate::write);
+            LateWeighing.unassigned(hash, AccountTable.POOL).records(now).forEach(gate::write);
             TrackedBlock block =
                     new TrackedBlock(hash, coinbase.height(), 0, BlockFinders.NOBODY, booking.value(), splitId);
             found.apply(block, coinbase.epochMillis()).join();

@@ -160,7 +160,9 @@ final class LateBlocks implements AutoCloseable {
             if (then != null && !isWeighed) {
                 then.weighLate(hash, finder).records(clock.epochMillis()).forEach(gate::write);
             } else if (isLost) {
-                LateWeighing.unshared(hash, finder).records(clock.epochMillis()).forEach(gate::write);
+                LateWeighing.unassigned(hash, finder)
+                        .records(clock.epochMillis())
+                        .forEach(gate::write);
             }
             report(hash, isLost || splitId == Accounting.UNKNOWN_SPLIT, moment.isEmpty() && !isWeighed);
             TrackedBlock block = claim.block();

@@ -218,7 +218,7 @@ class BlockLifeTest {
         pool.block(Status.FOUND, BLOCK, "C", VALUE);
         pool.block(Status.ORPHANED, BLOCK, "C", VALUE);
         pool.share("B", 100);
-        pool.height += BlockLifecycle.GONE_DEPTH;
+        pool.height += BlockLifecycle.ORPHAN_EVICTION_DEPTH;
         Hash256 next = AccountingRig.hash(2);
         pool.block(Status.IN_CHAIN, next, "C", VALUE);
         assertThat(pool.books.shares(BLOCK) != null).isEqualTo(stays || terms.equals("prop"));

@@ -24,7 +24,7 @@ class BookTailsTest {
 
         for (ShareTail tail : List.of(early, journal.openTail())) {
             assertThat(workerOf(tail.next())).isEqualTo(worker);
-            assertThat(workerOf(tail.next())).isEqualTo(new Worker(ReplacedScheme.LATER, ""));
+            assertThat(workerOf(tail.next())).isEqualTo(new Worker(ReplacedScheme.LATER_SHARES_ACCOUNT, ""));
         }
     }
 

@@ -193,7 +193,7 @@ class CarriedDebtsTest {
 
     @Test
     void lostBlocksAreForgottenInTheOrderInWhichTheyWereFound() {
-        for (int i = 0; i <= CarriedDebts.MAX_LOST; i++) {
+        for (int i = 0; i <= CarriedDebts.MAX_ORPHANS; i++) {
             become(Status.ORPHANED, AccountingRig.hash(100 + i));
         }
         assertThat(rig.books.carries().amounts(AccountingRig.hash(100))).isEqualTo(AccountAmounts.NONE);

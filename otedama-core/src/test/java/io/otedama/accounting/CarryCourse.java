@@ -88,7 +88,7 @@ final class CarryCourse {
     private Plan plan() {
         long value = 60_000L + random.nextInt(300_000);
         CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.books, value - value * feeBasisPoints / 10_000, true);
-        int count = claims.fitting(new CoinbaseRoom(OUTPUT_BYTES * random.nextInt(4)), address -> SCRIPT);
+        int count = claims.countFitting(new CoinbaseRoom(OUTPUT_BYTES * random.nextInt(4)), address -> SCRIPT);
         return new Plan(value, claims.pay(count, value));
     }
 

@@ -37,7 +37,7 @@ class CoinbaseClaimsTest {
     }
 
     private static int fitting(CoinbaseClaims claims, int outputs) {
-        return claims.fitting(new CoinbaseRoom(outputs * OUTPUT_BYTES), address -> SCRIPT);
+        return claims.countFitting(new CoinbaseRoom(outputs * OUTPUT_BYTES), address -> SCRIPT);
     }
 
     private static List<String> pay(CoinbaseClaims claims, int outputs, long available) {
@@ -152,7 +152,7 @@ class CoinbaseClaimsTest {
         byte[] payToPubkeyHash = new byte[25];
         payToPubkeyHash[24] = (byte) 0xac;
         CoinbaseClaims claims = CoinbaseClaims.byWeight(many.books, 100 * VALUE, true);
-        assertThat(claims.fitting(new CoinbaseRoom(16_000), address -> payToPubkeyHash))
+        assertThat(claims.countFitting(new CoinbaseRoom(16_000), address -> payToPubkeyHash))
                 .isEqualTo(99);
     }
 }

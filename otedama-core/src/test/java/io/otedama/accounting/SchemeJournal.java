@@ -23,7 +23,7 @@ import java.util.List;
  */
 public final class SchemeJournal implements JournalSource, ShareOwners {
     /** The account of the shares appended after {@link #replaceScheme()}. */
-    public static final int LATER = ReplacedScheme.LATER;
+    public static final int LATER = ReplacedScheme.LATER_SHARES_ACCOUNT;
 
     private final List<RecordView> records = new ArrayList<>();
 
@@ -44,7 +44,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
         copy.records.addAll(records);
         copy.workers.addAll(workers);
         copy.replacedAt = replacedAt;
-        copy.tails.tellApartUntil(replacedAt);
+        copy.tails.setLastOwnShare(replacedAt);
         return copy;
     }
 
@@ -84,7 +84,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     /** Replaces the scheme, so that later shares show neither account nor worker. */
     public void replaceScheme() {
         replacedAt = records.size();
-        tails.tellApartUntil(replacedAt);
+        tails.setLastOwnShare(replacedAt);
     }
 
     public ShareTail openTail() {

@@ -150,7 +150,7 @@ class TermsChangeTest {
         rig.share("A", 300);
         rig.change("solo");
         CoinbaseClaims claims = CoinbaseClaims.byWeight(rig.books, VALUE, false);
-        int fitting = claims.fitting(new CoinbaseRoom(1_000), address -> new byte[22]);
+        int fitting = claims.countFitting(new CoinbaseRoom(1_000), address -> new byte[22]);
         Map<String, Long> paid =
                 claims.pay(fitting, VALUE).stream().collect(Collectors.toMap(Payment::address, Payment::share));
         rig.split(1, VALUE, paid);
