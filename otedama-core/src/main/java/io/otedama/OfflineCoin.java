@@ -91,7 +91,7 @@ public record OfflineCoin(String chain, String ticker) {
      * @throws JournalException if the chain is unknown
      */
     public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
-        return locate(() -> Optional.of(OfflineLedgerWriter.ownChain(pool, snapshots)), Network::named)
+        return locate(() -> Optional.of(OfflineLedgerWriter.primaryChain(pool, snapshots)), Network::named)
                 .orElseThrow(() -> new JournalException("the chain definition for " + chain + " is missing"));
     }
 

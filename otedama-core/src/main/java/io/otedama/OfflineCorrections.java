@@ -46,7 +46,7 @@ public final class OfflineCorrections {
 
     /** Previews a correction in the primary coin's ledger. */
     public CorrectionReport preview(JournalSource journal, Correction correction) {
-        return preview(OfflineLedgerWriter.ownChain(journal, snapshots), journal, correction);
+        return preview(OfflineLedgerWriter.primaryChain(journal, snapshots), journal, correction);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class OfflineCorrections {
 
     /** Applies a correction to the primary coin's ledger. */
     public CorrectionReport write(ShareJournal journal, Correction correction) {
-        return write(OfflineLedgerWriter.ownChain(journal, snapshots), journal, correction);
+        return write(OfflineLedgerWriter.primaryChain(journal, snapshots), journal, correction);
     }
 
     /**

@@ -5,7 +5,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.OfflineReplay.Begin;
+import io.otedama.coin.OfflineReplay.StartPoint;
 import io.otedama.coin.PayoutSchemeChange;
 import io.otedama.error.JournalException;
 import io.otedama.ledger.BlockBook;
@@ -46,7 +46,7 @@ public final class OfflineLedger {
      */
     public static OfflineLedger replay(JournalSource journal, LongConsumer progress) {
         return new OfflineLedger(
-                new OfflineReplay(journal, null, progress, note -> {}).run(Begin.NEWEST, replayed -> false));
+                new OfflineReplay(journal, null, progress, note -> {}).run(StartPoint.NEWEST, replayed -> false));
     }
 
     /**
@@ -59,7 +59,7 @@ public final class OfflineLedger {
     public static OfflineLedger replay(
             JournalSource journal, LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
         return new OfflineLedger(
-                new OfflineReplay(journal, snapshots, progress, notes).run(Begin.NEWEST, replayed -> false));
+                new OfflineReplay(journal, snapshots, progress, notes).run(StartPoint.NEWEST, replayed -> false));
     }
 
     /**

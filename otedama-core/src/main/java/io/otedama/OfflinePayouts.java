@@ -63,7 +63,7 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        return open(OfflineLedgerWriter.ownChain(journal, snapshots), journal, snapshots, wallet, policy, progress);
+        return open(OfflineLedgerWriter.primaryChain(journal, snapshots), journal, snapshots, wallet, policy, progress);
     }
 
     /**

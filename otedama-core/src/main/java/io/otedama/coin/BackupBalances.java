@@ -43,7 +43,7 @@ final class BackupBalances {
      * @param payees the payments to accounts that the backup knows
      * @param excess the amounts that may have paid a correction that the backup lacks, by account name
      */
-    record Booking(long value, List<Payment> payees, Map<String, Long> excess) {}
+    record CoinbaseBreakdown(long value, List<Payment> payees, Map<String, Long> excess) {}
 
     /** @param backup the ledger as it was restored; it is modified and must not be used afterwards */
     BackupBalances(Accounting backup, MinedCoin coin, byte[] poolScript) {
@@ -57,7 +57,7 @@ final class BackupBalances {
         backup.payoutScripts().list().forEach(owner -> addAccount(owner.account(), owner.script()));
         backup.blocks().list().stream()
                 .filter(block -> !backup.blocks().hasMatured(block.hash()))
-                .forEach(this::locate);
+                .forEach(this::applyChainStatus);
     }
 
     private void addAccount(String name, byte[] script) {
@@ -67,15 +67,15 @@ final class BackupBalances {
         }
     }
 
-    private void locate(BlockBook.Entry block) {
+    private void applyChainStatus(BlockBook.Entry block) {
         boolean isInChain = coin.view().find(block.hash()).state() == ChainView.State.IN_CHAIN;
-        assume(block, isInChain ? Status.IN_CHAIN : Status.ORPHANED);
+        applyStatus(block, isInChain ? Status.IN_CHAIN : Status.ORPHANED);
         if (isInChain) {
             immature.add(block);
         }
     }
 
-    private void assume(BlockBook.Entry block, Status status) {
+    private void applyStatus(BlockBook.Entry block, Status status) {
         BlockRecord record = block.toRecord(block.statusMillis(), status);
         record.assignSequence(backup.lastSequence() + 1);
         backup.apply(record);
@@ -102,7 +102,7 @@ final class BackupBalances {
     }
 
     /** Divides the outputs of a coinbase into shares and older balances. Call in ascending order of height. */
-    Booking divide(ChainCoinbase coinbase) {
+    CoinbaseBreakdown divide(ChainCoinbase coinbase) {
         matureBefore(coinbase.height());
         long value = 0;
         List<Payment> payees = new ArrayList<>();
@@ -110,23 +110,23 @@ final class BackupBalances {
         for (int i = 0; i < coinbase.outputs().size(); i++) {
             PaymentOutput output = coinbase.outputs().get(i);
             Integer account = accounts.get(ByteBuffer.wrap(output.script()));
-            boolean isFinders = i == 0 && isSoloReward(output, coinbase);
+            boolean isFinderReward = i == 0 && isSoloReward(output, coinbase);
             if (isToPool(output)) {
                 value += output.amount();
             } else if (account != null) {
-                long carried = isFinders ? 0 : Math.min(output.amount(), unpaid(account));
+                long carried = isFinderReward ? 0 : Math.min(output.amount(), unpaid(account));
                 Payment payment =
                         new Payment(account, backup.accounts().name(account), output.amount() - carried, carried);
                 value += output.amount();
                 payees.add(payment);
-                excess.merge(payment.address(), isFinders ? 0 : payment.share(), Math::addExact);
-            } else if (!isFinders) {
+                excess.merge(payment.address(), isFinderReward ? 0 : payment.share(), Math::addExact);
+            } else if (!isFinderReward) {
                 Address.ofScript(output.script(), coin.chain())
                         .ifPresent(address -> excess.merge(address.canonical(), output.amount(), Math::addExact));
             }
         }
         excess.values().removeIf(amount -> amount == 0);
-        return new Booking(value, payees, excess);
+        return new CoinbaseBreakdown(value, payees, excess);
     }
 
     /** Deducts the older balances that a coinbase has paid. */
@@ -138,7 +138,7 @@ final class BackupBalances {
         List<BlockBook.Entry> mature = immature.stream()
                 .filter(block -> height - block.height() >= coin.maturity())
                 .toList();
-        mature.forEach(block -> assume(block, Status.MATURE));
+        mature.forEach(block -> applyStatus(block, Status.MATURE));
         immature.removeAll(mature);
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class BlockFinders {
     /** No worker has this id; the ledger credits it to the pool. */
-    static final int NOBODY = -1;
+    static final int UNKNOWN_WORKER = -1;
 
     private final SharePipeline pipeline;
     private final WorkerTable workers;
@@ -36,7 +36,7 @@ public final class BlockFinders {
      * Journals the finder's WORKER record if necessary. A block's record may precede its finder's first share, or be
      * the only record of that worker.
      */
-    void introduce(TrackedBlock block) {
+    void journalFinder(TrackedBlock block) {
         of(block).filter(worker -> !worker.isJournaled()).ifPresent(worker -> {
             var unused = pipeline.publish(record(worker));
         });
@@ -47,11 +47,11 @@ public final class BlockFinders {
      *
      * @throws io.otedama.error.PoolException if the journal does not accept the record
      */
-    int introduce(BlockClaim claim) {
+    int journalFinder(BlockClaim claim) {
         String name = claim.workerName();
         Worker worker = name.isEmpty() ? null : workers.acquire(name, Owner.of(claim.account()), clock.epochMillis());
         if (worker == null) {
-            return NOBODY; // The old id may now belong to another worker.
+            return UNKNOWN_WORKER; // The old id may now belong to another worker.
         }
         try {
             if (!worker.isJournaled()) {

@@ -30,7 +30,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
      *
      * @return empty if its script has no such boot number, or the block has a layout that the pool never produces
      */
-    static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBoot) {
+    static Optional<ChainCoinbase> of(Hash256 block, int height, byte[] raw, LongPredicate isBootNumber) {
         try {
             ByteBuffer in = ByteBuffer.wrap(raw).order(ByteOrder.LITTLE_ENDIAN).position(BlockHeader.BYTES);
             var unused = CompactSize.read(in);
@@ -46,7 +46,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
             // The bytes before the boot number vary with the node and with merged mining.
             return IntStream.rangeClosed(0, script.limit() - Long.BYTES)
                     .mapToObj(script::getLong)
-                    .filter(isBoot::test)
+                    .filter(isBootNumber::test)
                     .findFirst()
                     .map(boot -> new ChainCoinbase(block, height, millis, boot, outputs(body)));
         } catch (IllegalArgumentException | BufferUnderflowException e) {
@@ -56,7 +56,7 @@ record ChainCoinbase(Hash256 block, int height, long epochMillis, long boot, Lis
 
     private static List<PaymentOutput> outputs(ByteBuffer in) {
         List<PaymentOutput> outputs = new ArrayList<>();
-        for (long left = CompactSize.read(in); left > 0; left--) {
+        for (long remaining = CompactSize.read(in); remaining > 0; remaining--) {
             long amount = in.getLong();
             byte[] script = ByteArrays.take(in, CompactSize.read(in));
             if (amount > 0 && script.length > 0) {

@@ -68,29 +68,29 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     private final CoinContext context;
     private final MinedCoin coin;
-    private final Accounting books;
+    private final Accounting accounting;
     private final BooksGate gate;
-    private final LateBlocks late;
-    private final News observer;
+    private final LateBlocks lateBlocks;
+    private final BlockObserver observer;
     private final PoolClock clock;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
-    private final UnpaidBalances unpaid;
+    private final UnpaidBalances unpaidBalances;
 
     /** The status of every block ever found: 100 bytes each, or 2 MB for a year of 50 blocks a day. */
     private final Map<Hash256, Status> blocks = new ConcurrentHashMap<>();
 
     private final AtomicInteger target = new AtomicInteger();
-    private final List<RecordView> opening = new ArrayList<>();
+    private final List<RecordView> startupRecords = new ArrayList<>();
     private volatile long boot;
     private volatile boolean journalsLosses;
-    private volatile Set<Hash256> decidedLosses = Set.of();
+    private volatile Set<Hash256> resolvedLosses = Set.of();
     private volatile @Nullable DirectSplits splits;
-    private volatile @Nullable ForgottenCoinbases forgotten;
-    private volatile @Nullable NextBlock next;
+    private volatile @Nullable MissingCoinbases missingCoinbases;
+    private volatile @Nullable NextBlock nextBlock;
     private volatile @Nullable ComponentHealth unpayable;
     private volatile @Nullable ComponentHealth endedScheme;
-    private volatile Supplier<@Nullable ComponentHealth> unfollowed = () -> null;
+    private volatile Supplier<@Nullable ComponentHealth> untrackedPayments = () -> null;
 
     /**
      * The block that miners are working on. Amounts are in base units.
@@ -100,22 +100,22 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public record NextBlock(Target target, long value, long subsidy) {}
 
     /** Receives each found block, with the time at which it was found, and each change of its status. */
-    public interface News {
-        void tell(long epochMillis, TrackedBlock block, Status status);
+    public interface BlockObserver {
+        void onBlockEvent(long epochMillis, TrackedBlock block, Status status);
     }
 
-    /** @param books the ledger behind the context's gate; read directly only until the pipeline runs */
-    public CoinAccounting(CoinContext context, Accounting books, News observer, ErrorHandler errors) {
+    /** @param accounting the ledger behind the context's gate; read directly only until the pipeline runs */
+    public CoinAccounting(CoinContext context, Accounting accounting, BlockObserver observer, ErrorHandler errors) {
         this.context = context;
         this.coin = context.coin();
         this.gate = context.gate();
         this.clock = context.clock();
-        this.books = books;
-        this.late = new LateBlocks(context, this::onFound);
+        this.accounting = accounting;
+        this.lateBlocks = new LateBlocks(context, this::onFound);
         this.observer = observer;
-        this.unpaid = new UnpaidBalances(coin, gate);
-        ErrorHandler its = (where, error, fatal) -> errors.onError(coin.part(where), error, fatal);
-        this.tracker = new BlockTracker(coin.view(), this, its, coin.maturity());
+        this.unpaidBalances = new UnpaidBalances(coin, gate);
+        ErrorHandler coinErrors = (where, error, fatal) -> errors.onError(coin.labelled(where), error, fatal);
+        this.tracker = new BlockTracker(coin.view(), this, coinErrors, coin.maturity());
         this.payouts = coin.wallet() == null
                 ? null
                 : new PayoutRun(
@@ -126,7 +126,7 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
                         coin.payments(),
                         coin.chain(),
                         clock,
-                        its);
+                        coinErrors);
     }
 
     /**
@@ -138,39 +138,39 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     public void read() {
         long now = clock.epochMillis();
         if (coin.terms() != null && coin.hasAddresses()) {
-            unpayable = LedgerWarnings.unpayableAccounts(books, coin.chain());
-            opening.addAll(joinSpellings(books, coin.chain(), now));
+            unpayable = LedgerWarnings.unpayableAccounts(accounting, coin.chain());
+            startupRecords.addAll(mergeAddressSpellings(accounting, coin.chain(), now));
         }
         if (coin.wallet() == null) {
-            unfollowed = LedgerWarnings.unfollowedPayments(books, clock);
+            untrackedPayments = LedgerWarnings.untrackedPayments(accounting, clock);
         }
-        ConfigRecord terms = PayoutSchemeChange.record(books, coin.terms(), coin.chain(), now);
+        ConfigRecord terms = PayoutSchemeChange.record(accounting, coin.terms(), coin.chain(), now);
         if (terms != null) {
-            opening.add(terms);
+            startupRecords.add(terms);
         }
-        books.refusals().forEach(refusal -> coin.warn(LOG, refusal));
-        Stream.of(unpayable, unfollowed.get())
+        accounting.refusals().forEach(rejection -> coin.warn(LOG, rejection));
+        Stream.of(unpayable, untrackedPayments.get())
                 .filter(Objects::nonNull)
-                .forEach(found -> coin.warn(LOG, found.detail()));
-        PayoutSchemeChange.describe(books, coin.terms(), coin.chain())
-                .map(change -> coin.sentence("payout scheme change: " + change))
+                .forEach(problem -> coin.warn(LOG, problem.detail()));
+        PayoutSchemeChange.describe(accounting, coin.terms(), coin.chain())
+                .map(change -> coin.message("payout scheme change: " + change))
                 .ifPresent(coin.terms() == null && !coin.keepsRewards() ? LOG::warn : LOG::info);
-        ComponentHealth ended = PayoutSchemeChange.unconfirmedEnd(books, coin);
+        ComponentHealth ended = PayoutSchemeChange.unconfirmedEnd(accounting, coin);
         if (ended != null) {
             coin.warn(LOG, ended.detail() + ". " + ended.remedy());
         }
         endedScheme = ended;
-        unpaid.read(books);
-        List<BlockBook.Entry> known = books.blocks().list();
-        known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
-        decidedLosses = books.decidedLosses();
-        watch(known);
+        unpaidBalances.read(accounting);
+        List<BlockBook.Entry> entries = accounting.blocks().list();
+        entries.forEach(entry -> blocks.put(entry.hash(), entry.status()));
+        resolvedLosses = accounting.decidedLosses();
+        watch(entries);
     }
 
     /** Writes the startup records, which are durable on return. The pipeline must be running. */
     public void open() {
-        opening.forEach(gate::write);
-        opening.clear();
+        startupRecords.forEach(gate::write);
+        startupRecords.clear();
         boot = gate.ask(Accounting::bootNumber);
         journalsLosses = gate.ask(Accounting::takesReversals);
         if (gate.ask(ledger -> ledger.tracksRestores() && ledger.restoreStatus().needsNote())) {
@@ -178,14 +178,14 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
         }
     }
 
-    public void follow() {
+    public void startTracking() {
         tracker.start(TRACK_INTERVAL_MS);
-        unpaid.start();
+        unpaidBalances.start();
     }
 
-    public void pay() {
-        if (forgotten != null) {
-            forgotten.start();
+    public void startPayments() {
+        if (missingCoinbases != null) {
+            missingCoinbases.start();
         }
         if (payouts != null) {
             if (!coin.hasAddresses()) {
@@ -197,12 +197,12 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
 
     /** Sets the block that miners are working on; null if there is none. */
     public void onWork(@Nullable NextBlock block) {
-        next = block;
+        nextBlock = block;
     }
 
     /** Returns the block that miners are working on, or null if there is no work. */
-    public @Nullable NextBlock next() {
-        return next;
+    public @Nullable NextBlock nextBlock() {
+        return nextBlock;
     }
 
     /** Reports a new tip of this coin's chain. */
@@ -240,14 +240,14 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      * @return completes when the block is journaled
      */
     public CompletableFuture<?> onFound(TrackedBlock block) {
-        context.finders().introduce(block);
+        context.finders().journalFinder(block);
         return onFound(block, clock.epochMillis());
     }
 
     private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
         // Notify first, because the tracker reports status changes on its own thread.
-        observer.tell(foundMillis, block, Status.FOUND);
+        observer.onBlockEvent(foundMillis, block, Status.FOUND);
         tracker.watch(block, Status.FOUND);
         return recorded;
     }
@@ -258,31 +258,32 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      */
     public CompletableFuture<?> onRecovered(BlockClaim claim) {
         Hash256 hash = claim.block().hash();
-        return blocks.containsKey(hash) && !late.wasTold(hash)
+        return blocks.containsKey(hash) && !lateBlocks.isRecovering(hash)
                 ? CompletableFuture.completedFuture(null)
-                : late.tell(claim);
+                : lateBlocks.recover(claim);
     }
 
     @Override
     public void onStatus(TrackedBlock block, Status status, int confirmations) {
         var unused = publish(clock.epochMillis(), block, status, confirmations);
         if (status == Status.MATURE) {
-            unpaid.onBlockMatured();
+            unpaidBalances.onBlockMatured();
         }
-        observer.tell(clock.epochMillis(), block, status);
+        observer.onBlockEvent(clock.epochMillis(), block, status);
     }
 
     /** Journals the loss. Balances do not change until the operator reverses the block's credits. */
     @Override
     public void onLost(TrackedBlock block) {
         recordAfterMaturity(block, Status.LOST, 0);
-        observer.tell(clock.epochMillis(), block, Status.ORPHANED); // Events have no separate status for a lost block.
+        observer.onBlockEvent(
+                clock.epochMillis(), block, Status.ORPHANED); // Events have no separate status for a lost block.
     }
 
     @Override
     public void onReturned(TrackedBlock block, int confirmations) {
         recordAfterMaturity(block, Status.MATURE, confirmations);
-        observer.tell(clock.epochMillis(), block, Status.MATURE);
+        observer.onBlockEvent(clock.epochMillis(), block, Status.MATURE);
     }
 
     /**
@@ -300,9 +301,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      * Returns whether the operator has resolved a lost block. Health checks must not wait for the ledger, so each call
      * starts the query whose result the next call uses.
      */
-    private boolean isLossDecided(Hash256 block) {
-        var unused = gate.query(Accounting::decidedLosses).thenAccept(decided -> decidedLosses = decided);
-        return decidedLosses.contains(block);
+    private boolean isLossResolved(Hash256 block) {
+        var unused = gate.query(Accounting::decidedLosses).thenAccept(resolved -> resolvedLosses = resolved);
+        return resolvedLosses.contains(block);
     }
 
     /** Returns the component that recomputes earlier states of this coin's ledger. */
@@ -340,34 +341,34 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
             CoinNode node, byte[] poolScript, Function<String, byte @Nullable []> namedScripts) {
         DirectPayment direct = coin.terms() == null
                 ? DirectPayment.NONE
-                : gate.ask(now -> now.schemes().direct());
+                : gate.ask(state -> state.schemes().direct());
         if (direct == DirectPayment.NONE) {
             return Optional.empty();
         }
-        ScriptForms forms = new ScriptForms(node.submitters(), poolScript);
-        node.templates().subscribe(update -> forms.onTemplate(update.template()));
+        ScriptForms scriptForms = new ScriptForms(node.submitters(), poolScript);
+        node.templates().subscribe(update -> scriptForms.onTemplate(update.template()));
         long lastId = gate.ask(Accounting::lastSplitId);
-        splits = new DirectSplits(context, direct, poolScript, forms, namedScripts, lastId);
+        splits = new DirectSplits(context, direct, poolScript, scriptForms, namedScripts, lastId);
         return Optional.of(splits);
     }
 
     /**
-     * After a restore, prepares the search for coinbases that have paid the backup's balances; {@link #pay} starts it. Only
+     * After a restore, prepares the search for coinbases that have paid the backup's balances; {@link #startPayments} starts it. Only
      * the coinbases of a pool without a wallet pay older balances. Call this after {@link #splits}.
      */
     public void checkCoinbases(CoinNode node, byte[] poolScript) {
-        if (gate.ask(now -> now.restoreStatus().uncheckedSince()) == 0) {
+        if (gate.ask(state -> state.restoreStatus().uncheckedSince()) == 0) {
             return;
         }
         if (coin.wallet() != null || (!coinbasePays() && gate.ask(Accounting::lastSplitId) == 0)) {
             gate.write(PaymentNoteRecord.coinbasesChecked(clock.epochMillis()));
             return;
         }
-        ForgottenCoinbases search = new ForgottenCoinbases(context, poolScript, late, this::onFound);
+        MissingCoinbases search = new MissingCoinbases(context, poolScript, lateBlocks, this::onFound);
         node.templates()
                 .subscribe(update -> search.onTip(
                         update.template().previousBlock(), update.template().height() - 1));
-        forgotten = search;
+        missingCoinbases = search;
     }
 
     /** Returns whether {@link #splits} has returned a source, so that coinbases pay miners directly. */
@@ -395,24 +396,24 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      * Registers the health checks for blocks, accounts and payments. Each returns null while it has nothing to report.
      */
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
-        health.accept(() -> coin.part(tracker.health(this::isLossDecided)));
-        health.accept(() -> coin.part(late.health()));
-        health.accept(() -> forgotten == null ? null : forgotten.health());
-        health.accept(() -> coin.part(unpayable));
-        health.accept(() -> coin.part(endedScheme));
-        health.accept(() -> coin.part(unpaid.health()));
-        health.accept(() -> coin.part(unpaid.namedHealth()));
-        health.accept(() -> coin.part(payouts == null ? unfollowed.get() : payouts.health()));
+        health.accept(() -> coin.labelled(tracker.health(this::isLossResolved)));
+        health.accept(() -> coin.labelled(lateBlocks.health()));
+        health.accept(() -> missingCoinbases == null ? null : missingCoinbases.health());
+        health.accept(() -> coin.labelled(unpayable));
+        health.accept(() -> coin.labelled(endedScheme));
+        health.accept(() -> coin.labelled(unpaidBalances.health()));
+        health.accept(() -> coin.labelled(unpaidBalances.namedHealth()));
+        health.accept(() -> coin.labelled(payouts == null ? untrackedPayments.get() : payouts.health()));
     }
 
     /** Stops payments first, then block tracking. */
     @Override
     public void close() {
         stopPaying();
-        SafeClose.close(forgotten);
-        late.close();
+        SafeClose.close(missingCoinbases);
+        lateBlocks.close();
         tracker.close();
-        unpaid.close();
+        unpaidBalances.close();
     }
 
     public void stopPaying() {
@@ -422,9 +423,9 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
     /**
      * Resumes tracking the blocks whose status can still change: an orphan may have returned while the pool was down.
      */
-    private void watch(List<BlockBook.Entry> known) {
-        int newest = known.stream().mapToInt(BlockBook.Entry::height).max().orElse(0);
-        for (BlockBook.Entry entry : known) {
+    private void watch(List<BlockBook.Entry> entries) {
+        int newest = entries.stream().mapToInt(BlockBook.Entry::height).max().orElse(0);
+        for (BlockBook.Entry entry : entries) {
             if (entry.status() != Status.MATURE || entry.height() > newest - BlockTracker.FORGET_DEPTH) {
                 TrackedBlock block = new TrackedBlock(
                         entry.hash(),
@@ -442,13 +443,15 @@ public final class CoinAccounting implements BlockStatusListener, AutoCloseable 
      * Returns records that merge accounts with a non-canonical address spelling, created while the pool had no payouts,
      * into the account with the canonical spelling.
      */
-    private static List<JoinRecord> joinSpellings(Accounting books, Network chain, long nowMillis) {
+    private static List<JoinRecord> mergeAddressSpellings(Accounting accounting, Network chain, long nowMillis) {
         List<JoinRecord> joins = new ArrayList<>();
-        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
-            String name = books.accounts().name(account);
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            String name = accounting.accounts().name(account);
             String canonical =
                     Address.tryParse(name, chain).map(Address::canonical).orElse(name);
-            if (!canonical.equals(name) && books.ledger().owner(account) == account) {
+            if (!canonical.equals(name) && accounting.ledger().owner(account) == account) {
                 joins.add(new JoinRecord()
                         .encode(LittleEndian.bytes(MAX_JOIN_BYTES), nowMillis, name, canonical, JOIN_REASON));
             }

@@ -17,27 +17,29 @@ import java.util.Map;
  */
 public record CoinSummary(
         List<BlockBook.Entry> blocks, long earned, long creditedShares, Work creditedWork, Map<Bucket, Long> miners) {
-    static CoinSummary of(Accounting books) {
-        books.credits().checkInvariant();
-        books.ledger().checkInvariant();
+    static CoinSummary of(Accounting accounting) {
+        accounting.credits().checkInvariant();
+        accounting.ledger().checkInvariant();
         Map<Bucket, Long> miners = new EnumMap<>(Bucket.class);
         for (Bucket bucket : Bucket.values()) {
-            miners.put(bucket, miners(books, bucket));
+            miners.put(bucket, miners(accounting, bucket));
         }
         return new CoinSummary(
-                books.blocks().list(),
-                books.blocks().earned(),
-                books.credits().totalShares(),
-                books.credits().totalWork(),
+                accounting.blocks().list(),
+                accounting.blocks().earned(),
+                accounting.credits().totalShares(),
+                accounting.credits().totalWork(),
                 miners);
     }
 
     /** Adds up one bucket of all miners' accounts, in base units. */
-    static long miners(Accounting books, Bucket bucket) {
+    static long miners(Accounting accounting, Bucket bucket) {
         long sum = 0;
-        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
-            if (books.accounts().isMiner(account)) {
-                sum = Math.addExact(sum, books.ledger().balance(account, bucket));
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            if (accounting.accounts().isMiner(account)) {
+                sum = Math.addExact(sum, accounting.ledger().balance(account, bucket));
             }
         }
         return sum;

@@ -54,7 +54,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
      */
     private static final int RECENT_SPLITS = 512;
 
-    private static final String SILENCE = "timed out";
+    private static final String TIMEOUT_MESSAGE = "timed out";
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectSplits.class);
 
@@ -63,7 +63,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
     private final PayoutTerms terms;
     private final boolean carriesDebts;
     private final byte[] poolScript;
-    private final ScriptForms forms;
+    private final ScriptForms scriptForms;
     private final Function<String, byte @Nullable []> namedScripts;
     private final Map<String, Optional<byte[]>> addressScripts = new HashMap<>();
 
@@ -71,7 +71,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
     private final Map<String, byte @Nullable []> scripts = new HashMap<>();
 
     private final Set<String> reportedUnpayable = new HashSet<>();
-    private final Map<Integer, CoinbaseSplit> ofThisJob = new HashMap<>();
+    private final Map<Integer, CoinbaseSplit> currentJobSplits = new HashMap<>();
     private final Map<Long, List<Payment>> recent = Collections.synchronizedMap(RecentMap.byAge(RECENT_SPLITS));
     private CoinbaseClaims claims = CoinbaseClaims.NONE;
     private long nextId;
@@ -84,7 +84,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
             CoinContext context,
             DirectPayment kind,
             byte[] poolScript,
-            ScriptForms forms,
+            ScriptForms scriptForms,
             Function<String, byte @Nullable []> namedScripts,
             long lastId) {
         this.context = context;
@@ -93,7 +93,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         this.carriesDebts = context.coin().wallet() == null;
 
         this.poolScript = poolScript;
-        this.forms = forms;
+        this.scriptForms = scriptForms;
         this.namedScripts = namedScripts;
         this.nextId = lastId + 1;
     }
@@ -105,32 +105,32 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
     @Override
     public CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes) {
-        long pool = perOwner() ? value - terms.minersPart(value) : 0;
+        long poolAmount = perOwner() ? value - terms.minersPart(value) : 0;
         if (clientClass == ClientClass.all().get(0)) {
-            ofThisJob.clear();
+            currentJobSplits.clear();
             scripts.clear();
-            claims = ask(value, pool).withScript(this::payableScript);
+            claims = queryClaims(value, poolAmount).withScript(this::payableScript);
         }
         CoinbaseRoom room = new CoinbaseRoom(budgetBytes);
         if (perOwner() && !room.take(poolScript)) {
             // The finder must not get the pool's part too, so the pool takes the whole reward and owes the finder.
-            return pool > 0
+            return poolAmount > 0
                     ? new CoinbaseSplit(POOL_SPLIT, List.of(new Output(poolScript, value)))
-                    : ofThisJob.computeIfAbsent(0, n -> split(n, value, pool));
+                    : currentJobSplits.computeIfAbsent(0, n -> split(n, value, poolAmount));
         }
         int count = claims.countFitting(room, address -> Objects.requireNonNull(script(address)));
-        return ofThisJob.computeIfAbsent(count, n -> split(n, value, pool));
+        return currentJobSplits.computeIfAbsent(count, n -> split(n, value, poolAmount));
     }
 
-    private CoinbaseClaims ask(long value, long pool) {
-        if (perOwner() && (pool == 0 || !carriesDebts)) {
+    private CoinbaseClaims queryClaims(long value, long poolAmount) {
+        if (perOwner() && (poolAmount == 0 || !carriesDebts)) {
             return CoinbaseClaims.NONE;
         }
         try {
-            Function<Accounting, CoinbaseClaims> question = perOwner()
+            Function<Accounting, CoinbaseClaims> query = perOwner()
                     ? CoinbaseClaims::debts
-                    : books -> CoinbaseClaims.byWeight(books, terms.minersPart(value), carriesDebts);
-            return Answers.await(context.gate().query(question), WAIT_MS, SILENCE);
+                    : accounting -> CoinbaseClaims.byWeight(accounting, terms.minersPart(value), carriesDebts);
+            return Answers.await(context.gate().query(query), WAIT_MS, TIMEOUT_MESSAGE);
         } catch (PoolException e) {
             LOG.warn(
                     "Could not compute the coinbase split, so this job pays only the pool and miners are credited"
@@ -148,7 +148,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
                             + " logged in with a payout script",
                     account);
         }
-        return script == null || !forms.isPayable(script) ? null : script;
+        return script == null || !scriptForms.isPayable(script) ? null : script;
     }
 
     private byte @Nullable [] script(String account) {
@@ -165,24 +165,24 @@ public final class DirectSplits implements CoinbaseSplitSource {
         }
     }
 
-    /** @param pool the pool's part of the value if the job's owner gets the rest */
-    private CoinbaseSplit split(int count, long value, long pool) {
-        List<Payment> payments = claims.pay(count, perOwner() ? pool : value);
+    /** @param poolAmount the pool's part of the value if the job's owner gets the rest */
+    private CoinbaseSplit split(int count, long value, long poolAmount) {
+        List<Payment> payments = claims.pay(count, perOwner() ? poolAmount : value);
         if (!payments.isEmpty()) {
             long id = nextId++;
-            if (isKept(id, payments, value)) {
+            if (tryJournal(id, payments, value)) {
                 recent.put(id, payments);
-                return new CoinbaseSplit(id, outputs(payments, pool));
+                return new CoinbaseSplit(id, outputs(payments, poolAmount));
             }
         }
-        return new CoinbaseSplit(perOwner() ? OWNER_SPLIT : POOL_SPLIT, outputs(List.of(), pool));
+        return new CoinbaseSplit(perOwner() ? OWNER_SPLIT : POOL_SPLIT, outputs(List.of(), poolAmount));
     }
 
-    private List<Output> outputs(List<Payment> payments, long pool) {
+    private List<Output> outputs(List<Payment> payments, long poolAmount) {
         List<Output> outputs = new ArrayList<>();
-        long left = payments.stream().mapToLong(Payment::amount).reduce(pool, Math::subtractExact);
-        if (left > 0) {
-            outputs.add(new Output(poolScript, left));
+        long remaining = payments.stream().mapToLong(Payment::amount).reduce(poolAmount, Math::subtractExact);
+        if (remaining > 0) {
+            outputs.add(new Output(poolScript, remaining));
         }
         for (Payment payment : payments) {
             outputs.add(new Output(Objects.requireNonNull(script(payment.address())), payment.amount()));
@@ -226,11 +226,11 @@ public final class DirectSplits implements CoinbaseSplitSource {
      * Journals a split and returns whether it became durable in time. If it were lost and its job solved a block, the
      * coinbase's payments would be owed again. A split that becomes durable later, or that no block uses, is harmless.
      */
-    private boolean isKept(long id, List<Payment> payments, long value) {
+    private boolean tryJournal(long id, List<Payment> payments, long value) {
         SplitRecord record =
                 record(context.clock().epochMillis(), id, claims.computedAt(), value, perOwner(), payments);
         try {
-            Answers.await(context.gate().publish(record), WAIT_MS, SILENCE);
+            Answers.await(context.gate().publish(record), WAIT_MS, TIMEOUT_MESSAGE);
             return true;
         } catch (PoolException e) {
             LOG.warn(

@@ -39,20 +39,20 @@ public final class JournalStarts {
         if (newestFirst.isEmpty()) { // The first run's BOOT record may have been deleted.
             newestFirst.push(new Start(0, record.epochMillis()));
         }
-        Start now = newestFirst.getFirst();
+        Start current = newestFirst.getFirst();
         if (record.type() == RecordType.BOOT) {
-            now.end(record.sequence() - 1);
+            current.end(record.sequence() - 1);
             newestFirst.push(
                     new Start(((BootRecord) new BootRecord().wrap(record)).bootNumber(), record.epochMillis()));
         } else if (record.type() == RecordType.JOB) {
             JobRecord job = (JobRecord) new JobRecord().wrap(record);
-            now.jobs.put(job.jobNumber(), new Job(job.height(), job.sequence()));
+            current.jobs.put(job.jobNumber(), new Job(job.height(), job.sequence()));
         }
     }
 
     /** Returns the newest run that matches. */
-    public Optional<Start> find(Predicate<Start> wanted) {
-        return newestFirst.stream().filter(wanted).findFirst();
+    public Optional<Start> find(Predicate<Start> filter) {
+        return newestFirst.stream().filter(filter).findFirst();
     }
 
     /** A job, with the sequence of its journal record. */

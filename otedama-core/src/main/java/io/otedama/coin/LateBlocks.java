@@ -49,74 +49,76 @@ final class LateBlocks implements AutoCloseable {
     private final CoinContext context;
     private final BooksGate gate;
     private final PoolClock clock;
-    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-late-blocks");
-    private final Map<Hash256, CompletableFuture<Object>> underWay = new ConcurrentHashMap<>();
+    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound;
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-late-blocks");
+    private final Map<Hash256, CompletableFuture<Object>> inProgress = new ConcurrentHashMap<>();
     private final Map<Hash256, ComponentHealth> problems = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    /** @param found records a block with the time at which it was found */
-    LateBlocks(CoinContext context, BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
+    /** @param onFound records a block with the time at which it was found */
+    LateBlocks(CoinContext context, BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound) {
         this.context = context;
         this.gate = context.gate();
         this.clock = context.clock();
-        this.found = found;
+        this.onFound = onFound;
     }
 
     /**
      * Records a late block. The result completes when the block is journaled. The same claim may be passed again in the
      * meantime.
      */
-    CompletableFuture<?> tell(BlockClaim claim) {
-        CompletableFuture<Object> told = new CompletableFuture<>();
-        CompletableFuture<Object> before = underWay.putIfAbsent(claim.block().hash(), told);
-        if (before != null) {
-            return before.isCompletedExceptionally() && !closed
-                    ? askBooks(claim.block().hash())
-                    : before;
+    CompletableFuture<?> recover(BlockClaim claim) {
+        CompletableFuture<Object> journaled = new CompletableFuture<>();
+        CompletableFuture<Object> existing =
+                inProgress.putIfAbsent(claim.block().hash(), journaled);
+        if (existing != null) {
+            return existing.isCompletedExceptionally() && !closed
+                    ? checkRecorded(claim.block().hash())
+                    : existing;
         }
         CompletableFuture<Object> done = new CompletableFuture<>();
         try {
-            Future<?> attempts =
-                    thread.scheduleWithFixedDelay(() -> attempt(claim, done, told), 0, RETRY_MS, TimeUnit.MILLISECONDS);
+            Future<?> attempts = scheduler.scheduleWithFixedDelay(
+                    () -> attempt(claim, done, journaled), 0, RETRY_MS, TimeUnit.MILLISECONDS);
             var unused = done.thenRun(() -> attempts.cancel(false));
         } catch (RejectedExecutionException e) {
-            told.completeExceptionally(new PoolException("the pool has closed", e));
+            journaled.completeExceptionally(new PoolException("the pool has closed", e));
         }
-        return told;
+        return journaled;
     }
 
     /** Returns whether the block was passed to this instance during the current run; it may not be journaled yet. */
-    boolean wasTold(Hash256 hash) {
-        return underWay.containsKey(hash);
+    boolean isRecovering(Hash256 hash) {
+        return inProgress.containsKey(hash);
     }
 
     /**
      * Checks whether the ledger has a block whose record the journal rejected earlier. The pipeline retries such a
      * record.
      */
-    private CompletableFuture<?> askBooks(Hash256 hash) {
-        Runnable question = () -> {
-            if (!gate.ask(books -> books.blocks().find(hash) != null)) {
+    private CompletableFuture<?> checkRecorded(Hash256 hash) {
+        Runnable check = () -> {
+            if (!gate.ask(accounting -> accounting.blocks().find(hash) != null)) {
                 throw new PoolException("the journal has not accepted block " + hash + " yet");
             }
         };
-        return CompletableFuture.runAsync(question, thread);
+        return CompletableFuture.runAsync(check, scheduler);
     }
 
     /**
      * @param done completed when nothing needs to be retried here; if the journal rejects the block's own record, the
      *     pipeline retries that
      */
-    private void attempt(BlockClaim claim, CompletableFuture<Object> done, CompletableFuture<Object> told) {
+    private void attempt(BlockClaim claim, CompletableFuture<Object> done, CompletableFuture<Object> journaled) {
         Hash256 hash = claim.block().hash();
         try {
             TrackedBlock block = done.isDone() ? null : prepare(claim);
             done.complete(hash);
             if (block != null) {
                 long millis = claim.finding().epochMillis();
-                var unused = found.apply(block, millis == 0 ? clock.epochMillis() : millis)
-                        .handle((kept, lost) -> lost == null ? told.complete(hash) : told.completeExceptionally(lost));
+                var unused = onFound.apply(block, millis == 0 ? clock.epochMillis() : millis)
+                        .handle((sequence, error) ->
+                                error == null ? journaled.complete(hash) : journaled.completeExceptionally(error));
             }
         } catch (RuntimeException | Error e) { // Either would cancel the scheduled retries.
             if (!closed) {
@@ -135,10 +137,10 @@ final class LateBlocks implements AutoCloseable {
     private @Nullable TrackedBlock prepare(BlockClaim claim) {
         Hash256 hash = claim.block().hash();
         PastLedger history = context.history();
-        Optional<Long> moment = history.moment(claim);
+        Optional<Long> foundAt = history.sequenceWhenFound(claim);
         // True if the share that solved the block was journaled.
-        boolean isWeighed = gate.ask(books -> books.shares(hash) != null);
-        if (!isWeighed && moment.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {
+        boolean isWeighed = gate.ask(accounting -> accounting.shares(hash) != null);
+        if (!isWeighed && foundAt.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {
             reportProblem(
                     hash,
                     "cannot be recorded yet: a cluster node runs a version that cannot read its records",
@@ -146,33 +148,34 @@ final class LateBlocks implements AutoCloseable {
                     "Upgrade every cluster node, then restart the leader.");
             return null;
         }
-        int workerId = context.finders().introduce(claim);
-        int finder = gate.ask(books -> books.workers().account(workerId));
+        int workerId = context.finders().journalFinder(claim);
+        int finder = gate.ask(accounting -> accounting.workers().account(workerId));
         Finding finding = claim.finding();
-        try (Accounting then = moment.flatMap(at -> history.at(at, finding.boot(), books -> closed))
+        try (Accounting pastLedger = foundAt.flatMap(
+                        sequence -> history.at(sequence, finding.boot(), accounting -> closed))
                 .orElse(null)) {
             if (closed) {
                 throw new PoolException("the pool has closed");
             }
-            boolean isLost = then == null && moment.isPresent() && !isWeighed;
+            boolean isHistoryLost = pastLedger == null && foundAt.isPresent() && !isWeighed;
             LateSplit split = new LateSplit(claim, gate, clock);
-            long splitId = split.write(then, isLost);
-            if (then != null && !isWeighed) {
-                then.weighLate(hash, finder).records(clock.epochMillis()).forEach(gate::write);
-            } else if (isLost) {
+            long splitId = split.write(pastLedger, isHistoryLost);
+            if (pastLedger != null && !isWeighed) {
+                pastLedger.weighLate(hash, finder).records(clock.epochMillis()).forEach(gate::write);
+            } else if (isHistoryLost) {
                 LateWeighing.unassigned(hash, finder)
                         .records(clock.epochMillis())
                         .forEach(gate::write);
             }
-            report(hash, isLost || splitId == Accounting.UNKNOWN_SPLIT, moment.isEmpty() && !isWeighed);
+            report(hash, isHistoryLost || splitId == Accounting.UNKNOWN_SPLIT, foundAt.isEmpty() && !isWeighed);
             TrackedBlock block = claim.block();
             return new TrackedBlock(hash, block.height(), block.jobNumber(), workerId, block.coinbaseValue(), splitId);
         }
     }
 
-    private void report(Hash256 hash, boolean isUnshared, boolean isTimeless) {
+    private void report(Hash256 hash, boolean isUnassigned, boolean isTimeUnknown) {
         problems.remove(hash);
-        if (isUnshared) {
+        if (isUnassigned) {
             reportProblem(
                     hash,
                     "is not credited to miners, because the ledger as of that block cannot be recomputed. "
@@ -180,7 +183,7 @@ final class LateBlocks implements AutoCloseable {
                     "a previously found block was not credited to any miner",
                     "Once it is mature, move its reward from pool:rounding to the miners with 'ledger "
                             + "correct'. A restart clears this notice.");
-        } else if (isTimeless) {
+        } else if (isTimeUnknown) {
             context.coin()
                     .warn(
                             LOG,
@@ -189,11 +192,11 @@ final class LateBlocks implements AutoCloseable {
         }
     }
 
-    private void reportProblem(Hash256 hash, String what, String cause, String remedy) {
-        ComponentHealth now =
-                ComponentHealth.degraded(NAME, "block " + hash + " " + what).because(cause, remedy);
-        if (!now.equals(problems.put(hash, now))) {
-            context.coin().warn(LOG, now.detail() + ". " + remedy);
+    private void reportProblem(Hash256 hash, String detail, String cause, String remedy) {
+        ComponentHealth problem =
+                ComponentHealth.degraded(NAME, "block " + hash + " " + detail).because(cause, remedy);
+        if (!problem.equals(problems.put(hash, problem))) {
+            context.coin().warn(LOG, problem.detail() + ". " + remedy);
         }
     }
 
@@ -207,8 +210,10 @@ final class LateBlocks implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Threads.end(thread, CLOSE_WAIT_MS);
-        underWay.values().forEach(told -> told.completeExceptionally(new PoolException("the pool has closed")));
+        Threads.end(scheduler, CLOSE_WAIT_MS);
+        inProgress
+                .values()
+                .forEach(journaled -> journaled.completeExceptionally(new PoolException("the pool has closed")));
     }
 
     /** Returns an id for the split of a late block: below that of every job, and different for each block. */
@@ -232,20 +237,23 @@ final class LateBlocks implements AutoCloseable {
         /**
          * Journals the split.
          *
-         * @param then the ledger as of when the block was found
-         * @param isLost whether the terms of that time are unknown
+         * @param pastLedger the ledger as of when the block was found
+         * @param isHistoryLost whether the terms of that time are unknown
          * @return the split id for the block's records
          */
-        long write(@Nullable Accounting then, boolean isLost) {
+        long write(@Nullable Accounting pastLedger, boolean isHistoryLost) {
             long id = claim.block().splitId();
-            if (id == CoinbaseSplitSource.POOL_SPLIT || (id == CoinbaseSplitSource.OWNER_SPLIT && !isLost)) {
+            if (id == CoinbaseSplitSource.POOL_SPLIT || (id == CoinbaseSplitSource.OWNER_SPLIT && !isHistoryLost)) {
                 return id;
             }
-            Optional<SplitRecord> split =
-                    gate.ask(this::named).or(() -> then == null ? gate.ask(this::kept) : kept(then));
+            Optional<SplitRecord> split = gate.ask(this::splitFromClaim)
+                    .or(() -> pastLedger == null ? gate.ask(this::splitFromLedger) : splitFromLedger(pastLedger));
             split.ifPresent(gate::write);
-            boolean isTheHosts = then != null && then.schemes().direct() == DirectPayment.NONE;
-            return split.isPresent() ? newId() : isTheHosts ? CoinbaseSplitSource.POOL_SPLIT : Accounting.UNKNOWN_SPLIT;
+            boolean isApplicationSplit =
+                    pastLedger != null && pastLedger.schemes().direct() == DirectPayment.NONE;
+            return split.isPresent()
+                    ? newId()
+                    : isApplicationSplit ? CoinbaseSplitSource.POOL_SPLIT : Accounting.UNKNOWN_SPLIT;
         }
 
         private long newId() {
@@ -253,27 +261,31 @@ final class LateBlocks implements AutoCloseable {
         }
 
         /** Builds the split from the payees in the claim. */
-        private Optional<SplitRecord> named(Accounting books) {
+        private Optional<SplitRecord> splitFromClaim(Accounting accounting) {
             List<Payee> payees = claim.finding().payees();
             List<Payment> payments = payees.stream()
                     .map(payee -> new Payment(
-                            books.accounts().find(payee.account()), payee.account(), payee.share(), payee.carried()))
+                            accounting.accounts().find(payee.account()),
+                            payee.account(),
+                            payee.share(),
+                            payee.carried()))
                     .toList();
             return payments.isEmpty() || payments.stream().anyMatch(payment -> payment.account() < 0)
                     ? Optional.empty()
-                    : Optional.of(record(books, payments, false));
+                    : Optional.of(record(accounting, payments, false));
         }
 
-        private Optional<SplitRecord> kept(Accounting books) {
-            return books.split(claim.block().splitId())
-                    .map(split -> record(books, split.payments(), split.isRestToOwner()));
+        private Optional<SplitRecord> splitFromLedger(Accounting accounting) {
+            return accounting
+                    .split(claim.block().splitId())
+                    .map(split -> record(accounting, split.payments(), split.isRestToOwner()));
         }
 
-        private SplitRecord record(Accounting books, List<Payment> payments, boolean isRestToOwner) {
+        private SplitRecord record(Accounting accounting, List<Payment> payments, boolean isRestToOwner) {
             return DirectSplits.record(
                     clock.epochMillis(),
                     newId(),
-                    books.lastSequence(),
+                    accounting.lastSequence(),
                     claim.block().coinbaseValue(),
                     isRestToOwner,
                     payments);

@@ -31,7 +31,7 @@ public final class LedgerWarnings {
      * The time after which nodes drop an unconfirmed transaction. A payment that a command made for a stopped pool is
      * final before then.
      */
-    private static final long USUAL_MILLIS = TimeUnit.DAYS.toMillis(14);
+    private static final long MEMPOOL_EXPIRY_MILLIS = TimeUnit.DAYS.toMillis(14);
 
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWarnings.class);
 
@@ -42,14 +42,16 @@ public final class LedgerWarnings {
      * chain. They date from a time without payouts, or use an address type that was once accepted. Their balances are
      * carried forward. The status stays up, because the pool works as intended and only the operator can resolve this.
      */
-    static @Nullable ComponentHealth unpayableAccounts(Accounting books, Network network) {
+    static @Nullable ComponentHealth unpayableAccounts(Accounting accounting, Network network) {
         List<String> shown = new ArrayList<>();
         int count = 0;
-        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
-            long owed = books.ledger().balance(account, Bucket.PAYABLE)
-                    + books.ledger().balance(account, Bucket.IMMATURE);
-            String name = books.accounts().name(account);
-            if (owed > 0 && books.accounts().isMiner(account) && !Address.isValid(name, network)) {
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            long owed = accounting.ledger().balance(account, Bucket.PAYABLE)
+                    + accounting.ledger().balance(account, Bucket.IMMATURE);
+            String name = accounting.accounts().name(account);
+            if (owed > 0 && accounting.accounts().isMiner(account) && !Address.isValid(name, network)) {
                 count++;
                 if (count <= MAX_SHOWN) {
                     shown.add(name + " (" + CoinUnit.of(network).format(owed) + ")");
@@ -66,8 +68,8 @@ public final class LedgerWarnings {
      * no coinbase pays their amounts in the meantime. The status is degraded once the oldest has waited longer than a
      * payment should take.
      */
-    static Supplier<@Nullable ComponentHealth> unfollowedPayments(Accounting books, PoolClock clock) {
-        List<Payment> open = books.payments().open().stream()
+    static Supplier<@Nullable ComponentHealth> untrackedPayments(Accounting accounting, PoolClock clock) {
+        List<Payment> open = accounting.payments().open().stream()
                 .filter(payment -> !payment.isByHand())
                 .toList();
         if (open.isEmpty()) {
@@ -77,7 +79,7 @@ public final class LedgerWarnings {
         String detail = "pending payments that no wallet is tracking: " + open.size()
                 + ". They are not rebroadcast if a node drops them. Configure the wallet that made them until"
                 + " they are confirmed, or stop the pool and use payout run";
-        return () -> clock.epochMillis() - sinceMillis > USUAL_MILLIS
+        return () -> clock.epochMillis() - sinceMillis > MEMPOOL_EXPIRY_MILLIS
                 ? ComponentHealth.degraded("payments", detail)
                         .because(
                                 "pending payments are not being tracked",
@@ -92,9 +94,9 @@ public final class LedgerWarnings {
      *
      * @param coin a ledger that is not attached to the share pipeline yet
      */
-    public static @Nullable ComponentHealth absentCoin(MergedBooks coin) {
-        CoinSummary books = CoinSummary.of(coin.books());
-        long owed = books.miners(Bucket.IMMATURE) + books.miners(Bucket.PAYABLE) + books.miners(Bucket.PAYING);
+    public static @Nullable ComponentHealth removedCoin(MergedBooks coin) {
+        CoinSummary summary = CoinSummary.of(coin.books());
+        long owed = summary.miners(Bucket.IMMATURE) + summary.miners(Bucket.PAYABLE) + summary.miners(Bucket.PAYING);
         if (owed <= 0) {
             return null;
         }

@@ -41,31 +41,32 @@ public final class MergedBlocks implements MergedListener {
     }
 
     @Override
-    public void onWork(int number, MergedWork next) {
-        Chain chain = chains.get(number);
-        MergedWork before = chain.work;
-        boolean wentBack = before != null
-                && next.height() <= before.height()
-                && !before.previousBlock().equals(next.previousBlock());
-        chain.books.onWork(new NextBlock(Target.ofCompact(next.bits()), next.coinbaseValue(), next.coinbaseValue()));
+    public void onWork(int chainIndex, MergedWork next) {
+        Chain chain = chains.get(chainIndex);
+        MergedWork previous = chain.work;
+        boolean isReorg = previous != null
+                && next.height() <= previous.height()
+                && !previous.previousBlock().equals(next.previousBlock());
+        chain.accounting.onWork(
+                new NextBlock(Target.ofCompact(next.bits()), next.coinbaseValue(), next.coinbaseValue()));
         chain.work = next;
         chain.workMillis = clock.epochMillis();
         chain.outage = null;
-        chain.books.onTip(next.height() - 1, wentBack);
-        chain.books.onTarget(next.bits());
+        chain.accounting.onTip(next.height() - 1, isReorg);
+        chain.accounting.onTarget(next.bits());
         if (relay != null) {
-            relay.onMergedWork(chain.books.coin().chain(), next);
+            relay.onMergedWork(chain.accounting.coin().chain(), next);
         }
     }
 
     @Override
-    public void onLost(int number, String why) {
-        chains.get(number).books.onWork(null);
-        chains.get(number).outage = why;
+    public void onLost(int chainIndex, String reason) {
+        chains.get(chainIndex).accounting.onWork(null);
+        chains.get(chainIndex).outage = reason;
     }
 
     @Override
-    public BlockClaim claim(int number, MergedWork solved, long jobNumber, int workerId) {
+    public BlockClaim claim(int chainIndex, MergedWork solved, long jobNumber, int workerId) {
         TrackedBlock block = new TrackedBlock(
                 solved.hash(),
                 solved.height(),
@@ -73,44 +74,45 @@ public final class MergedBlocks implements MergedListener {
                 workerId,
                 solved.coinbaseValue(),
                 CoinbaseSplitSource.POOL_SPLIT);
-        return chains.get(number).books.claim(block);
+        return chains.get(chainIndex).accounting.claim(block);
     }
 
     @Override
-    public CompletableFuture<?> onFound(int number, BlockClaim found) {
-        return chains.get(number).books.onFound(found.block());
+    public CompletableFuture<?> onFound(int chainIndex, BlockClaim found) {
+        return chains.get(chainIndex).accounting.onFound(found.block());
     }
 
     @Override
-    public CompletableFuture<?> onRecovered(int number, BlockClaim found) {
-        return chains.get(number).books.onRecovered(found);
+    public CompletableFuture<?> onRecovered(int chainIndex, BlockClaim found) {
+        return chains.get(chainIndex).accounting.onRecovered(found);
     }
 
     @Override
-    public void onSubmitted(int number, MergedWork solved, SubmitResult result) {
-        Chain chain = chains.get(number);
-        chain.refusal = result.isSuccess() ? null : "block " + solved.hash() + " was rejected: " + result.reason();
+    public void onSubmitted(int chainIndex, MergedWork solved, SubmitResult result) {
+        Chain chain = chains.get(chainIndex);
+        chain.rejection = result.isSuccess() ? null : "block " + solved.hash() + " was rejected: " + result.reason();
         if (result.isSuccess() && relay != null) {
-            relay.onMergedFound(chain.books.coin().chain(), solved.hash(), solved.height());
+            relay.onMergedFound(chain.accounting.coin().chain(), solved.hash(), solved.height());
         }
     }
 
-    public Report report(int number) {
-        Chain chain = chains.get(number);
+    public Report report(int chainIndex) {
+        Chain chain = chains.get(chainIndex);
         String outage = chain.outage;
         MergedWork work = outage == null ? chain.work : null;
-        return new Report(work == null ? 0 : work.height(), chain.workMillis, outage == null ? chain.refusal : outage);
+        return new Report(
+                work == null ? 0 : work.height(), chain.workMillis, outage == null ? chain.rejection : outage);
     }
 
     private static final class Chain {
-        private final CoinAccounting books;
+        private final CoinAccounting accounting;
         private volatile @Nullable MergedWork work;
         private volatile long workMillis;
-        private volatile @Nullable String refusal; // Why the newest block was rejected.
+        private volatile @Nullable String rejection; // Why the newest block was rejected.
         private volatile @Nullable String outage; // Why there is no work; null while there is.
 
-        private Chain(CoinAccounting books) {
-            this.books = books;
+        private Chain(CoinAccounting accounting) {
+            this.accounting = accounting;
         }
     }
 }

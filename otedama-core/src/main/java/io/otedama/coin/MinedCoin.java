@@ -37,7 +37,7 @@ public record MinedCoin(
      * Marks text as belonging to one coin: a prefix for its messages, and a suffix for the names of its health
      * components.
      */
-    public record Label(String before, String behind) {
+    public record Label(String prefix, String suffix) {
         /** The empty label of the primary coin, whose health components have their plain names. */
         public static final Label NONE = new Label("", "");
 
@@ -47,20 +47,20 @@ public record MinedCoin(
     }
 
     /** Returns the name of a per-coin component, with this coin's suffix. */
-    String part(String name) {
-        return name + label.behind;
+    String labelled(String name) {
+        return name + label.suffix;
     }
 
     /** Prefixes a message with this coin's label. */
-    String sentence(Object text) {
-        return label.before + text;
+    String message(Object text) {
+        return label.prefix + text;
     }
 
     void warn(Logger log, String text) {
-        log.warn("{}", sentence(text));
+        log.warn("{}", message(text));
     }
 
-    public @Nullable ComponentHealth part(@Nullable ComponentHealth its) {
-        return its == null ? null : its.named(part(its.component()));
+    public @Nullable ComponentHealth labelled(@Nullable ComponentHealth health) {
+        return health == null ? null : health.named(labelled(health.component()));
     }
 }

@@ -27,15 +27,17 @@ record NamedBalances(List<Balance> due, boolean isPaidByCoinbase) {
     /**
      * Reads the balances. Runs on the ledger's thread, and therefore leaves the parsing of names to {@link #health}.
      */
-    static NamedBalances read(Accounting ledger, long threshold) {
+    static NamedBalances read(Accounting accounting, long threshold) {
         List<Balance> due = new ArrayList<>();
-        for (int account = AccountTable.FIRST_MINER; account < ledger.accounts().size(); account++) {
-            long payable = ledger.ledger().balance(account, Bucket.PAYABLE);
-            if (payable >= threshold && ledger.accounts().isMiner(account)) {
-                due.add(new Balance(ledger.accounts().name(account), payable));
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            long payable = accounting.ledger().balance(account, Bucket.PAYABLE);
+            if (payable >= threshold && accounting.accounts().isMiner(account)) {
+                due.add(new Balance(accounting.accounts().name(account), payable));
             }
         }
-        return new NamedBalances(due, ledger.schemes().direct() != DirectPayment.NONE);
+        return new NamedBalances(due, accounting.schemes().direct() != DirectPayment.NONE);
     }
 
     /**

@@ -80,10 +80,11 @@ public final class OfflineLedgerWriter implements AutoCloseable {
     public static OfflineLedgerWriter open(
             ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress, ErrorHandler errors) {
         new BooksStart(journal, snapshots).checkEnd();
-        Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
-        Network own = chain(books);
-        SharePipeline pipeline = pipeline(journal, books, own, errors);
-        return new OfflineLedgerWriter(pipeline, pipeline, own, books.schemes().direct() != DirectPayment.NONE);
+        Accounting accounting = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
+        Network primaryChain = chain(accounting);
+        SharePipeline pipeline = pipeline(journal, accounting, primaryChain, errors);
+        return new OfflineLedgerWriter(
+                pipeline, pipeline, primaryChain, accounting.schemes().direct() != DirectPayment.NONE);
     }
 
     /**
@@ -91,22 +92,22 @@ public final class OfflineLedgerWriter implements AutoCloseable {
      *
      * @throws JournalException if the journal cannot be read, is empty, or belongs to a chain that is not built in
      */
-    public static Network ownChain(JournalSource journal, @Nullable LedgerStore snapshots) {
+    public static Network primaryChain(JournalSource journal, @Nullable LedgerStore snapshots) {
         return BooksStart.chainOf(journal, snapshots).orElseGet(() -> {
             // Only the ledger can explain why the chain is unknown.
-            try (Accounting books = new OfflineReplay(journal, snapshots, sequence -> {}, LOG::warn).latest()) {
-                return chain(books);
+            try (Accounting accounting = new OfflineReplay(journal, snapshots, sequence -> {}, LOG::warn).latest()) {
+                return chain(accounting);
             }
         });
     }
 
-    private static Network chain(Accounting books) {
-        return Network.ofGenesis(books.genesis())
+    private static Network chain(Accounting accounting) {
+        return Network.ofGenesis(accounting.genesis())
                 .orElseThrow(() -> new JournalException(
-                        books.bootNumber() == 0
+                        accounting.bootNumber() == 0
                                 ? "the journal is empty: no pool has run in this data directory yet"
                                 : "the journal belongs to a chain that is not built in. Name its definition with 'chains' in"
-                                        + " the settings. Its genesis block is " + books.genesis()));
+                                        + " the settings. Its genesis block is " + accounting.genesis()));
     }
 
     /**
@@ -115,19 +116,20 @@ public final class OfflineLedgerWriter implements AutoCloseable {
      */
     public OfflineLedgerWriter merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
-        Optional<LedgerSnapshot> begin = new StoredSnapshots(snapshots, journal, LOG::warn).newest();
-        pipeline.merged().addAll(new CoinsStart(journal, List.of(merged)).run(begin, false));
+        Optional<LedgerSnapshot> snapshot = new StoredSnapshots(snapshots, journal, LOG::warn).newest();
+        pipeline.merged().addAll(new CoinsStart(journal, List.of(merged)).run(snapshot, false));
         return new OfflineLedgerWriter(pipeline, new MergedGate(pipeline, merged), coin, false);
     }
 
-    private static SharePipeline pipeline(ShareJournal journal, Accounting books, Network chain, ErrorHandler errors) {
+    private static SharePipeline pipeline(
+            ShareJournal journal, Accounting accounting, Network chain, ErrorHandler errors) {
         PipelineConfig config =
                 PipelineConfig.forCores(1).withRingSize(RING_SLOTS).withDuplicates(0, 1);
         return new SharePipeline(
                 config,
                 ProofOfWorks.byName(chain.algorithm()),
                 journal,
-                books,
+                accounting,
                 new DuplicateFilter(config.duplicateCapacity(), config.maxSharesPerBlock()),
                 PoolClock.system(),
                 new InMemoryMetrics(),
@@ -144,16 +146,16 @@ public final class OfflineLedgerWriter implements AutoCloseable {
      */
     public boolean upgradeIfRestored(int format) {
         long now = PoolClock.system().epochMillis();
-        BootRecord boot = pipeline.ask(
-                books -> books.tracksRestores() || !books.restoreStatus().isUnreconciled()
+        BootRecord boot = pipeline.ask(accounting ->
+                accounting.tracksRestores() || !accounting.restoreStatus().isUnreconciled()
                         ? null
                         : new BootRecord()
                                 .encode(
                                         LittleEndian.bytes(BOOT_BYTES),
                                         now,
-                                        books.bootNumber() + 1,
-                                        books.genesis(),
-                                        books.poolName())
+                                        accounting.bootNumber() + 1,
+                                        accounting.genesis(),
+                                        accounting.poolName())
                                 .withRules(format));
         if (boot != null) {
             pipeline.write(boot);

@@ -33,18 +33,18 @@ public final class OfflineReplay {
     private final JournalSource journal;
     private final @Nullable LedgerStore store;
     private final LongConsumer progress;
-    private final Consumer<String> notes;
+    private final Consumer<String> notices;
 
     /**
      * @param store the snapshot store, or null to replay without snapshots
-     * @param notes receives notices about unusable snapshots and about a start after the first record
+     * @param notices receives notices about unusable snapshots and about a start after the first record
      */
     public OfflineReplay(
-            JournalSource journal, @Nullable LedgerStore store, LongConsumer progress, Consumer<String> notes) {
+            JournalSource journal, @Nullable LedgerStore store, LongConsumer progress, Consumer<String> notices) {
         this.journal = journal;
         this.store = store;
         this.progress = progress;
-        this.notes = notes;
+        this.notices = notices;
     }
 
     /** Creates a replay that reports no progress and no notices. */
@@ -53,7 +53,7 @@ public final class OfflineReplay {
     }
 
     /** Selects the valid snapshot from which the replay starts. */
-    public enum Begin {
+    public enum StartPoint {
         /** The first record or, if it has been deleted, the newest snapshot. */
         NEWEST,
         /** The first record or, if it has been deleted, the oldest snapshot. */
@@ -65,57 +65,58 @@ public final class OfflineReplay {
     /**
      * Applies records until the journal ends or the stop condition holds. The caller closes the ledger.
      *
-     * @param isEnough the stop condition, tested before the first record and after each one
+     * @param shouldStop the stop condition, tested before the first record and after each one
      * @throws JournalException if the journal cannot be read, or starts too late for every snapshot
      * @throws IllegalStateException if a record contradicts the ledger; the message names the record and the difference
      */
-    public Accounting run(Begin begin, Predicate<Accounting> isEnough) {
-        return run(choose(begin), isEnough);
+    public Accounting run(StartPoint start, Predicate<Accounting> shouldStop) {
+        return run(chooseSnapshot(start), shouldStop);
     }
 
     /** Returns the current ledger, starting from the newest snapshot. */
     public Accounting latest() {
-        return run(Begin.LATEST, now -> false);
+        return run(StartPoint.LATEST, state -> false);
     }
 
     /**
      * Like {@link #run}, but starts from the newest valid snapshot that does not contain the block, if there is one.
      */
-    public Accounting runFromBefore(Hash256 block, Predicate<Accounting> isEnough) {
-        return newestBefore(books -> books.blocks().find(block) != null)
-                .map(snapshot -> run(snapshot, isEnough))
-                .orElseGet(() -> run(Begin.OLDEST, isEnough));
+    public Accounting runFromBefore(Hash256 block, Predicate<Accounting> shouldStop) {
+        return newestBefore(accounting -> accounting.blocks().find(block) != null)
+                .map(snapshot -> run(snapshot, shouldStop))
+                .orElseGet(() -> run(StartPoint.OLDEST, shouldStop));
     }
 
     /** Returns the valid snapshots up to a record, newest first. Each is loaded lazily. */
-    private Stream<LedgerSnapshot> good(long latest) {
-        StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
+    private Stream<LedgerSnapshot> validSnapshots(long latest) {
+        StoredSnapshots stored = new StoredSnapshots(store, journal, notices);
         return stored.sequences().stream()
-                .filter(taken -> taken <= latest)
-                .flatMap(taken -> stored.load(taken).stream());
+                .filter(snapshotSequence -> snapshotSequence <= latest)
+                .flatMap(snapshotSequence -> stored.load(snapshotSequence).stream());
     }
 
     /**
      * Returns the ledger as of a record, replayed from the newest valid snapshot before it.
      *
-     * @param isEnough stops the replay earlier
+     * @param shouldStop stops the replay earlier
      * @return empty if the journal no longer goes back far enough
      */
-    Optional<Accounting> runTo(long sequence, Predicate<Accounting> isEnough) {
-        Optional<LedgerSnapshot> begin = good(sequence).findFirst();
-        return begin.isPresent() || (isWhole() && sequence >= journal.firstSequence())
-                ? Optional.of(run(begin.orElse(null), isEnough.or(books -> books.lastSequence() >= sequence)))
+    Optional<Accounting> runTo(long sequence, Predicate<Accounting> shouldStop) {
+        Optional<LedgerSnapshot> start = validSnapshots(sequence).findFirst();
+        return start.isPresent() || (isComplete() && sequence >= journal.firstSequence())
+                ? Optional.of(
+                        run(start.orElse(null), shouldStop.or(accounting -> accounting.lastSequence() >= sequence)))
                 : Optional.empty();
     }
 
     /** Returns whether the journal still holds every record of this ledger. */
-    private boolean isWhole() {
+    private boolean isComplete() {
         return journal.firstSequence() == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
     }
 
     /** Like {@link #run}, but replays from the first record into the ledger of a new projection. */
-    public Accounting run(StoreProjection projection, Predicate<Accounting> isEnough) {
-        return run(projection.books(), projection::apply, null, isEnough);
+    public Accounting run(StoreProjection projection, Predicate<Accounting> shouldStop) {
+        return run(projection.books(), projection::apply, null, shouldStop);
     }
 
     /** Receives each record of a replay after the ledger has applied it. */
@@ -123,12 +124,12 @@ public final class OfflineReplay {
         /**
          * @param entries the statement entries that the record caused
          */
-        void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries);
+        void afterRecord(Accounting accounting, RecordView record, List<StoredEntry> entries);
     }
 
     /** Replays all the remaining history, to the end of the journal. The caller closes the result. */
     public Accounting observe(Observer observer) {
-        return observe(choose(Begin.OLDEST), observer);
+        return observe(chooseSnapshot(StartPoint.OLDEST), observer);
     }
 
     /** Like {@link #observe(Observer)}, but starts at the newest snapshot from before an event, if there is one. */
@@ -140,97 +141,97 @@ public final class OfflineReplay {
 
     private Accounting observe(@Nullable LedgerSnapshot snapshot, Observer observer) {
         StatementEntries entries = new StatementEntries();
-        Accounting books = new Accounting(journal, entries);
+        Accounting accounting = new Accounting(journal, entries);
         Consumer<RecordView> apply = record -> {
-            books.apply(record);
-            observer.afterRecord(books, record, entries.take(record, books));
+            accounting.apply(record);
+            observer.afterRecord(accounting, record, entries.take(record, accounting));
         };
-        return run(books, apply, snapshot, now -> false);
+        return run(accounting, apply, snapshot, state -> false);
     }
 
     private Optional<LedgerSnapshot> newestBefore(Predicate<Accounting> hasHappened) {
-        return good(Long.MAX_VALUE)
+        return validSnapshots(Long.MAX_VALUE)
                 .filter(snapshot -> !holds(snapshot, hasHappened))
                 .findFirst();
     }
 
     private boolean holds(LedgerSnapshot snapshot, Predicate<Accounting> condition) {
-        try (Accounting books = new Accounting(journal)) {
-            books.restore(snapshot.state());
-            return condition.test(books);
+        try (Accounting accounting = new Accounting(journal)) {
+            accounting.restore(snapshot.state());
+            return condition.test(accounting);
         }
     }
 
-    private Accounting run(@Nullable LedgerSnapshot snapshot, Predicate<Accounting> isEnough) {
-        Accounting books = new Accounting(journal);
-        return run(books, books::apply, snapshot, isEnough);
+    private Accounting run(@Nullable LedgerSnapshot snapshot, Predicate<Accounting> shouldStop) {
+        Accounting accounting = new Accounting(journal);
+        return run(accounting, accounting::apply, snapshot, shouldStop);
     }
 
     /** @param apply applies one record to the ledger */
     private Accounting run(
-            Accounting books,
+            Accounting accounting,
             Consumer<RecordView> apply,
             @Nullable LedgerSnapshot snapshot,
-            Predicate<Accounting> isEnough) {
+            Predicate<Accounting> shouldStop) {
         try {
             if (snapshot != null) {
-                books.restore(snapshot.state());
+                accounting.restore(snapshot.state());
             }
-            apply(books, apply, isEnough);
-            checkOrigin(books, snapshot);
+            apply(accounting, apply, shouldStop);
+            checkOrigin(accounting, snapshot);
         } catch (RuntimeException e) {
-            books.close();
+            accounting.close();
             throw e;
         }
-        books.refusals().forEach(notes);
-        books.ledger().checkInvariant();
-        books.credits().checkInvariant();
-        return books;
+        accounting.refusals().forEach(notices);
+        accounting.ledger().checkInvariant();
+        accounting.credits().checkInvariant();
+        return accounting;
     }
 
-    private @Nullable LedgerSnapshot choose(Begin begin) {
+    private @Nullable LedgerSnapshot chooseSnapshot(StartPoint start) {
         long first = journal.firstSequence();
-        boolean isWhole = isWhole();
-        if (isWhole && begin != Begin.LATEST) {
+        boolean isComplete = isComplete();
+        if (isComplete && start != StartPoint.LATEST) {
             return null;
         }
-        StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
-        Optional<LedgerSnapshot> found = begin == Begin.OLDEST ? stored.oldest() : stored.newest();
-        if (isWhole && found.isEmpty()) {
+        StoredSnapshots stored = new StoredSnapshots(store, journal, notices);
+        Optional<LedgerSnapshot> found = start == StartPoint.OLDEST ? stored.oldest() : stored.newest();
+        if (isComplete && found.isEmpty()) {
             return null;
         }
         LedgerSnapshot snapshot = found.orElseThrow(() -> new JournalException("the journal begins at record " + first
                 + ", and there is no valid snapshot to start from. Restore the snapshots or the older segments"
                 + " from a backup"));
         if (first != 1) {
-            notes.accept("the journal begins at record " + first + "; replay starts from the snapshot of record "
+            notices.accept("the journal begins at record " + first + "; replay starts from the snapshot of record "
                     + snapshot.sequence());
         }
         return snapshot;
     }
 
-    private void apply(Accounting books, Consumer<RecordView> apply, Predicate<Accounting> isEnough) {
-        long from = Math.max(journal.firstSequence(), books.lastSequence() + 1);
+    private void apply(Accounting accounting, Consumer<RecordView> apply, Predicate<Accounting> shouldStop) {
+        long from = Math.max(journal.firstSequence(), accounting.lastSequence() + 1);
         SnapshotMarks marks = new SnapshotMarks(journal, from);
-        marks.check(books);
+        marks.check(accounting);
         try (JournalCursor cursor = journal.readFrom(from)) {
-            while (!isEnough.test(books) && cursor.next()) {
+            while (!shouldStop.test(accounting) && cursor.next()) {
                 apply.accept(cursor.record());
-                marks.check(books);
-                if (books.lastSequence() % PROGRESS_STEP == 0) {
-                    progress.accept(books.lastSequence());
+                marks.check(accounting);
+                if (accounting.lastSequence() % PROGRESS_STEP == 0) {
+                    progress.accept(accounting.lastSequence());
                 }
             }
         }
     }
 
-    private static void checkOrigin(Accounting books, @Nullable LedgerSnapshot snapshot) {
+    private static void checkOrigin(Accounting accounting, @Nullable LedgerSnapshot snapshot) {
         if (snapshot != null
-                && (!books.poolName().equals(snapshot.poolName())
-                        || !books.genesis().equals(snapshot.genesis()))) {
+                && (!accounting.poolName().equals(snapshot.poolName())
+                        || !accounting.genesis().equals(snapshot.genesis()))) {
             throw new IllegalStateException("the snapshot of record " + snapshot.sequence() + " belongs to pool \""
                     + snapshot.poolName() + "\" on the chain with genesis block " + snapshot.genesis()
-                    + ", but the journal belongs to \"" + books.poolName() + "\" on " + books.genesis());
+                    + ", but the journal belongs to \"" + accounting.poolName() + "\" on " + accounting.genesis());
         }
     }
 }

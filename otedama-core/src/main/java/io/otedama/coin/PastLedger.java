@@ -55,22 +55,22 @@ public final class PastLedger {
      * @return 0 if the journal has no records of that run; empty if neither the claim nor the journal shows when the
      *     block was found
      */
-    Optional<Long> moment(BlockClaim claim) {
+    Optional<Long> sequenceWhenFound(BlockClaim claim) {
         Finding finding = claim.finding();
         if (finding.boot() != 0) {
             return Optional.of(finding.sequence());
         }
         boolean hasTime = finding.epochMillis() != 0;
-        Predicate<Start> before = start -> !hasTime || start.epochMillis < finding.epochMillis() + SECOND_MS;
+        Predicate<Start> startedBefore = start -> !hasTime || start.epochMillis < finding.epochMillis() + SECOND_MS;
         JournalStarts starts = JournalStarts.of(journal);
-        Optional<Start> its = starts.find(before.and(start -> hasJob(start, claim.block())));
-        if (its.isEmpty() && hasTime) {
-            its = starts.find(before);
-            if (its.isEmpty()) {
+        Optional<Start> run = starts.find(startedBefore.and(start -> hasJob(start, claim.block())));
+        if (run.isEmpty() && hasTime) {
+            run = starts.find(startedBefore);
+            if (run.isEmpty()) {
                 return Optional.of(0L);
             }
         }
-        return its.filter(Start::hasEnded).map(Start::lastSequence);
+        return run.filter(Start::hasEnded).map(Start::lastSequence);
     }
 
     private static boolean hasJob(Start start, TrackedBlock block) {
@@ -86,19 +86,19 @@ public final class PastLedger {
      * surviving record of the run.
      *
      * @param boot the boot number of the run that wrote the record; 0 to skip that check
-     * @param isOver tested after each record; stops the replay immediately
+     * @param shouldStop tested after each record; stops the replay immediately
      * @return empty if the ledger can no longer be recomputed
      */
-    Optional<Accounting> at(long moment, long boot, Predicate<Accounting> isOver) {
+    Optional<Accounting> at(long sequence, long boot, Predicate<Accounting> shouldStop) {
         OfflineReplay replay = new OfflineReplay(journal, snapshots);
-        Optional<Accounting> books = replay.runTo(moment, isOver);
-        if (boot == 0 || books.isEmpty() || books.get().bootNumber() == boot) {
-            return books;
+        Optional<Accounting> accounting = replay.runTo(sequence, shouldStop);
+        if (boot == 0 || accounting.isEmpty() || accounting.get().bootNumber() == boot) {
+            return accounting;
         }
-        books.get().close();
+        accounting.get().close();
         return JournalStarts.of(journal)
                 .find(start -> start.boot == boot)
-                .flatMap(start -> replay.runTo(Math.min(moment, start.lastSequence()), isOver));
+                .flatMap(start -> replay.runTo(Math.min(sequence, start.lastSequence()), shouldStop));
     }
 
     /** Returns the ledger state of the oldest snapshot from which the journal can be replayed. */

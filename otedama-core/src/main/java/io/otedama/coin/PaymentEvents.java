@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class PaymentEvents implements BooksGate {
-    private final BooksGate ledger;
+    private final BooksGate delegate;
     private final String chain;
     private final PoolClock clock;
     private final Consumer<PoolEvent> events;
 
-    public PaymentEvents(BooksGate ledger, String chain, PoolClock clock, Consumer<PoolEvent> events) {
-        this.ledger = ledger;
+    public PaymentEvents(BooksGate delegate, String chain, PoolClock clock, Consumer<PoolEvent> events) {
+        this.delegate = delegate;
         this.chain = chain;
         this.clock = clock;
         this.events = events;
@@ -40,12 +40,12 @@ public final class PaymentEvents implements BooksGate {
     @Override
     public CompletableFuture<Long> publish(RecordView record) {
         if (record instanceof PaymentIntentRecord intent) {
-            return publish(record, books -> eventOf(intent, books));
+            return publish(record, accounting -> eventOf(intent, accounting));
         }
         if (record instanceof PaymentStatusRecord status) {
-            return publish(record, books -> eventOf(status, books));
+            return publish(record, accounting -> eventOf(status, accounting));
         }
-        return ledger.publish(record);
+        return delegate.publish(record);
     }
 
     /**
@@ -53,60 +53,61 @@ public final class PaymentEvents implements BooksGate {
      * the payment ends.
      */
     private CompletableFuture<Long> publish(RecordView record, Function<Accounting, PoolEvent> event) {
-        CompletableFuture<PoolEvent> prepared = ledger.query(event);
-        return ledger.publish(record).thenApply(sequence -> {
+        CompletableFuture<PoolEvent> prepared = delegate.query(event);
+        return delegate.publish(record).thenApply(sequence -> {
             var unused = prepared.thenAccept(events);
             return sequence;
         });
     }
 
-    private PoolEvent eventOf(PaymentIntentRecord intent, Accounting books) {
+    private PoolEvent eventOf(PaymentIntentRecord intent, Accounting accounting) {
         long id = intent.paymentId();
         Map<String, Long> amounts = amounts(
-                IntStream.range(0, intent.outputs()).mapToObj(intent::output).toList(), books);
-        return id > books.payments().lastId()
+                IntStream.range(0, intent.outputs()).mapToObj(intent::output).toList(), accounting);
+        return id > accounting.payments().lastId()
                 ? new PoolEvent.PaymentCreated(clock.epochMillis(), chain, id, intent.txid(), amounts, intent.fee())
                 : new PoolEvent.PaymentReplaced(clock.epochMillis(), chain, id, intent.txid(), amounts, intent.fee());
     }
 
-    private PoolEvent eventOf(PaymentStatusRecord status, Accounting books) {
+    private PoolEvent eventOf(PaymentStatusRecord status, Accounting accounting) {
         long now = clock.epochMillis();
         long id = status.paymentId();
         Hash256 txid = status.txid();
         return switch (status.status()) {
             case BROADCAST -> new PoolEvent.PaymentBroadcast(now, chain, id, txid);
-            case CONFIRMED -> new PoolEvent.PaymentConfirmed(now, chain, id, txid, amounts(outputs(id, books), books));
+            case CONFIRMED ->
+                new PoolEvent.PaymentConfirmed(now, chain, id, txid, amounts(outputs(id, accounting), accounting));
             case CONFLICTED -> new PoolEvent.PaymentConflicted(now, chain, id, txid);
             case CANCELLED -> new PoolEvent.PaymentCancelled(now, chain, id, txid);
             case UNDONE -> new PoolEvent.PaymentUndone(now, chain, id, txid);
         };
     }
 
-    private static List<Output> outputs(long paymentId, Accounting books) {
-        return books.payments().open().stream()
+    private static List<Output> outputs(long paymentId, Accounting accounting) {
+        return accounting.payments().open().stream()
                 .filter(payment -> payment.id() == paymentId)
                 .flatMap(payment -> payment.outputs().stream())
                 .toList();
     }
 
-    private static Map<String, Long> amounts(List<Output> outputs, Accounting books) {
+    private static Map<String, Long> amounts(List<Output> outputs, Accounting accounting) {
         return outputs.stream()
                 .collect(Collectors.toMap(
-                        output -> books.accounts().name(output.account()), Output::sent, Math::addExact));
+                        output -> accounting.accounts().name(output.account()), Output::sent, Math::addExact));
     }
 
     @Override
-    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question) {
-        return ledger.query(question);
+    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query) {
+        return delegate.query(query);
     }
 
     @Override
-    public <T extends @Nullable Object> T ask(Function<Accounting, T> question) {
-        return ledger.ask(question);
+    public <T extends @Nullable Object> T ask(Function<Accounting, T> query) {
+        return delegate.ask(query);
     }
 
     @Override
     public JournalSource journal() {
-        return ledger.journal();
+        return delegate.journal();
     }
 }

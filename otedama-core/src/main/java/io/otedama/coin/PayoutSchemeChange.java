@@ -29,29 +29,31 @@ public final class PayoutSchemeChange {
      * @return empty if nothing changes
      * @throws ConfigurationException if the pool would not start with these terms
      */
-    public static Optional<String> describe(Accounting books, @Nullable PayoutTerms terms, Network chain) {
-        String now = books.terms().map(PayoutTerms::scheme).orElse("");
+    public static Optional<String> describe(Accounting accounting, @Nullable PayoutTerms terms, Network chain) {
+        String currentScheme = accounting.terms().map(PayoutTerms::scheme).orElse("");
         if (terms == null) {
-            return books.terms()
-                    .map(old -> "payouts under " + now
-                            + " end, and the pool keeps every block reward from now on; work that " + now
+            return accounting
+                    .terms()
+                    .map(old -> "payouts under " + currentScheme
+                            + " end, and the pool keeps every block reward from now on; work that " + currentScheme
                             + " has not paid for is kept until payouts are enabled again");
         }
-        PayoutTerms wanted = checked(books, terms, chain);
-        if (books.terms().equals(Optional.of(wanted))) {
+        PayoutTerms requested = validated(accounting, terms, chain);
+        if (accounting.terms().equals(Optional.of(requested))) {
             return Optional.empty();
         }
-        return switch (books.schemes().unpaidWork(wanted)) {
+        return switch (accounting.schemes().unpaidWork(requested)) {
             case GOES_ON ->
                 Optional.of(
-                        now.isEmpty()
-                                ? "payouts under " + wanted.scheme() + " resume where they stopped"
+                        currentScheme.isEmpty()
+                                ? "payouts under " + requested.scheme() + " resume where they stopped"
                                 : "the new parameters apply from the next block; unpaid work still counts");
             case PAID_BESIDE ->
-                Optional.of((now.isEmpty() ? "an earlier scheme" : now)
-                        + " has unpaid work, which still receives its part of each block; " + wanted.scheme()
+                Optional.of((currentScheme.isEmpty() ? "an earlier scheme" : currentScheme)
+                        + " has unpaid work, which still receives its part of each block; " + requested.scheme()
                         + " distributes the rest");
-            case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(now + " ends with no unpaid work");
+            case NONE ->
+                currentScheme.isEmpty() ? Optional.empty() : Optional.of(currentScheme + " ends with no unpaid work");
         };
     }
 
@@ -59,8 +61,8 @@ public final class PayoutSchemeChange {
      * Returns the health issue of a pool that has no payout scheme although its ledger holds unpaid work, as happens when
      * a data directory is started with other settings. Null if there is no such work or the operator has confirmed it.
      */
-    static @Nullable ComponentHealth unconfirmedEnd(Accounting books, MinedCoin coin) {
-        if (coin.terms() != null || coin.keepsRewards() || !books.schemes().hasUnpaidWork()) {
+    static @Nullable ComponentHealth unconfirmedEnd(Accounting accounting, MinedCoin coin) {
+        if (coin.terms() != null || coin.keepsRewards() || !accounting.schemes().hasUnpaidWork()) {
             return null;
         }
         return ComponentHealth.degraded(
@@ -79,8 +81,9 @@ public final class PayoutSchemeChange {
      *
      * @throws ConfigurationException if it needs an address
      */
-    public static void allowWithoutAddress(Accounting books, PayoutTerms terms) {
-        if (books.schemes().replacedCount() > 0 || books.schemes().unpaidWork(terms) == UnpaidWork.PAID_BESIDE) {
+    public static void allowWithoutAddress(Accounting accounting, PayoutTerms terms) {
+        if (accounting.schemes().replacedCount() > 0
+                || accounting.schemes().unpaidWork(terms) == UnpaidWork.PAID_BESIDE) {
             throw addressNeeded();
         }
     }
@@ -99,15 +102,16 @@ public final class PayoutSchemeChange {
      * @param terms null if the pool keeps all rewards
      * @throws ConfigurationException if the change would lose unpaid work
      */
-    static @Nullable ConfigRecord record(Accounting books, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
+    static @Nullable ConfigRecord record(
+            Accounting accounting, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
         if (terms == null) {
-            return books.terms().isEmpty() ? null : record(PayoutTerms.of(""), nowMillis);
+            return accounting.terms().isEmpty() ? null : record(PayoutTerms.of(""), nowMillis);
         }
-        PayoutTerms wanted = checked(books, terms, chain);
-        if (books.schemes().hasModernTerms() && books.terms().equals(Optional.of(wanted))) {
+        PayoutTerms requested = validated(accounting, terms, chain);
+        if (accounting.schemes().hasModernTerms() && accounting.terms().equals(Optional.of(requested))) {
             return null;
         }
-        return record(wanted, nowMillis);
+        return record(requested, nowMillis);
     }
 
     /**
@@ -116,16 +120,16 @@ public final class PayoutSchemeChange {
      * @throws ConfigurationException if the donation account is not an address of the chain, or the change would lose
      *     unpaid work
      */
-    private static PayoutTerms checked(Accounting books, PayoutTerms terms, Network chain) {
-        PayoutTerms wanted = canonical(terms, chain);
-        if (books.schemes().replacedCount() == ActiveSchemes.MAX_REPLACED
-                && books.schemes().unpaidWork(wanted) == UnpaidWork.PAID_BESIDE) {
+    private static PayoutTerms validated(Accounting accounting, PayoutTerms terms, Network chain) {
+        PayoutTerms requested = canonical(terms, chain);
+        if (accounting.schemes().replacedCount() == ActiveSchemes.MAX_REPLACED
+                && accounting.schemes().unpaidWork(requested) == UnpaidWork.PAID_BESIDE) {
             throw new ConfigurationException(
                     "payout",
                     "cannot change while " + ActiveSchemes.MAX_REPLACED + " earlier schemes still have unpaid work",
                     "Keep the current scheme until more blocks have matured");
         }
-        return wanted;
+        return requested;
     }
 
     private static ConfigRecord record(PayoutTerms terms, long nowMillis) {

@@ -18,13 +18,13 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class PoolBlocks implements BlockListener {
 
-    private final CoinAccounting books;
+    private final CoinAccounting accounting;
     private final EventBus events;
     private final PoolClock clock;
     private final TemplateSource templates;
 
-    public PoolBlocks(CoinAccounting books, EventBus events, PoolClock clock, TemplateSource templates) {
-        this.books = books;
+    public PoolBlocks(CoinAccounting accounting, EventBus events, PoolClock clock, TemplateSource templates) {
+        this.accounting = accounting;
         this.events = events;
         this.clock = clock;
         this.templates = templates;
@@ -32,17 +32,17 @@ public final class PoolBlocks implements BlockListener {
 
     @Override
     public BlockClaim claim(Solution solution) {
-        return books.claim(TrackedBlock.of(solution));
+        return accounting.claim(TrackedBlock.of(solution));
     }
 
     @Override
     public CompletableFuture<?> onFound(Solution solution) {
-        return books.onFound(TrackedBlock.of(solution));
+        return accounting.onFound(TrackedBlock.of(solution));
     }
 
     @Override
     public CompletableFuture<?> onRecovered(BlockClaim claim) {
-        return books.onRecovered(claim);
+        return accounting.onRecovered(claim);
     }
 
     @Override
@@ -55,16 +55,16 @@ public final class PoolBlocks implements BlockListener {
         if (!report.isAccepted()) {
             templates.refresh(); // The template may be the cause of the failure.
         }
-        List<String> answers = report.answers().entrySet().stream()
+        List<String> responses = report.answers().entrySet().stream()
                 .map(e -> e.getKey() + ": " + e.getValue().outcome() + " "
                         + e.getValue().reason())
                 .toList();
         events.publish(new PoolEvent.BlockSubmitted(
-                clock.epochMillis(), solution.job().height(), solution.blockHash(), report.isAccepted(), answers));
+                clock.epochMillis(), solution.job().height(), solution.blockHash(), report.isAccepted(), responses));
     }
 
     @Override
     public void onStatus(TrackedBlock block, Status status, int confirmations) {
-        books.onStatus(block, status, confirmations);
+        accounting.onStatus(block, status, confirmations);
     }
 }

@@ -24,7 +24,7 @@ final class UnpaidBalances implements AutoCloseable {
 
     private final MinedCoin coin;
     private final BooksGate gate;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-balances");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-balances");
     private volatile boolean canGrow;
     private volatile @Nullable ComponentHealth health;
     private volatile @Nullable ComponentHealth namedHealth;
@@ -35,33 +35,33 @@ final class UnpaidBalances implements AutoCloseable {
     }
 
     /** Reads the initial balances, before the pipeline owns the ledger. */
-    void read(Accounting books) {
+    void read(Accounting accounting) {
         if (coin.wallet() == null) {
-            canGrow = coin.terms() != null || CoinSummary.miners(books, Bucket.IMMATURE) > 0;
-            update(CoinSummary.miners(books, Bucket.PAYABLE));
+            canGrow = coin.terms() != null || CoinSummary.miners(accounting, Bucket.IMMATURE) > 0;
+            update(CoinSummary.miners(accounting, Bucket.PAYABLE));
         }
     }
 
     void start() {
         if (canGrow || health != null) {
-            var unused = thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+            var unused = scheduler.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         }
         if (coin.terms() != null && !coin.hasAddresses()) {
             pollNamed();
-            var unused = thread.scheduleWithFixedDelay(this::pollNamed, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+            var unused = scheduler.scheduleWithFixedDelay(this::pollNamed, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Polls the balances ahead of schedule. */
     void onBlockMatured() {
         if (canGrow) {
-            Threads.offer(thread, this::poll);
+            Threads.offer(scheduler, this::poll);
         }
     }
 
     private void poll() {
         try {
-            update(gate.ask(books -> CoinSummary.miners(books, Bucket.PAYABLE)));
+            update(gate.ask(accounting -> CoinSummary.miners(accounting, Bucket.PAYABLE)));
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the miners' balances: {}", e.toString()); // The pipeline reports its own health.
         }
@@ -70,23 +70,23 @@ final class UnpaidBalances implements AutoCloseable {
     private void pollNamed() {
         try {
             long threshold = coin.payments().threshold();
-            ComponentHealth next =
-                    gate.ask(ledger -> NamedBalances.read(ledger, threshold)).health(coin);
-            if (namedHealth == null && next != null && next.status() != ComponentHealth.Status.UP) {
-                coin.warn(LOG, next.detail() + ". " + next.remedy());
+            ComponentHealth latest = gate.ask(accounting -> NamedBalances.read(accounting, threshold))
+                    .health(coin);
+            if (namedHealth == null && latest != null && latest.status() != ComponentHealth.Status.UP) {
+                coin.warn(LOG, latest.detail() + ". " + latest.remedy());
             }
-            namedHealth = next;
+            namedHealth = latest;
         } catch (RuntimeException e) {
             LOG.debug("Cannot read the named accounts' balances: {}", e.toString());
         }
     }
 
     private void update(long payable) {
-        ComponentHealth next = assess(payable);
-        if (health == null && next != null && !coin.manualPayments()) {
-            coin.warn(LOG, next.detail() + ". " + next.remedy());
+        ComponentHealth latest = assess(payable);
+        if (health == null && latest != null && !coin.manualPayments()) {
+            coin.warn(LOG, latest.detail() + ". " + latest.remedy());
         }
-        health = next;
+        health = latest;
     }
 
     /**
@@ -125,6 +125,6 @@ final class UnpaidBalances implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(thread, 0);
+        Threads.end(scheduler, 0);
     }
 }

@@ -50,21 +50,22 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      */
     public static ReversalPlan of(OfflineReplay replay, Hash256 block) {
         UnpaidCredits credits = new UnpaidCredits(block);
-        try (Accounting books = replay.observeFromBefore(past -> past.blocks().hasMatured(block), credits)) {
+        try (Accounting accounting =
+                replay.observeFromBefore(past -> past.blocks().hasMatured(block), credits)) {
             if (credits.earlierBlocks.isEmpty()) {
                 throw new PoolException("the credits of block " + block + " cannot be recomputed: the journal records"
                         + " from before it matured were deleted. Accept the loss with 'payout ignore'");
             }
-            if (books.isReissued(block)) {
+            if (accounting.isReissued(block)) {
                 throw new PoolException("block " + block + " cannot be reversed: after 'payout ignore', the pool has"
                         + " taken over the payments of its coinbase");
             }
-            credits.requireNoPendingPayment(books);
-            List<Credit> left = credits.credited.entrySet().stream()
-                    .filter(credit -> !books.isReversed(block, credit.getKey()))
-                    .map(credit -> credits.unpaid(books, credit.getKey(), credit.getValue()))
+            credits.requireNoPendingPayment(accounting);
+            List<Credit> unreversed = credits.credited.entrySet().stream()
+                    .filter(credit -> !accounting.isReversed(block, credit.getKey()))
+                    .map(credit -> credits.unpaid(accounting, credit.getKey(), credit.getValue()))
                     .toList();
-            return new ReversalPlan(block, left, books.isReversed(block) ? List.of() : credits.coinbase);
+            return new ReversalPlan(block, unreversed, accounting.isReversed(block) ? List.of() : credits.coinbase);
         }
     }
 
@@ -72,8 +73,8 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      * A pending payment would count as made, and cancelling it afterwards would make the lost credit payable again. Not
      * every wallet can tell whether the payment has spent the lost reward.
      */
-    private void requireNoPendingPayment(Accounting books) {
-        for (Payment payment : books.payments().open()) {
+    private void requireNoPendingPayment(Accounting accounting) {
+        for (Payment payment : accounting.payments().open()) {
             if (payment.outputs().stream().anyMatch(output -> credited.containsKey(output.account()))) {
                 String problem = payment.status() == PaymentStatusRecord.Status.CONFLICTED
                         ? "conflicts with the chain. Resolve it first, usually with 'payout cancel " + payment.id()
@@ -87,31 +88,33 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
     }
 
     @Override
-    public void afterRecord(Accounting books, RecordView record, List<StoredEntry> entries) {
+    public void afterRecord(Accounting accounting, RecordView record, List<StoredEntry> entries) {
         if (!earlierBlocks.isEmpty()) {
             entries.stream()
                     .filter(entry ->
                             record.type() == RecordType.PAYMENT_STATUS || reversesEarlierBlock(record, entry.event()))
                     .forEach(entry -> entry.amounts().forEach(this::settle));
-        } else if (record.type() == RecordType.BLOCK && books.blocks().hasStatus(block, Status.MATURE)) {
-            BlockShares shares = books.shares(block);
+        } else if (record.type() == RecordType.BLOCK && accounting.blocks().hasStatus(block, Status.MATURE)) {
+            BlockShares shares = accounting.shares(block);
             if (shares != null) {
-                onMature(books, shares);
+                onMature(accounting, shares);
             }
         }
     }
 
-    private void onMature(Accounting books, BlockShares shares) {
-        books.creditedBlocks().forEach(one -> earlierBlocks.add(one.hash().toString()));
-        coinbase = books.coinbasePayments(block);
-        shares.owed().forEach((named, amount) -> {
-            int account = books.ledger().owner(named);
+    private void onMature(Accounting accounting, BlockShares shares) {
+        accounting
+                .creditedBlocks()
+                .forEach(entry -> earlierBlocks.add(entry.hash().toString()));
+        coinbase = accounting.coinbasePayments(block);
+        shares.owed().forEach((creditedAccount, amount) -> {
+            int account = accounting.ledger().owner(creditedAccount);
             if (amount != 0) {
                 credited.merge(account, amount, Math::addExact);
                 remaining.put(
-                        books.accounts().name(account),
-                        books.ledger().balance(account, Bucket.PAYABLE)
-                                + books.ledger().balance(account, Bucket.PAYING));
+                        accounting.accounts().name(account),
+                        accounting.ledger().balance(account, Bucket.PAYABLE)
+                                + accounting.ledger().balance(account, Bucket.PAYING));
             }
         });
     }
@@ -127,17 +130,17 @@ public final class UnpaidCredits implements OfflineReplay.Observer {
      * current balance limits the reversal.
      */
     private void settle(String account, long change) {
-        remaining.computeIfPresent(account, (name, left) -> left + change);
+        remaining.computeIfPresent(account, (name, outstanding) -> outstanding + change);
     }
 
-    private Credit unpaid(Accounting books, int account, long credit) {
-        int owner = books.ledger().owner(account);
+    private Credit unpaid(Accounting accounting, int account, long credit) {
+        int owner = accounting.ledger().owner(account);
         if (owner < AccountTable.FIRST_MINER) {
             return new Credit(account, credit, credit);
         }
-        long left = remaining.getOrDefault(books.accounts().name(account), 0L)
-                - books.ledger().balance(owner, Bucket.PAYING);
-        long payable = books.ledger().balance(owner, Bucket.PAYABLE);
-        return new Credit(account, credit, Math.max(0, Math.min(credit, Math.min(left, payable))));
+        long outstanding = remaining.getOrDefault(accounting.accounts().name(account), 0L)
+                - accounting.ledger().balance(owner, Bucket.PAYING);
+        long payable = accounting.ledger().balance(owner, Bucket.PAYABLE);
+        return new Credit(account, credit, Math.max(0, Math.min(credit, Math.min(outstanding, payable))));
     }
 }

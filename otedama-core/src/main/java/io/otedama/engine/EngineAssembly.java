@@ -273,7 +273,7 @@ final class EngineAssembly {
             startUpstreams(mining, follower, publishing, terms.versionMask(), ingress.clients());
         }
         follower.start();
-        accounting.forEachCoin(CoinAccounting::follow);
+        accounting.forEachCoin(CoinAccounting::startTracking);
         node.start();
     }
 
@@ -368,7 +368,7 @@ final class EngineAssembly {
     }
 
     private void startPayouts(PoolAccounting accounting) {
-        accounting.forEachCoin(CoinAccounting::pay);
+        accounting.forEachCoin(CoinAccounting::startPayments);
         List<OperatorLedger> withWallet = accounting.coins().stream()
                 .filter(coin -> coin.payouts().isPresent())
                 .map(RunningCoin::operatorLedger)

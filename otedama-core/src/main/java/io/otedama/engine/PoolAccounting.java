@@ -115,7 +115,7 @@ final class PoolAccounting {
             String name = coin.chain().name();
             MergedBooks ledger = new MergedBooks(settings.journal, name, coin.ticker());
             pipeline.merged().add(ledger);
-            CoinAccounting.News listener = (millis, block, status) -> events.publish(new PoolEvent.MergedBlock(
+            CoinAccounting.BlockObserver listener = (millis, block, status) -> events.publish(new PoolEvent.MergedBlock(
                     millis, name, block.height(), block.hash(), status.name(), block.coinbaseValue()));
             LedgerStore coinSnapshots = ledgerStore == null ? null : new CoinSnapshots(ledgerStore, name);
             all.add(createCoin(
@@ -133,7 +133,7 @@ final class PoolAccounting {
             Accounting ledger,
             BooksGate gate,
             @Nullable LedgerStore coinSnapshots,
-            CoinAccounting.News listener) {
+            CoinAccounting.BlockObserver listener) {
         PastLedger history = new PastLedger(gate.journal(), coinSnapshots, settings.journal::durableSequence);
         BooksGate observed = new PaymentEvents(gate, coin.chain().name(), settings.clock, events::publish);
         CoinContext context = new CoinContext(coin, observed, history, finders, settings.clock);
@@ -242,7 +242,7 @@ final class PoolAccounting {
                 .filter(coin -> !pipeline.merged().contains(coin))
                 .toList();
         removed.stream()
-                .flatMap(coin -> Stream.ofNullable(LedgerWarnings.absentCoin(coin)))
+                .flatMap(coin -> Stream.ofNullable(LedgerWarnings.removedCoin(coin)))
                 .forEach(removedCoinWarnings::add);
         pipeline.merged().clear();
         pipeline.merged().addAll(merged);

@@ -66,7 +66,7 @@ public final class RunningCoin {
     }
 
     public CoinOutlook outlook(double upstreamFraction) {
-        NextBlock next = accounting.next();
+        NextBlock next = accounting.nextBlock();
         MinedCoin coin = accounting.coin();
         PayoutTerms terms = coin.terms();
         return new CoinOutlook(
@@ -93,7 +93,7 @@ public final class RunningCoin {
     public BlockForecast forecast() {
         return forecast(
                 accounting.gate().ask(PendingWeights::of),
-                reward(accounting.next()),
+                reward(accounting.nextBlock()),
                 accounting.gate().ask(UnsettledWork::of).byMiner());
     }
 
@@ -123,7 +123,7 @@ public final class RunningCoin {
     void startProjection(QueryStore store, PoolHealthCheck health) {
         StoreFollower follower = new StoreFollower(accounting.gate().journal(), store);
         projection = new Projection(store, follower);
-        health.add(() -> accounting.coin().part(follower.health()));
+        health.add(() -> accounting.coin().labelled(follower.health()));
         follower.start(new BackgroundPause());
     }
 

@@ -2,7 +2,7 @@ package io.otedama.offline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.OfflineReplay.Begin;
+import io.otedama.coin.OfflineReplay.StartPoint;
 import io.otedama.history.StoreComparison;
 import io.otedama.snapshot.BooksDifference;
 import io.otedama.snapshot.StoredSnapshots;
@@ -68,7 +68,7 @@ public final class AuditReplay {
         };
         OfflineReplay replay = new OfflineReplay(journal, store, progress, distinctNotes);
         Accounting accounting = comparison == null
-                ? replay.run(Begin.OLDEST, afterRecord)
+                ? replay.run(StartPoint.OLDEST, afterRecord)
                 : replay.run(comparison.projection(), afterRecord);
         if (!audit.pending.isEmpty()) {
             accounting.close();

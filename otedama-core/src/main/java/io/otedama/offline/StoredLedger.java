@@ -91,7 +91,8 @@ public final class StoredLedger {
 
     /** The records and snapshots of a merge-mined coin are nested in those of the primary coin. */
     CoinRecords records(JournalSource journal) {
-        if (chain.name().equals(OfflineLedgerWriter.ownChain(journal, snapshots).name())) {
+        if (chain.name()
+                .equals(OfflineLedgerWriter.primaryChain(journal, snapshots).name())) {
             return new CoinRecords(journal, snapshots);
         }
         return new CoinRecords(

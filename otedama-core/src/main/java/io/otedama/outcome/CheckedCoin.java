@@ -52,7 +52,7 @@ public record CheckedCoin(
         MinedCoin coin = accounting.coin();
         return new CheckedCoin(
                 coin.chain(),
-                coin.label().behind(),
+                coin.label().suffix(),
                 coin.terms(),
                 () -> payerOf(accounting.payouts()),
                 accounting.coinbasePays(),
@@ -60,7 +60,7 @@ public record CheckedCoin(
                 coin.keepsRewards(),
                 coin.manualPayments(),
                 accounting.gate(),
-                accounting::next,
+                accounting::nextBlock,
                 history);
     }
 
@@ -68,7 +68,7 @@ public record CheckedCoin(
     public static CheckedCoin removed(Network chain, BooksGate ledger) {
         return new CheckedCoin(
                 chain,
-                MinedCoin.Label.of(chain.rules().ticker()).behind(),
+                MinedCoin.Label.of(chain.rules().ticker()).suffix(),
                 null,
                 () -> Payer.REMOVED,
                 false,

@@ -45,9 +45,9 @@ class BlockFindersTest {
             BlockClaim claim = new BlockClaim(block, "alice.rig", "alice");
             ring.start();
 
-            assertThatThrownBy(() -> finders.introduce(claim)).isInstanceOf(PoolException.class);
+            assertThatThrownBy(() -> finders.journalFinder(claim)).isInstanceOf(PoolException.class);
             assertThat(alice.isJournaled()).isFalse();
-            assertThat(finders.introduce(claim)).isEqualTo(alice.id());
+            assertThat(finders.journalFinder(claim)).isEqualTo(alice.id());
             assertThat(alice.isJournaled()).isTrue();
         }
     }

@@ -177,7 +177,7 @@ class ForgottenCoinbasesTest {
         Hash256 block = chain.mine(backupBoot, output(POOL, 980_000), output(ALICE, 20_000));
         byte[] pruned = chain.blocks.remove(block);
         restore();
-        try (ForgottenCoinbases search = start()) {
+        try (MissingCoinbases search = start()) {
             await().until(() -> search.health() != null);
             assertThat(search.health().detail()).contains("no node has block " + block);
             assertThat(claims()).isEmpty();
@@ -228,16 +228,15 @@ class ForgottenCoinbasesTest {
         clock.advance(Duration.ofHours(1));
     }
 
-    private ForgottenCoinbases start() {
-        ForgottenCoinbases search =
-                new ForgottenCoinbases(context, output(POOL, 1).script(), late, this::onFound);
+    private MissingCoinbases start() {
+        MissingCoinbases search = new MissingCoinbases(context, output(POOL, 1).script(), late, this::onFound);
         search.onTip(chain.tip, chain.height);
         search.start();
         return search;
     }
 
     private void check() {
-        try (ForgottenCoinbases search = start()) {
+        try (MissingCoinbases search = start()) {
             await().until(() -> search.health() != null
                     || !ring.ask(books -> books.restoreStatus().hasUncheckedCoinbases()));
             assertThat(search.health()).isNull();

@@ -8,7 +8,7 @@ import io.otedama.accounting.LateWeighing;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.coin.BackupBalances.Booking;
+import io.otedama.coin.BackupBalances.CoinbaseBreakdown;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.ledger.AccountTable;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * coinbase. One that paid an older balance is journaled as a found block, and is then tracked like any other. It is
  * unknown who earned the part of its reward that went to the pool's output, so that goes to {@code pool:rounding}.
  */
-final class ForgottenCoinbases implements AutoCloseable {
+final class MissingCoinbases implements AutoCloseable {
     private static final String NAME = "restore";
     private static final long RETRY_MS = 5_000;
     private static final long CLOSE_WAIT_MS = 3_000;
@@ -52,31 +52,31 @@ final class ForgottenCoinbases implements AutoCloseable {
     /** The tolerance for boot numbers, which are start times taken on a host whose clock may have been ahead. */
     private static final long CLOCK_SLACK_MS = TimeUnit.DAYS.toMillis(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ForgottenCoinbases.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MissingCoinbases.class);
 
     private final CoinContext context;
     private final BooksGate gate;
     private final byte[] poolScript;
-    private final LateBlocks late;
-    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-restore");
+    private final LateBlocks lateBlocks;
+    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound;
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-restore");
     private volatile @Nullable Tip tip;
     private volatile @Nullable ComponentHealth health;
     private volatile boolean closed;
 
     private record Tip(Hash256 hash, int height) {}
 
-    /** @param found records a block with the time at which it was found */
-    ForgottenCoinbases(
+    /** @param onFound records a block with the time at which it was found */
+    MissingCoinbases(
             CoinContext context,
             byte[] poolScript,
-            LateBlocks late,
-            BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
+            LateBlocks lateBlocks,
+            BiFunction<TrackedBlock, Long, CompletableFuture<?>> onFound) {
         this.context = context;
         this.gate = context.gate();
         this.poolScript = poolScript;
-        this.late = late;
-        this.found = found;
+        this.lateBlocks = lateBlocks;
+        this.onFound = onFound;
     }
 
     void onTip(Hash256 hash, int height) {
@@ -85,24 +85,24 @@ final class ForgottenCoinbases implements AutoCloseable {
 
     /** Call this after the blocks of the data directory have been recovered, since their claims are exact. */
     void start() {
-        var unused = thread.scheduleWithFixedDelay(this::attempt, 0, RETRY_MS, TimeUnit.MILLISECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(this::attempt, 0, RETRY_MS, TimeUnit.MILLISECONDS);
     }
 
     private void attempt() {
-        Tip now = tip;
-        if (now == null) {
+        Tip currentTip = tip;
+        if (currentTip == null) {
             return;
         }
         try {
-            long since = gate.ask(books -> books.restoreStatus().uncheckedSince());
+            long since = gate.ask(accounting -> accounting.restoreStatus().uncheckedSince());
             if (since != 0) {
                 LastJob.upTo(gate.journal(), since)
                         .filter(job -> !job.tip().equals(Hash256.ZERO))
-                        .ifPresent(job -> bookAll(since, job, now));
+                        .ifPresent(job -> recordAll(since, job, currentTip));
                 gate.write(PaymentNoteRecord.coinbasesChecked(context.clock().epochMillis()));
             }
             health = null;
-            thread.shutdown();
+            scheduler.shutdown();
         } catch (RuntimeException | Error e) { // Either would cancel the scheduled retries.
             if (!closed) {
                 report(e);
@@ -110,22 +110,24 @@ final class ForgottenCoinbases implements AutoCloseable {
         }
     }
 
-    private void bookAll(long since, LastJob lastJob, Tip now) {
-        if (now.height < lastJob.tipHeight()) {
-            throw new PoolException("the node is at height " + now.height + ", which is behind the backup");
+    private void recordAll(long since, LastJob lastJob, Tip currentTip) {
+        if (currentTip.height < lastJob.tipHeight()) {
+            throw new PoolException("the node is at height " + currentTip.height + ", which is behind the backup");
         }
         Set<Long> boots = new HashSet<>();
         try (Accounting backup = replay(since, boots)) {
             long latest = context.clock().epochMillis() + CLOCK_SLACK_MS;
-            LongPredicate isBoot = boot -> boots.contains(boot) || (boot > lastJob.epochMillis() && boot < latest);
+            LongPredicate isBootNumber =
+                    boot -> boots.contains(boot) || (boot > lastJob.epochMillis() && boot < latest);
             BackupBalances balances = new BackupBalances(backup, context.coin(), poolScript);
-            Deque<ChainCoinbase> coinbases = search(now, lastJob, isBoot, !balances.isEmpty());
+            Deque<ChainCoinbase> coinbases = search(currentTip, lastJob, isBootNumber, !balances.isEmpty());
             long thisBoot = gate.ask(Accounting::bootNumber);
-            coinbases.removeIf(one -> one.boot() == thisBoot || backup.blocks().find(one.block()) != null);
+            coinbases.removeIf(
+                    candidate -> candidate.boot() == thisBoot || backup.blocks().find(candidate.block()) != null);
             for (ChainCoinbase coinbase : coinbases) {
                 // The boot number of a start that the backup lacks could also be another pool's.
                 if (boots.contains(coinbase.boot()) || balances.paysThisPool(coinbase)) {
-                    balances.onPaid(book(coinbase, balances.divide(coinbase)));
+                    balances.onPaid(recordCoinbase(coinbase, balances.divide(coinbase)));
                 }
             }
         }
@@ -133,9 +135,9 @@ final class ForgottenCoinbases implements AutoCloseable {
 
     /** Recomputes the ledger as it was restored, and collects the boot numbers of its latest starts. */
     private Accounting replay(long since, Set<Long> boots) {
-        Optional<Accounting> backup = context.history().at(since, 0, books -> {
-            if (books.bootNumber() != 0) {
-                boots.add(books.bootNumber());
+        Optional<Accounting> backup = context.history().at(since, 0, accounting -> {
+            if (accounting.bootNumber() != 0) {
+                boots.add(accounting.bootNumber());
             }
             return closed;
         });
@@ -147,25 +149,26 @@ final class ForgottenCoinbases implements AutoCloseable {
      *
      * @param needsEveryBlock if false, the search ends at the first block that the nodes have pruned
      */
-    private Deque<ChainCoinbase> search(Tip now, LastJob lastJob, LongPredicate isBoot, boolean needsEveryBlock) {
+    private Deque<ChainCoinbase> search(
+            Tip currentTip, LastJob lastJob, LongPredicate isBootNumber, boolean needsEveryBlock) {
         Deque<ChainCoinbase> coinbases = new ArrayDeque<>();
         int lowest = Math.max(1, lastJob.tipHeight() - REORG_DEPTH);
-        Hash256 hash = now.hash;
-        for (int height = now.height; height >= lowest && !hash.equals(lastJob.tip()); height--) {
-            byte[] raw = block(hash).orElse(null);
+        Hash256 hash = currentTip.hash;
+        for (int height = currentTip.height; height >= lowest && !hash.equals(lastJob.tip()); height--) {
+            byte[] raw = fetchBlock(hash).orElse(null);
             if (raw == null) {
                 if (needsEveryBlock) {
                     throw new PoolException("no node has block " + hash);
                 }
                 break;
             }
-            ChainCoinbase.of(hash, height, raw, isBoot).ifPresent(coinbases::addFirst);
+            ChainCoinbase.of(hash, height, raw, isBootNumber).ifPresent(coinbases::addFirst);
             hash = BlockHeader.parse(raw, 0).previousBlock();
         }
         return coinbases;
     }
 
-    private Optional<byte[]> block(Hash256 hash) {
+    private Optional<byte[]> fetchBlock(Hash256 hash) {
         if (closed) {
             throw new PoolException("the pool has closed");
         }
@@ -173,43 +176,43 @@ final class ForgottenCoinbases implements AutoCloseable {
     }
 
     /** Journals a coinbase unless its block is already in the ledger, and returns its payees. */
-    private List<Payment> book(ChainCoinbase coinbase, Booking booking) {
+    private List<Payment> recordCoinbase(ChainCoinbase coinbase, CoinbaseBreakdown breakdown) {
         Hash256 hash = coinbase.block();
-        Optional<BlockBook.Entry> known =
-                gate.ask(books -> Optional.ofNullable(books.blocks().find(hash)));
-        if (known.isPresent()) {
-            long splitId = known.get().splitId();
+        Optional<BlockBook.Entry> existing =
+                gate.ask(accounting -> Optional.ofNullable(accounting.blocks().find(hash)));
+        if (existing.isPresent()) {
+            long splitId = existing.get().splitId();
             return splitId == CoinbaseSplitSource.POOL_SPLIT || splitId == CoinbaseSplitSource.OWNER_SPLIT
                     ? List.of()
-                    : gate.ask(books -> books.split(splitId))
+                    : gate.ask(accounting -> accounting.split(splitId))
                             .map(RecordedSplit::payments)
-                            .orElse(booking.payees());
+                            .orElse(breakdown.payees());
         }
-        if (late.wasTold(hash)) {
+        if (lateBlocks.isRecovering(hash)) {
             throw new PoolException("block " + hash + " is still being recorded");
         }
         long now = context.clock().epochMillis();
-        if (!booking.excess().isEmpty()) {
-            gate.write(OverpaymentRecord.ofCoinbase(now, hash, booking.excess()));
+        if (!breakdown.excess().isEmpty()) {
+            gate.write(OverpaymentRecord.ofCoinbase(now, hash, breakdown.excess()));
         }
-        long carried = booking.payees().stream().mapToLong(Payment::carried).sum();
+        long carried = breakdown.payees().stream().mapToLong(Payment::carried).sum();
         if (carried > 0) {
             long splitId = LateBlocks.splitIdOf(hash);
-            gate.write(DirectSplits.record(now, splitId, 0, booking.value(), false, booking.payees()));
+            gate.write(DirectSplits.record(now, splitId, 0, breakdown.value(), false, breakdown.payees()));
             LateWeighing.unassigned(hash, AccountTable.POOL).records(now).forEach(gate::write);
-            TrackedBlock block =
-                    new TrackedBlock(hash, coinbase.height(), 0, BlockFinders.NOBODY, booking.value(), splitId);
-            found.apply(block, coinbase.epochMillis()).join();
+            TrackedBlock block = new TrackedBlock(
+                    hash, coinbase.height(), 0, BlockFinders.UNKNOWN_WORKER, breakdown.value(), splitId);
+            onFound.apply(block, coinbase.epochMillis()).join();
             LOG.info(
                     "Booked block {}, which the backup lacks: its coinbase paid {} base units of older balances",
                     hash,
                     carried);
         }
-        return booking.payees();
+        return breakdown.payees();
     }
 
     private void report(Throwable failure) {
-        ComponentHealth next = ComponentHealth.degraded(
+        ComponentHealth problem = ComponentHealth.degraded(
                         NAME,
                         "coinbases pay no older balances until the blocks since the restored backup have been checked: "
                                 + failure.getMessage())
@@ -218,10 +221,10 @@ final class ForgottenCoinbases implements AutoCloseable {
                         "Connect a synchronized node that has not pruned those blocks; the check is retried"
                                 + " automatically. Setting a wallet skips the check, so first book what those coinbases"
                                 + " paid with payout paid.");
-        if (!next.equals(health)) {
-            context.coin().warn(LOG, next.detail() + ". " + next.remedy());
+        if (!problem.equals(health)) {
+            context.coin().warn(LOG, problem.detail() + ". " + problem.remedy());
         }
-        health = next;
+        health = problem;
     }
 
     /** Returns the current problem, or null unless the check is failing. */
@@ -234,6 +237,6 @@ final class ForgottenCoinbases implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Threads.end(thread, CLOSE_WAIT_MS);
+        Threads.end(scheduler, CLOSE_WAIT_MS);
     }
 }
