@@ -33,21 +33,21 @@ import java.util.stream.Collectors;
  */
 final class BatchSearch {
     /** After this many consecutive rejections, the search assumes that no single payee is the cause. */
-    static final int MAX_REFUSALS = 256;
+    static final int MAX_REJECTIONS = 256;
 
     private final PaymentPlanner planner;
     private final PayoutQueue queue;
     private final Deque<Batch> waiting;
     private final List<Batch> made = new ArrayList<>();
-    private final Map<Payee, String> refused = new LinkedHashMap<>();
+    private final Map<Payee, String> rejected = new LinkedHashMap<>();
     private final Map<Payee, String> deferred = new LinkedHashMap<>();
     private final List<Payee> uncovered = new ArrayList<>();
 
     /** What this search has yet to pay to each account, in base units. */
     private final Map<Integer, Long> owed = new HashMap<>();
 
-    private int refusals;
-    private boolean isShort;
+    private int consecutiveRejections;
+    private boolean isUnderfunded;
     private boolean isWalletEmptied;
 
     /** @param queue gives the order of the payees, and is updated with each payment */
@@ -80,14 +80,14 @@ final class BatchSearch {
 
     void made(Batch batch) {
         made.add(batch);
-        refusals = 0;
+        consecutiveRejections = 0;
         for (Payee payee : batch.payees()) {
-            long rest = owed.merge(payee.account(), -payee.output().amount(), Math::addExact);
-            if (rest == 0) {
+            long remainder = owed.merge(payee.account(), -payee.output().amount(), Math::addExact);
+            if (remainder == 0) {
                 queue.remove(payee.account());
             } else {
                 queue.moveToEnd(payee.account());
-                queueNextPart(payee, rest);
+                queueNextPart(payee, remainder);
             }
         }
     }
@@ -96,10 +96,10 @@ final class BatchSearch {
      * Queues the next part of a balance. It is no larger than the part that fitted, unless that would leave a remainder
      * too small to send.
      */
-    private void queueNextPart(Payee paid, long rest) {
+    private void queueNextPart(Payee paid, long remainder) {
         long fitted = paid.output().amount();
         if (!isWalletEmptied) {
-            long amount = rest - fitted < planner.leastOutput() ? rest : fitted;
+            long amount = remainder - fitted < planner.minOutput() ? remainder : fitted;
             waiting.addLast(new Batch(List.of(paid.withAmount(amount))));
         }
     }
@@ -109,20 +109,20 @@ final class BatchSearch {
      *
      * @return false if the search should be abandoned
      */
-    boolean refuse(Batch batch, PaymentRefusedException why) {
-        boolean isTooLarge = why instanceof PaymentTooLargeException;
+    boolean onRejected(Batch batch, PaymentRefusedException rejection) {
+        boolean isTooLarge = rejection instanceof PaymentTooLargeException;
         Payee first = batch.payees().get(0);
         long half = first.output().amount() / 2;
         if (batch.payees().size() > 1 && isTooLarge) {
             putFirst(batch.halves());
         } else if (batch.payees().size() > 1) {
             waiting.addAll(batch.halves());
-        } else if (isTooLarge && half >= planner.leastOutput()) {
+        } else if (isTooLarge && half >= planner.minOutput()) {
             waiting.addFirst(new Batch(List.of(first.withAmount(half))));
         } else {
-            refused.put(first, String.valueOf(why.getMessage()));
+            rejected.put(first, String.valueOf(rejection.getMessage()));
         }
-        return ++refusals < MAX_REFUSALS;
+        return ++consecutiveRejections < MAX_REJECTIONS;
     }
 
     private void putFirst(List<Batch> batches) {
@@ -142,20 +142,21 @@ final class BatchSearch {
      * @param funds the wallet's spendable balance in base units
      * @return false if the funds cover no payee
      */
-    boolean cover(Batch batch, long funds) {
+    boolean shrinkToFunds(Batch batch, long funds) {
         List<Payee> payees = batch.payees();
-        if (isShort && payees.size() > 1) { // The funds covered the amounts but not the fee, so drop a few payees.
-            int fewer = payees.size() - Math.max(1, payees.size() / 8);
-            uncovered.addAll(payees.subList(fewer, payees.size()));
-            waiting.addFirst(new Batch(payees.subList(0, fewer)));
+        if (isUnderfunded
+                && payees.size() > 1) { // The funds covered the amounts but not the fee, so drop a few payees.
+            int keptCount = payees.size() - Math.max(1, payees.size() / 8);
+            uncovered.addAll(payees.subList(keptCount, payees.size()));
+            waiting.addFirst(new Batch(payees.subList(0, keptCount)));
             return true;
         }
         if (isWalletEmptied) {
             return false;
         }
         // A single amount that fits only without its fee must not be chosen again.
-        long limit = isShort ? Math.min(funds, batch.total() / 2) : funds;
-        isShort = true;
+        long limit = isUnderfunded ? Math.min(funds, batch.total() / 2) : funds;
+        isUnderfunded = true;
         uncovered.addAll(payees);
         waiting.forEach(other -> uncovered.addAll(other.payees()));
         waiting.clear();
@@ -171,10 +172,10 @@ final class BatchSearch {
                 .thenComparingInt(Payee::account));
         uncovered.clear();
         List<Payee> covered = new ArrayList<>();
-        long left = funds;
+        long remaining = funds;
         for (Payee payee : candidates) {
-            if (payee.output().amount() <= left) {
-                left -= payee.output().amount();
+            if (payee.output().amount() <= remaining) {
+                remaining -= payee.output().amount();
                 covered.add(payee);
             } else {
                 uncovered.add(payee);
@@ -203,8 +204,8 @@ final class BatchSearch {
     }
 
     /** Returns the payees that the node rejects, with the reason. */
-    Map<Payee, String> refused() {
-        return refused;
+    Map<Payee, String> rejected() {
+        return rejected;
     }
 
     /** Returns the payees whose batch is above a fee limit, with the reason. */

@@ -22,19 +22,19 @@ import java.util.List;
  *   <li>the wallet has every confirmed payment of the journal, and the journal every payment of the wallet.
  * </ul>
  *
- * <p>Callers lock the UTXOs, call {@link #open}, journal the payment and then call {@link Pass#send}. Confined to the
+ * <p>Callers lock the UTXOs, call {@link #acquirePermit}, journal the payment and then call {@link Permit#send}. Confined to the
  * payment thread.
  */
 final class BroadcastCheck {
     /** How long a passed check stays valid. Other payers wait longer than this for locked UTXOs, so nothing can change meanwhile. */
-    static final Duration VALID = Duration.ofSeconds(8);
+    static final Duration PERMIT_VALIDITY = Duration.ofSeconds(8);
 
     private final PaymentContext context;
     private final UnbookedTransactions sends;
     private final MissingPayments missingPayments;
     private final LostBlocks lostBlocks;
     private final LostReceipts lostReceipts;
-    private final ReservedCoins coins;
+    private final ReservedUtxos reservedUtxos;
     private final CancelledPayments cancelledPayments;
 
     BroadcastCheck(PaymentContext context) {
@@ -43,7 +43,7 @@ final class BroadcastCheck {
         this.missingPayments = new MissingPayments(context);
         this.lostBlocks = new LostBlocks(context);
         this.lostReceipts = new LostReceipts(context);
-        this.coins = new ReservedCoins(context);
+        this.reservedUtxos = new ReservedUtxos(context);
         this.cancelledPayments = new CancelledPayments(context);
     }
 
@@ -63,23 +63,23 @@ final class BroadcastCheck {
         return lostReceipts;
     }
 
-    ReservedCoins coins() {
-        return coins;
+    ReservedUtxos reservedUtxos() {
+        return reservedUtxos;
     }
 
     CancelledPayments cancelledPayments() {
         return cancelledPayments;
     }
 
-    /** Permission to broadcast, valid for {@link #VALID}. */
-    final class Pass {
-        private final long sinceNs = context.clock().nanoTime();
+    /** Permission to broadcast, valid for {@link #PERMIT_VALIDITY}. */
+    final class Permit {
+        private final long issuedNs = context.clock().nanoTime();
 
-        private Pass() {}
+        private Permit() {}
 
         /** @throws PaymentsWaitException if the permission has expired */
         BroadcastResult send(byte[] raw, Hash256 txid) {
-            if (context.clock().nanoTime() - sinceNs > VALID.toNanos()) {
+            if (context.clock().nanoTime() - issuedNs > PERMIT_VALIDITY.toNanos()) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
                         "journaling transaction " + txid
@@ -96,20 +96,20 @@ final class BroadcastCheck {
      * @throws PaymentsHeldException if the operator must decide something first
      * @throws PaymentsWaitException if the wallet is behind its chain
      */
-    Pass open() {
-        Pass pass = new Pass();
+    Permit acquirePermit() {
+        Permit permit = new Permit();
         check();
-        return pass;
+        return permit;
     }
 
     /**
-     * Like {@link #open}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
+     * Like {@link #acquirePermit}, for a payment that is in the journal already. Lost blocks do not hold it, because they cannot
      * be reversed until it is final.
      */
-    Pass openForPending() {
-        Pass pass = new Pass();
+    Permit openForPending() {
+        Permit permit = new Permit();
         check(false);
-        return pass;
+        return permit;
     }
 
     /** Runs the check without broadcasting anything. Makes no wallet call for a new ledger without miners. */
@@ -125,7 +125,7 @@ final class BroadcastCheck {
             throw new PaymentsHeldException(
                     Obstacle.OTHER_BRANCH, "payouts are on hold: " + PaymentContext.explainOtherBranch(block));
         });
-        context.requireWholeHistory();
+        context.requireWalletSynced();
         List<BlockBook.Entry> blocks = holdsForLostBlocks ? lostBlocks.find() : List.of();
         if (!blocks.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));

@@ -28,7 +28,7 @@ final class CancelledPayments {
     /**
      * One shared input is enough for a conflict. All the inputs of several payments might not fit into one transaction.
      */
-    private static final int MAX_INPUTS_EACH = 10;
+    private static final int MAX_INPUTS_PER_TRANSACTION = 10;
 
     private final PaymentContext context;
 
@@ -67,7 +67,7 @@ final class CancelledPayments {
         for (Hash256 txid : List.copyOf(pending.keySet())) {
             List<TxOutPoint> inputs = pending.getOrDefault(txid, List.of());
             TransactionState state = context.wallet().state(txid, inputs);
-            if (state.status() == TransactionState.Status.CONFIRMED || context.isDead(state, inputs, false)) {
+            if (state.status() == TransactionState.Status.CONFIRMED || context.canNeverConfirm(state, inputs, false)) {
                 pending.remove(txid);
                 settled.add(txid);
             } else if (state.conflict() != null || !Collections.disjoint(inputs, spentByOpen)) {
@@ -76,7 +76,7 @@ final class CancelledPayments {
                         "the cancelled transaction " + txid + " could still confirm and pay its miners twice; payouts"
                                 + " resume when the transaction that spends its input is final");
             } else {
-                inputs.stream().limit(MAX_INPUTS_EACH).forEach(toSpend::add);
+                inputs.stream().limit(MAX_INPUTS_PER_TRANSACTION).forEach(toSpend::add);
             }
         }
         return toSpend;

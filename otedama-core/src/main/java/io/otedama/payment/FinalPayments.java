@@ -35,11 +35,11 @@ final class FinalPayments {
      * The chain position of each verified payment, by payment id. If the highest is still in the same block, all of
      * them are.
      */
-    private final Map<Long, Place> places = new HashMap<>();
+    private final Map<Long, ChainPosition> positions = new HashMap<>();
 
     /** The position of a transaction in the wallet's chain. */
-    record Place(Hash256 txid, List<TxOutPoint> inputs, TransactionState state) {
-        boolean isGone() {
+    record ChainPosition(Hash256 txid, List<TxOutPoint> inputs, TransactionState state) {
+        boolean isDropped() {
             return state.status() == TransactionState.Status.UNKNOWN
                     || state.status() == TransactionState.Status.CONFLICTED;
         }
@@ -57,59 +57,60 @@ final class FinalPayments {
      * @return the manual payments that the wallet contradicts, oldest first
      * @throws PaymentsWaitException if the wallet is behind its chain and a payment is not in a block
      */
-    List<WrongBooking> look() {
+    List<Discrepancy> verify() {
         for (Payment payment : ledger.open()) {
             if (payment.isByHand()
                     && payment.status()
                             == Status.UNDONE) { // A correction was interrupted; the error will be detected again.
                 Hash256 txid = payment.newest().txid();
-                ledger.mark(payment, Status.CONFIRMED, 0, txid);
+                ledger.recordStatus(payment, Status.CONFIRMED, 0, txid);
             }
         }
         Map<Hash256, List<Payment>> confirmed = ledger.lastConfirmed();
-        places.values().removeIf(place -> !confirmed.containsKey(place.txid));
-        Optional<Place> highest = places.values().stream()
-                .filter(place -> place.state.height() >= 0)
-                .max(Comparator.comparingInt(place -> place.state.height()));
-        List<WrongBooking> wrong = lookAtOthers(confirmed);
+        positions.values().removeIf(position -> !confirmed.containsKey(position.txid));
+        Optional<ChainPosition> highest = positions.values().stream()
+                .filter(position -> position.state.height() >= 0)
+                .max(Comparator.comparingInt(position -> position.state.height()));
+        List<Discrepancy> wrong = verifyNewPayments(confirmed);
         // This is checked last, so that no reorganisation is missed.
         if (highest.isPresent() && hasMoved(highest.get())) {
-            places.clear();
-            return lookAtOthers(ledger.lastConfirmed());
+            positions.clear();
+            return verifyNewPayments(ledger.lastConfirmed());
         }
         return wrong;
     }
 
-    private boolean hasMoved(Place place) {
-        TransactionState now = wallet.state(place.txid, place.inputs);
-        return now.height() != place.state.height() || !Objects.equals(now.block(), place.state.block());
+    private boolean hasMoved(ChainPosition position) {
+        TransactionState current = wallet.state(position.txid, position.inputs);
+        return current.height() != position.state.height() || !Objects.equals(current.block(), position.state.block());
     }
 
     /** Verifies the payments that have not been verified yet. */
-    private List<WrongBooking> lookAtOthers(Map<Hash256, List<Payment>> confirmed) {
-        List<WrongBooking> wrong = new ArrayList<>();
-        Map<Long, Place> foreign = new HashMap<>();
+    private List<Discrepancy> verifyNewPayments(Map<Hash256, List<Payment>> confirmed) {
+        List<Discrepancy> wrong = new ArrayList<>();
+        Map<Long, ChainPosition> foreign = new HashMap<>();
         confirmed.forEach((txid, payments) -> {
-            if (payments.stream().allMatch(payment -> places.containsKey(payment.id()))) {
+            if (payments.stream().allMatch(payment -> positions.containsKey(payment.id()))) {
                 return;
             }
-            Optional<WalletTransaction> known = wallet.find(txid);
-            if (known.isPresent()) {
-                look(known.get(), payments).ifPresent(wrong::add);
-            } else if (isLostWithTheWallet(txid, payments)) {
+            Optional<WalletTransaction> walletTransaction = wallet.find(txid);
+            if (walletTransaction.isPresent()) {
+                verify(walletTransaction.get(), payments).ifPresent(wrong::add);
+            } else if (isLostInUnseenReorg(txid, payments)) {
                 reopen(txid, payments);
             } else { // Another wallet made the transaction, so this one cannot verify it.
-                payments.forEach(p -> foreign.put(p.id(), new Place(txid, List.of(), TransactionState.UNKNOWN)));
+                payments.forEach(
+                        p -> foreign.put(p.id(), new ChainPosition(txid, List.of(), TransactionState.UNKNOWN)));
             }
         });
         if (!foreign.isEmpty() && context.lag().isEmpty()) { // A wallet that is still syncing may yet find them.
-            places.putAll(foreign);
+            positions.putAll(foreign);
         }
         return wrong;
     }
 
     /** Whether a payment left the chain in a reorganisation that a restored wallet knows nothing about. */
-    private boolean isLostWithTheWallet(Hash256 txid, List<Payment> payments) {
+    private boolean isLostInUnseenReorg(Hash256 txid, List<Payment> payments) {
         if (!context.isMissing(txid, payments)) {
             return false;
         }
@@ -128,11 +129,11 @@ final class FinalPayments {
      * @return false if the wallet is on another branch, so that the pool's chain may still have the transaction
      */
     private boolean reopen(Hash256 txid, List<Payment> payments) {
-        context.requireWholeHistory();
+        context.requireWalletSynced();
         if (context.otherBranch().isPresent()) {
             return false;
         }
-        payments.stream().filter(p -> !p.isByHand()).forEach(p -> ledger.undone(p.id(), txid));
+        payments.stream().filter(p -> !p.isByHand()).forEach(p -> ledger.reopen(p.id(), txid));
         return true;
     }
 
@@ -141,17 +142,17 @@ final class FinalPayments {
      *
      * @param payments all payments that this transaction has confirmed
      */
-    private Optional<WrongBooking> look(WalletTransaction transaction, List<Payment> payments) {
+    private Optional<Discrepancy> verify(WalletTransaction transaction, List<Payment> payments) {
         Hash256 txid = transaction.txid();
         TransactionState state = wallet.state(txid, transaction.inputs());
-        Place place = new Place(txid, transaction.inputs(), state);
+        ChainPosition position = new ChainPosition(txid, transaction.inputs(), state);
         boolean isInBlock = state.status() == TransactionState.Status.CONFIRMED;
         if (!isInBlock && !reopen(txid, payments)) {
             return Optional.empty();
         }
-        Optional<WrongBooking> wrong = wrongBooking(transaction, place, payments);
+        Optional<Discrepancy> wrong = findDiscrepancy(transaction, position, payments);
         if (isInBlock && wrong.isEmpty()) {
-            payments.forEach(p -> places.put(p.id(), place));
+            payments.forEach(p -> positions.put(p.id(), position));
         }
         return wrong;
     }
@@ -161,29 +162,33 @@ final class FinalPayments {
      *
      * @param payments all payments that this transaction has confirmed, manual or not
      */
-    private Optional<WrongBooking> wrongBooking(WalletTransaction transaction, Place place, List<Payment> payments) {
-        List<Payment> byHand = payments.stream().filter(Payment::isByHand).toList();
-        if (byHand.isEmpty()) {
+    private Optional<Discrepancy> findDiscrepancy(
+            WalletTransaction transaction, ChainPosition position, List<Payment> payments) {
+        List<Payment> manualPayments =
+                payments.stream().filter(Payment::isByHand).toList();
+        if (manualPayments.isEmpty()) {
             return Optional.empty();
         }
-        if (place.isGone()) {
-            Map<Payment, List<Output>> all = new LinkedHashMap<>();
-            byHand.forEach(payment -> all.put(payment, List.of()));
-            String rival = place.state.conflict() == null ? "" : "; " + place.state.conflict() + " spent its input";
-            return Optional.of(new WrongBooking(place, all, "is in neither the chain nor the mempool" + rival));
+        if (position.isDropped()) {
+            Map<Payment, List<Output>> affected = new LinkedHashMap<>();
+            manualPayments.forEach(payment -> affected.put(payment, List.of()));
+            String conflictNote =
+                    position.state.conflict() == null ? "" : "; " + position.state.conflict() + " spent its input";
+            return Optional.of(
+                    new Discrepancy(position, affected, "is in neither the chain nor the mempool" + conflictNote));
         }
         // The wallet no longer knows the payees, so it cannot contradict the ledger.
         if (transaction.outputs().isEmpty()) {
             return Optional.empty();
         }
-        if (compare(place, transaction.fee(), payments, byScript(transaction.outputs()))
+        if (compare(position, transaction.fee(), payments, byScript(transaction.outputs()))
                 .isEmpty()) {
             return Optional.empty();
         }
         // An MWEB peg-out is not an output of the transaction; only the wallet's history shows it.
         Map<ByteBuffer, Long> paid = byScript(transaction.outputs());
         byScript(wallet.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
-        return compare(place, transaction.fee(), payments, paid);
+        return compare(position, transaction.fee(), payments, paid);
     }
 
     private static Map<ByteBuffer, Long> byScript(List<PaymentOutput> outputs) {
@@ -196,50 +201,54 @@ final class FinalPayments {
      * Compares the recorded amounts with those actually paid. If every miner received something, a total shortfall up
      * to the fee is accepted, because wallets can deduct the fee from the outputs.
      *
-     * @param left base units by output script; each payment takes its share, the pool's own payments first
+     * @param remaining base units by output script; each payment takes its share, the pool's own payments first
      */
-    private Optional<WrongBooking> compare(Place place, long fee, List<Payment> payments, Map<ByteBuffer, Long> left) {
+    private Optional<Discrepancy> compare(
+            ChainPosition position, long fee, List<Payment> payments, Map<ByteBuffer, Long> remaining) {
         Map<Payment, List<Output>> wrong = new LinkedHashMap<>();
-        Map<Integer, Long> lacking = new LinkedHashMap<>();
+        Map<Integer, Long> shortfalls = new LinkedHashMap<>();
         boolean areAllPaid = true;
         for (Payment payment : payments.stream()
                 .sorted(Comparator.comparing(Payment::isByHand))
                 .toList()) {
-            List<Output> right = take(payment, ledger.scripts(payment), left);
-            if (payment.isByHand() && !right.equals(payment.outputs())) {
-                wrong.put(payment, right);
-                payment.outputs().forEach(output -> lacking.merge(output.account(), output.sent(), Math::addExact));
-                right.forEach(output -> lacking.merge(output.account(), -output.sent(), Math::addExact));
-                areAllPaid &= right.size() == payment.outputs().size();
+            List<Output> correctOutputs = takePaidOutputs(payment, ledger.scripts(payment), remaining);
+            if (payment.isByHand() && !correctOutputs.equals(payment.outputs())) {
+                wrong.put(payment, correctOutputs);
+                payment.outputs().forEach(output -> shortfalls.merge(output.account(), output.sent(), Math::addExact));
+                correctOutputs.forEach(output -> shortfalls.merge(output.account(), -output.sent(), Math::addExact));
+                areAllPaid &= correctOutputs.size() == payment.outputs().size();
             }
         }
-        lacking.values().removeIf(units -> units == 0);
-        long all = lacking.values().stream().mapToLong(Long::longValue).sum();
-        if (wrong.isEmpty() || (areAllPaid && all <= fee)) {
+        shortfalls.values().removeIf(units -> units == 0);
+        long totalShortfall =
+                shortfalls.values().stream().mapToLong(Long::longValue).sum();
+        if (wrong.isEmpty() || (areAllPaid && totalShortfall <= fee)) {
             return Optional.empty();
         }
-        String problem = "pays " + lacking.size() + " miner(s) "
-                + CoinUnit.of(ledger.network()).format(all) + " less than was booked, starting with "
-                + ledger.name(lacking.keySet().iterator().next());
-        return Optional.of(new WrongBooking(place, wrong, problem));
+        String problem = "pays " + shortfalls.size() + " miner(s) "
+                + CoinUnit.of(ledger.network()).format(totalShortfall) + " less than was booked, starting with "
+                + ledger.name(shortfalls.keySet().iterator().next());
+        return Optional.of(new Discrepancy(position, wrong, problem));
     }
 
     /**
      * Returns the payment's outputs, reduced to what was actually paid, and deducts them from {@code remaining}. An
      * account whose name is not an address cannot be verified and counts as paid.
      */
-    private static List<Output> take(Payment payment, List<byte[]> scripts, Map<ByteBuffer, Long> left) {
-        List<Output> right = new ArrayList<>();
+    private static List<Output> takePaidOutputs(
+            Payment payment, List<byte[]> scripts, Map<ByteBuffer, Long> remaining) {
+        List<Output> correctOutputs = new ArrayList<>();
         for (int i = 0; i < scripts.size(); i++) {
             Output booked = payment.outputs().get(i);
             ByteBuffer script = ByteBuffer.wrap(scripts.get(i));
-            long paid = script.hasRemaining() ? Math.min(booked.sent(), left.getOrDefault(script, 0L)) : booked.sent();
-            left.merge(script, -paid, Math::addExact);
+            long paid =
+                    script.hasRemaining() ? Math.min(booked.sent(), remaining.getOrDefault(script, 0L)) : booked.sent();
+            remaining.merge(script, -paid, Math::addExact);
             if (paid > 0) {
-                right.add(new Output(booked.account(), paid, paid));
+                correctOutputs.add(new Output(booked.account(), paid, paid));
             }
         }
-        return right;
+        return correctOutputs;
     }
 
     /**
@@ -247,19 +256,20 @@ final class FinalPayments {
      *
      * @throws PoolException if the transaction has disappeared but may still confirm
      */
-    void correct(WrongBooking booking) {
-        Place place = booking.place;
-        if (place.isGone() && !context.isDead(place.state, place.inputs, wallet.isAbandoned(place.txid))) {
-            throw new PoolException("transaction " + place.txid
+    void correct(Discrepancy discrepancy) {
+        ChainPosition position = discrepancy.position;
+        if (position.isDropped()
+                && !context.canNeverConfirm(position.state, position.inputs, wallet.isAbandoned(position.txid))) {
+            throw new PoolException("transaction " + position.txid
                     + " may still confirm. Rebroadcast it, or run abandontransaction in the wallet; if its input"
                     + " is spent or gone, wait for " + context.policy().confirmations() + " confirmations");
         }
-        booking.wrong.forEach((payment, right) -> {
-            ledger.mark(payment.id(), Status.UNDONE, 0, place.txid);
-            ledger.mark(payment, Status.CANCELLED, 0, place.txid);
+        discrepancy.wrong.forEach((payment, correctOutputs) -> {
+            ledger.recordStatus(payment.id(), Status.UNDONE, 0, position.txid);
+            ledger.recordStatus(payment, Status.CANCELLED, 0, position.txid);
             // After a crash at this point, the transaction is detected as unrecorded.
-            if (!right.isEmpty()) {
-                ledger.paidByHand(place.txid, right);
+            if (!correctOutputs.isEmpty()) {
+                ledger.recordManualPayment(position.txid, correctOutputs);
             }
         });
     }
@@ -271,9 +281,9 @@ final class FinalPayments {
      * @param wrong the affected payments, each with its correct outputs
      * @param problem a description for the operator
      */
-    record WrongBooking(Place place, Map<Payment, List<Output>> wrong, String problem) {
+    record Discrepancy(ChainPosition position, Map<Payment, List<Output>> wrong, String problem) {
         Hash256 txid() {
-            return place.txid;
+            return position.txid;
         }
 
         /** Returns a message that explains why payouts are on hold and how to resume them. */

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 @Internal
 public final class HandPayments {
     /** How far back the journal is searched for an earlier record of the same transaction. */
-    static final Duration MEMORY = Duration.ofDays(100);
+    static final Duration DUPLICATE_LOOKBACK = Duration.ofDays(100);
 
     private final PaymentLedger ledger;
 
@@ -44,8 +44,8 @@ public final class HandPayments {
      * @param books the ledger of the coin that was paid
      * @param network that coin's chain
      */
-    public HandPayments(BooksGate books, Network network, PoolClock clock) {
-        this(new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS));
+    public HandPayments(BooksGate ledgerGate, Network network, PoolClock clock) {
+        this(new PaymentLedger(ledgerGate, network, clock, PaymentLedger.TIMEOUT_MS));
     }
 
     HandPayments(PaymentLedger ledger) {
@@ -74,9 +74,9 @@ public final class HandPayments {
     public void book(Hash256 txid, Map<String, Long> paid, long deductedFee) {
         Map<String, Integer> accounts = payees(paid, deductedFee);
         List<Payment> interrupted = interrupted(txid);
-        interrupted.forEach(payment -> ledger.mark(payment.id(), Status.CONFIRMED, 0, txid));
+        interrupted.forEach(payment -> ledger.recordStatus(payment.id(), Status.CONFIRMED, 0, txid));
         if (!covers(interrupted, accounts)) {
-            ledger.paidByHand(txid, checkedOutputs(txid, accounts, paid, deductedFee));
+            ledger.recordManualPayment(txid, checkedOutputs(txid, accounts, paid, deductedFee));
         }
     }
 
@@ -101,24 +101,26 @@ public final class HandPayments {
     private List<Output> checkedOutputs(
             Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid, long deductedFee) {
         List<Output> outputs = withFee(outputs(accounts, paid), deductedFee);
-        requireOthers(txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - MEMORY.toMillis()));
+        requireNotRecorded(
+                txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - DUPLICATE_LOOKBACK.toMillis()));
         return outputs;
     }
 
     /** Returns the account numbers by name, with -1 for an unknown name. */
     private Map<String, Integer> accounts(Set<String> names) {
-        Map<String, Integer> all = new HashMap<>();
-        ledger.miners().forEach((account, name) -> all.put(name, account));
+        Map<String, Integer> byName = new HashMap<>();
+        ledger.miners().forEach((account, name) -> byName.put(name, account));
         Map<String, Integer> accounts = new LinkedHashMap<>();
         names.forEach(name -> accounts.put(
-                name, all.getOrDefault(name, all.getOrDefault(WorkerNames.canonical(name, ledger.network()), -1))));
+                name,
+                byName.getOrDefault(name, byName.getOrDefault(WorkerNames.canonical(name, ledger.network()), -1))));
         return accounts;
     }
 
     /** Returns the earlier bookings of this transaction that a crash interrupted after their first record. */
     private List<Payment> interrupted(Hash256 txid) {
         return ledger.open().stream()
-                .filter(payment -> payment.isByHand() && PaymentTransactions.has(payment, txid))
+                .filter(payment -> payment.isByHand() && PaymentTransactions.hasVersion(payment, txid))
                 .toList();
     }
 
@@ -130,36 +132,36 @@ public final class HandPayments {
                 .containsAll(accounts.values());
     }
 
-    private static void requireOthers(Hash256 txid, Map<String, Integer> accounts, KnownTransactions known) {
-        Set<Integer> before = known.byHand().getOrDefault(txid, Map.of()).keySet();
-        List<String> again = accounts.keySet().stream()
-                .filter(name -> before.contains(accounts.get(name)))
+    private static void requireNotRecorded(Hash256 txid, Map<String, Integer> accounts, KnownTransactions known) {
+        Set<Integer> alreadyPaid = known.manual().getOrDefault(txid, Map.of()).keySet();
+        List<String> duplicates = accounts.keySet().stream()
+                .filter(name -> alreadyPaid.contains(accounts.get(name)))
                 .toList();
-        if (known.whole().contains(txid) || !again.isEmpty()) {
+        if (known.accounted().contains(txid) || !duplicates.isEmpty()) {
             throw new PoolException("transaction " + txid + " is in the journal already"
-                    + (again.isEmpty() ? "" : " for " + String.join(", ", again)) + "; nothing was booked");
+                    + (duplicates.isEmpty() ? "" : " for " + String.join(", ", duplicates)) + "; nothing was booked");
         }
     }
 
     private List<Output> outputs(Map<String, Integer> accounts, Map<String, Long> paid) {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         List<Output> outputs = new ArrayList<>();
-        List<String> wrong = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         accounts.forEach((name, account) -> {
             long amount = Objects.requireNonNull(paid.get(name));
-            long left = owed.getOrDefault(account, 0L);
-            if (amount > 0 && amount <= left) {
-                owed.put(account, left - amount); // Two spellings of an address may be the same account.
+            long remaining = owed.getOrDefault(account, 0L);
+            if (amount > 0 && amount <= remaining) {
+                owed.put(account, remaining - amount); // Two spellings of an address may be the same account.
                 outputs.add(new Output(account, amount, amount));
             } else if (account < 0) {
-                wrong.add("there is no account " + name);
+                errors.add("there is no account " + name);
             } else {
-                wrong.add(name + " is owed " + CoinUnit.of(ledger.network()).format(left) + ", not "
+                errors.add(name + " is owed " + CoinUnit.of(ledger.network()).format(remaining) + ", not "
                         + CoinUnit.of(ledger.network()).format(amount));
             }
         });
-        if (!wrong.isEmpty()) {
-            throw new PoolException("nothing was booked: " + String.join("; ", wrong)
+        if (!errors.isEmpty()) {
+            throw new PoolException("nothing was booked: " + String.join("; ", errors)
                     + ". Run `payout plan` to see the balances; add --coin for a merge-mined coin");
         }
         return outputs;
@@ -172,24 +174,24 @@ public final class HandPayments {
     private List<Output> withFee(List<Output> outputs, long fee) {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         outputs.forEach(output -> owed.merge(output.account(), -output.sent(), Math::addExact));
-        long[] left = outputs.stream() // Two spellings may be the same account, whose remainder must count once.
+        long[] remaining = outputs.stream() // Two spellings may be the same account, whose remainder must count once.
                 .mapToLong(output -> Objects.requireNonNull(owed.put(output.account(), 0L)))
                 .toArray();
-        long allLeft = Arrays.stream(left).sum();
+        long totalRemaining = Arrays.stream(remaining).sum();
         long sent = outputs.stream().mapToLong(Output::sent).sum();
         if (fee > sent) {
             throw new PoolException("nothing was booked: the deducted fee of "
                     + CoinUnit.of(ledger.network()).format(fee)
                     + " is more than the miners received; give it in coins");
         }
-        long[] shares = allLeft == fee
-                ? left
+        long[] shares = totalRemaining == fee
+                ? remaining
                 : Apportionment.divide(
                         fee, outputs.stream().mapToLong(Output::sent).toArray());
         return IntStream.range(0, outputs.size())
                 .mapToObj(i -> new Output(
                         outputs.get(i).account(),
-                        outputs.get(i).sent() + Math.min(shares[i], left[i]),
+                        outputs.get(i).sent() + Math.min(shares[i], remaining[i]),
                         outputs.get(i).sent()))
                 .toList();
     }

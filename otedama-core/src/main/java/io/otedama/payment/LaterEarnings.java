@@ -103,7 +103,7 @@ final class LaterEarnings implements AutoCloseable {
      * Returns the base units that each account has earned since the transaction; negative where corrections exceeded
      * the earnings.
      */
-    Map<Integer, Long> since(WalletSend send) {
+    Map<Integer, Long> earnedSince(WalletSend send) {
         Map<Integer, Long> byOwner = new HashMap<>();
         tally(send)
                 .earned
@@ -167,9 +167,8 @@ final class LaterEarnings implements AutoCloseable {
             case JOB -> {
                 job.wrap(record);
                 if (journal.isPoolPaid()
-                        && job
-                                .hasTemplate()) { // A merge-mined coin sees the jobs, and therefore the heights, of the
-                                                  // parent chain.
+                        && job.hasTemplate()) { // A merge-mined coin sees the jobs, and therefore the heights, of the
+                    // parent chain.
                     tallies.values().forEach(Tally::onJob);
                 }
             }
@@ -208,10 +207,10 @@ final class LaterEarnings implements AutoCloseable {
         } else if (record.type() == RecordType.REVERSAL) {
             Hash256 lost = ((ReversalRecord) new ReversalRecord().wrap(record)).block();
             int height = Objects.requireNonNull(replay.blocks().find(lost)).height();
-            Map<Integer, Long> takenBack = new HashMap<>(payable);
-            takenBack.values().removeIf(units -> units > 0);
-            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, takenBack));
-            payable.keySet().removeAll(takenBack.keySet());
+            Map<Integer, Long> reversed = new HashMap<>(payable);
+            reversed.values().removeIf(units -> units > 0);
+            tallies.values().forEach(tally -> tally.addIf(height > tally.newestPaidBlock, reversed));
+            payable.keySet().removeAll(reversed.keySet());
         }
         if (paysFromReserve) {
             tallies.values().forEach(tally -> tally.addIf(lastShareSequence >= tally.boundary, payable));

@@ -24,7 +24,7 @@ final class LostBlocks {
     /**
      * The newest mature block at the last check that found none lost. While it is in the chain, so are all older ones.
      */
-    private BlockBook.@Nullable Entry newest;
+    private BlockBook.@Nullable Entry newestVerified;
 
     LostBlocks(PaymentContext context) {
         this.context = context;
@@ -34,15 +34,15 @@ final class LostBlocks {
     /** Returns the lost blocks that await a decision, lowest first. */
     List<BlockBook.Entry> find() {
         List<BlockBook.Entry> mature = ledger.matureBlocks();
-        BlockBook.Entry last = newest;
-        int known = last == null || isLost(last)
+        BlockBook.Entry lastVerified = newestVerified;
+        int verifiedCount = lastVerified == null || isLost(lastVerified)
                 ? 0
-                : mature.stream().map(BlockBook.Entry::hash).toList().indexOf(last.hash()) + 1;
-        List<BlockBook.Entry> lost = new ArrayList<>(mature.subList(known, mature.size()));
+                : mature.stream().map(BlockBook.Entry::hash).toList().indexOf(lastVerified.hash()) + 1;
+        List<BlockBook.Entry> lost = new ArrayList<>(mature.subList(verifiedCount, mature.size()));
         lost.removeIf(block -> accepted.contains(block.hash()) || !isLost(block));
         readDecisions(lost);
         lost.removeIf(block -> accepted.contains(block.hash()));
-        newest = lost.isEmpty() && !mature.isEmpty() ? mature.get(mature.size() - 1) : null;
+        newestVerified = lost.isEmpty() && !mature.isEmpty() ? mature.get(mature.size() - 1) : null;
         return lost;
     }
 
@@ -56,10 +56,10 @@ final class LostBlocks {
             return;
         }
         for (Hash256 block : blocks.stream()
-                .filter(ledger.transactionsSince(0).whole()::contains)
+                .filter(ledger.transactionsSince(0).accounted()::contains)
                 .toList()) {
             if (ledger.lacksDecision(block)) {
-                ledger.ignored(block, "as decided before");
+                ledger.recordIgnored(block, "as decided before");
             }
             accepted.add(block);
         }
@@ -70,7 +70,7 @@ final class LostBlocks {
     void accept(BlockBook.Entry block, String reason) {
         // Reissue first, so that an interrupted command leaves payouts on hold.
         new LostCoinbases(ledger).reissue(block);
-        ledger.ignored(block.hash(), reason);
+        ledger.recordIgnored(block.hash(), reason);
         accepted.add(block.hash());
     }
 

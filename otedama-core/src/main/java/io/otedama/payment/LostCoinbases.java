@@ -31,7 +31,8 @@ final class LostCoinbases {
      * if an interrupted command has already reissued them.
      */
     void reissue(BlockBook.Entry block) {
-        if (block.splitId() == CoinbaseSplitSource.POOL_SPLIT || ledger.ask(books -> books.isReissued(block.hash()))) {
+        if (block.splitId() == CoinbaseSplitSource.POOL_SPLIT
+                || ledger.query(accounting -> accounting.isReissued(block.hash()))) {
             return;
         }
         Optional<List<CoinbasePayment>> payments = ledger.coinbasePayments(block.hash());
@@ -46,16 +47,16 @@ final class LostCoinbases {
     }
 
     private void write(BlockBook.Entry block, List<CoinbasePayment> payments) {
-        if (!ledger.ask(Accounting::tracksRestores)) {
+        if (!ledger.query(Accounting::tracksRestores)) {
             throw new PoolException("the coinbase of block " + block.hash() + " paid miners, which a journal in the"
                     + " format of an older version cannot make up for. Start the pool once with this version (in a"
                     + " cluster, upgrade every node first), then repeat the command");
         }
         long now = ledger.clock().epochMillis();
         if (block.status() != Status.LOST) { // The pool was stopped, or its block tracker has not noticed the loss yet.
-            ledger.keep(block.toRecord(now, Status.LOST), "the loss of block " + block.hash());
+            ledger.writeDurably(block.toRecord(now, Status.LOST), "the loss of block " + block.hash());
         }
-        ledger.keep(
+        ledger.writeDurably(
                 ReversalRecord.ofReissue(now, block.hash(), payments, REASON),
                 "the coinbase payments of block " + block.hash());
     }

@@ -18,7 +18,7 @@ final class LostPayments {
     private final PaymentContext context;
     private final PaymentLedger ledger;
     private final long startMillis;
-    private final Map<Hash256, Boolean> verdicts = new HashMap<>();
+    private final Map<Hash256, Boolean> isLostByTxid = new HashMap<>();
 
     LostPayments(PaymentContext context) {
         this.context = context;
@@ -27,16 +27,16 @@ final class LostPayments {
     }
 
     /** Returns the sends that are not lost payments, and so may be withdrawals. */
-    List<WalletSend> others(List<WalletSend> sends) {
+    List<WalletSend> excludeLost(List<WalletSend> sends) {
         if (sends.isEmpty()) {
             return sends;
         }
-        Set<Hash256> noted = ledger.explainedIds();
-        long beginMillis = ledger.beginMillis();
+        Set<Hash256> explainedIds = ledger.explainedIds();
+        long journalStartMillis = ledger.journalStartMillis();
         return sends.stream()
-                .filter(send -> send.epochMillis() < beginMillis
-                        || noted.contains(Withdrawals.noteId(send.txid()))
-                        || !verdicts.computeIfAbsent(send.txid(), txid -> isLost(send)))
+                .filter(send -> send.epochMillis() < journalStartMillis
+                        || explainedIds.contains(Withdrawals.noteId(send.txid()))
+                        || !isLostByTxid.computeIfAbsent(send.txid(), txid -> isLost(send)))
                 .toList();
     }
 
@@ -46,6 +46,6 @@ final class LostPayments {
 
     /** Evicts the cached results for all transactions but these. */
     void retain(Set<Hash256> txids) {
-        verdicts.keySet().retainAll(txids);
+        isLostByTxid.keySet().retainAll(txids);
     }
 }

@@ -21,10 +21,10 @@ final class LostReceipts {
     private final Set<Hash256> accepted = new HashSet<>();
     private boolean hasReadDecisions;
 
-    /** The number of receipts, in recording order, that are known to be in the chain as long as {@link #highest} is. */
-    private int verified;
+    /** The number of receipts, in recording order, that are known to be in the chain as long as {@link #highestBlock} is. */
+    private int verifiedCount;
 
-    private @Nullable Hash256 highest;
+    private @Nullable Hash256 highestBlock;
     private int highestHeight;
 
     LostReceipts(PaymentContext context) {
@@ -34,18 +34,19 @@ final class LostReceipts {
 
     /** Returns the lost receipts that await a decision. */
     List<WalletReceipt> find() {
-        List<Earnings.Receipt> all = ledger.ask(books -> books.earnings().receipts());
-        if (highest != null && context.isOrphaned(highest, highestHeight)) {
-            verified = 0;
-            highest = null;
+        List<Earnings.Receipt> receipts =
+                ledger.query(accounting -> accounting.earnings().receipts());
+        if (highestBlock != null && context.isOrphaned(highestBlock, highestHeight)) {
+            verifiedCount = 0;
+            highestBlock = null;
         }
         List<WalletReceipt> lost = new ArrayList<>();
-        for (int i = verified; i < all.size(); i++) {
-            WalletReceipt receipt = all.get(i).paid();
+        for (int i = verifiedCount; i < receipts.size(); i++) {
+            WalletReceipt receipt = receipts.get(i).paid();
             if (!isInChain(receipt) && !isAccepted(receipt.txid())) {
                 lost.add(receipt);
             }
-            verified = lost.isEmpty() ? i + 1 : verified;
+            verifiedCount = lost.isEmpty() ? i + 1 : verifiedCount;
         }
         return lost;
     }
@@ -55,17 +56,17 @@ final class LostReceipts {
             onConfirmed(receipt.block(), receipt.height());
             return true;
         }
-        TransactionState now = context.wallet().state(receipt.txid(), List.of());
-        if (now.status() != TransactionState.Status.CONFIRMED || context.depth(now) != PaymentContext.Depth.FINAL) {
+        TransactionState state = context.wallet().state(receipt.txid(), List.of());
+        if (state.status() != TransactionState.Status.CONFIRMED || context.depth(state) != PaymentContext.Depth.FINAL) {
             return false;
         }
-        onConfirmed(Objects.requireNonNull(now.block()), now.height());
+        onConfirmed(Objects.requireNonNull(state.block()), state.height());
         return true;
     }
 
     private void onConfirmed(Hash256 block, int height) {
-        if (highest == null || height > highestHeight) {
-            highest = block;
+        if (highestBlock == null || height > highestHeight) {
+            highestBlock = block;
             highestHeight = height;
         }
     }
@@ -90,7 +91,7 @@ final class LostReceipts {
                 .distinct()
                 .toList();
         for (Hash256 txid : chosen) {
-            ledger.ignored(txid, reason);
+            ledger.recordIgnored(txid, reason);
             accepted.add(txid);
         }
         return chosen;

@@ -58,7 +58,7 @@ final class MissingPayments {
 
     /** Records the operator's decision to continue although the wallet lacks this payment. */
     void accept(Hash256 txid, String reason) {
-        ledger.ignored(txid, reason);
+        ledger.recordIgnored(txid, reason);
         cleared.add(txid);
     }
 

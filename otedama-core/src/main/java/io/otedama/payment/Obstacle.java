@@ -110,10 +110,10 @@ enum Obstacle {
      *
      * @param detail a message with the ids and amounts involved
      */
-    record Found(Obstacle obstacle, String detail) {}
+    record Occurrence(Obstacle obstacle, String detail) {}
 
-    Found found(String detail) {
-        return new Found(this, detail);
+    Occurrence withDetail(String detail) {
+        return new Occurrence(this, detail);
     }
 
     ComponentHealth explain(ComponentHealth health) {
@@ -121,8 +121,8 @@ enum Obstacle {
     }
 
     static Obstacle of(Throwable failure) {
-        if (failure instanceof ObstacleException known) {
-            return known.obstacle();
+        if (failure instanceof ObstacleException obstacleException) {
+            return obstacleException.obstacle();
         }
         if (failure instanceof PaymentTooDearException) {
             return FEE_LIMIT;

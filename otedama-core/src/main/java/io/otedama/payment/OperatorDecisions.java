@@ -6,7 +6,7 @@ import io.otedama.internal.Apportionment;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.FinalPayments.WrongBooking;
+import io.otedama.payment.FinalPayments.Discrepancy;
 import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
@@ -43,39 +43,39 @@ final class OperatorDecisions {
     private final PaymentSettlement settlement;
     private final MissingPayments missingPayments;
     private final CancelledPayments cancelledPayments;
-    private final ExcessBooking excesses;
+    private final OverpaymentRecorder overpayments;
 
-    OperatorDecisions(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement) {
+    OperatorDecisions(PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
-        this.sends = broadcasts.sends();
-        this.lostBlocks = broadcasts.lostBlocks();
-        this.lostReceipts = broadcasts.lostReceipts();
-        this.missingPayments = broadcasts.missingPayments();
-        this.cancelledPayments = broadcasts.cancelledPayments();
+        this.sends = broadcastCheck.sends();
+        this.lostBlocks = broadcastCheck.lostBlocks();
+        this.lostReceipts = broadcastCheck.lostReceipts();
+        this.missingPayments = broadcastCheck.missingPayments();
+        this.cancelledPayments = broadcastCheck.cancelledPayments();
         this.settlement = settlement;
-        this.excesses = new ExcessBooking(context);
+        this.overpayments = new OverpaymentRecorder(context);
     }
 
     /**
      * Debits what an address received from the accounts of all its spellings. Any excess over their balances is
      * attributed to the first.
      *
-     * @param borne the address's share of the fee, which is also debited as far as the balance allows
+     * @param feeShare the address's share of the fee, which is also debited as far as the balance allows
      */
-    private static List<Output> debit(List<Integer> spellings, long sent, long borne, Map<Integer, Long> owed) {
+    private static List<Output> debit(List<Integer> spellings, long sent, long feeShare, Map<Integer, Long> owed) {
         List<Output> outputs = new ArrayList<>();
-        long left = sent;
-        long feeLeft = borne;
-        for (int i = spellings.size() - 1; i >= 0 && left > 0; i--) {
-            long has = owed.getOrDefault(spellings.get(i), 0L);
-            long part = i == 0 ? left : Math.min(left, has);
-            long debited = Math.min(has, part + feeLeft);
+        long remaining = sent;
+        long remainingFee = feeShare;
+        for (int i = spellings.size() - 1; i >= 0 && remaining > 0; i--) {
+            long balance = owed.getOrDefault(spellings.get(i), 0L);
+            long part = i == 0 ? remaining : Math.min(remaining, balance);
+            long debited = Math.min(balance, part + remainingFee);
             if (part > 0) {
                 outputs.add(new Output(spellings.get(i), debited, part));
-                left -= part;
-                feeLeft -= Math.max(0, debited - part);
+                remaining -= part;
+                remainingFee -= Math.max(0, debited - part);
             }
         }
         return outputs;
@@ -85,10 +85,11 @@ final class OperatorDecisions {
      * Returns each address's share of the fee in base units. A partly recorded transaction was made manually, so the
      * pool's fee policy does not apply to it.
      */
-    private Map<List<Integer>, Long> borne(WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
-        Map<List<Integer>, Long> borne = new HashMap<>();
-        if (fee > 0 && !sends.isKnownInPart(send)) {
-            long[] parts = borneFees(
+    private Map<List<Integer>, Long> feeShares(
+            WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
+        Map<List<Integer>, Long> feeShares = new HashMap<>();
+        if (fee > 0 && !sends.isPartlyRecorded(send)) {
+            long[] parts = inferFeeShares(
                     send.outputs().stream().mapToLong(PaymentOutput::amount).toArray(),
                     send.outputs().stream()
                             .mapToLong(o -> sum(owed, miners.accounts(o)))
@@ -96,10 +97,10 @@ final class OperatorDecisions {
                     fee,
                     context.policy().feePayer());
             for (int i = 0; i < parts.length; i++) {
-                borne.merge(miners.accounts(send.outputs().get(i)), parts[i], Math::addExact);
+                feeShares.merge(miners.accounts(send.outputs().get(i)), parts[i], Math::addExact);
             }
         }
-        return borne;
+        return feeShares;
     }
 
     private static long sum(Map<Integer, Long> owed, List<Integer> spellings) {
@@ -123,85 +124,86 @@ final class OperatorDecisions {
         }
         for (int i = 0; i < states.size(); i++) {
             Transaction transaction = payment.transactions().get(i);
-            Hash256 rival = states.get(i).conflict();
-            if ((rival != null && PaymentTransactions.has(payment, rival))
-                    || !context.isDead(states.get(i), PaymentTransactions.inputs(transaction), isAbandoned)) {
+            Hash256 conflictingTxid = states.get(i).conflict();
+            if ((conflictingTxid != null && PaymentTransactions.hasVersion(payment, conflictingTxid))
+                    || !context.canNeverConfirm(states.get(i), PaymentTransactions.inputs(transaction), isAbandoned)) {
                 throw new PoolException("payment " + paymentId + " cannot be cancelled: its transaction "
                         + transaction.txid()
                         + " may still confirm. Abandon it in the wallet once it has left the mempool, or wait until a"
                         + " conflicting transaction has " + context.policy().confirmations() + " confirmations");
             }
-            long paid = rival == null ? 0 : context.paidBy(payment, rival);
-            if (rival != null && paid > 0 && !isExplained(rival)) {
-                throw new PoolException("payment " + paymentId + " cannot be cancelled: transaction " + rival
+            long paid = conflictingTxid == null ? 0 : context.countPayeesPaidBy(payment, conflictingTxid);
+            if (conflictingTxid != null && paid > 0 && !isExplained(conflictingTxid)) {
+                throw new PoolException("payment " + paymentId + " cannot be cancelled: transaction " + conflictingTxid
                         + ", which spent its input, pays " + paid
-                        + " of its payees, who would be paid twice; run `payout book " + rival + "` instead");
+                        + " of its payees, who would be paid twice; run `payout book " + conflictingTxid + "` instead");
             }
         }
         payment.transactions().forEach(version -> wallet.abandon(version.txid()));
-        giveUp(payment);
+        cancelAndUnlock(payment);
     }
 
     /**
      * Throws if the wallet may still rebroadcast a version of the payment. Abandoning one version does not stop it from
      * rebroadcasting the others.
      */
-    private void requireAllAbandoned(Payment payment, String refusal) {
-        List<Hash256> left = context.versionsToAbandon(payment);
-        if (!left.isEmpty()) {
-            throw new PoolException(
-                    refusal + " while the wallet may rebroadcast it; first " + PaymentContext.abandonAdvice(left));
+    private void requireAllAbandoned(Payment payment, String errorPrefix) {
+        List<Hash256> remaining = context.versionsToAbandon(payment);
+        if (!remaining.isEmpty()) {
+            throw new PoolException(errorPrefix + " while the wallet may rebroadcast it; first "
+                    + PaymentContext.abandonAdvice(remaining));
         }
     }
 
     private boolean isExplained(Hash256 txid) {
-        var unused = unknown();
-        return sends.isExplained(txid);
+        var unused = findUnrecorded();
+        return sends.isResolved(txid);
     }
 
     /**
      * Returns the payment's amounts to the payees' balances. The inputs are unlocked first: after a crash in between, the
      * next round locks an open payment's inputs again, whereas nothing would unlock those of a cancelled one.
      */
-    private void giveUp(Payment payment) {
+    private void cancelAndUnlock(Payment payment) {
         // The wallet skips inputs that are already spent.
         wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment))));
         payment.transactions()
                 .forEach(version ->
                         sends.forget(version.txid())); // If a version reappears, it must be detected as unrecorded.
         cancelledPayments.add(payment);
-        ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
+        ledger.recordStatus(
+                payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
     }
 
     /**
-     * Corrects each {@link WrongBooking}, then records wallet transactions as payments and reduces their payees'
+     * Corrects each {@link Discrepancy}, then records wallet transactions as payments and reduces their payees'
      * balances. The pool absorbs whatever an account received beyond its balance, since the wallet holds the rewards
      * that earned it. That is allowed only when no older block or share can still increase the balance, and after a
      * restore the ledger offsets that excess against credits that are made again later.
      *
-     * @param which the transactions to record; empty for all unrecorded ones
+     * @param txids the transactions to record; empty for all unrecorded ones
      * @return how many were recorded
      * @throws PoolException if one is not awaiting a decision, an older one is still undecided, or older earnings are
      *     not credited yet
      */
-    int book(List<Hash256> which) {
-        Set<Hash256> done = correct(which);
-        List<WalletSend> unknown = unknown();
-        List<WalletSend> chosen = choose(unknown, which, done);
-        try (LaterEarnings later = ledger.laterEarnings()) {
-            chosen.forEach(send -> later.track(send, sends.firstSeen(send), excesses.chainHeight(send)));
+    int book(List<Hash256> txids) {
+        Set<Hash256> handled = correct(txids);
+        List<WalletSend> unrecorded = findUnrecorded();
+        List<WalletSend> chosen = choose(unrecorded, txids, handled);
+        try (LaterEarnings laterEarnings = ledger.laterEarnings()) {
+            chosen.forEach(send -> laterEarnings.track(send, sends.firstSeen(send), overpayments.chainHeight(send)));
             for (int i = 0; i < chosen.size(); i++) {
                 // Keep the order, because the next comparison starts at the ledger's last payment.
-                if (!chosen.get(i).equals(unknown.get(i))) {
+                if (!chosen.get(i).equals(unrecorded.get(i))) {
                     throw new PoolException("book or ignore the older transaction "
-                            + unknown.get(i).txid() + " first; nothing more was booked");
+                            + unrecorded.get(i).txid() + " first; nothing more was booked");
                 }
-                book(chosen.get(i), later);
-                done.add(chosen.get(i).txid());
+                book(chosen.get(i), laterEarnings);
+                handled.add(chosen.get(i).txid());
             }
         }
         endRestoreIfReconciled();
-        return done.size();
+        return handled.size();
     }
 
     /** Books a manual payment. The wallet may have sent it, so it is compared with the journal again. */
@@ -217,7 +219,7 @@ final class OperatorDecisions {
     private void endRestoreIfReconciled() {
         if (ledger.isUnreconciled()
                 && context.otherBranch().isEmpty()
-                && unknown().isEmpty()
+                && findUnrecorded().isEmpty()
                 && missingPayments.find(sends.listed()).isEmpty()) {
             ledger.markReconciled();
         }
@@ -227,68 +229,71 @@ final class OperatorDecisions {
      * Corrects wrongly recorded manual payments and returns their txids. This must come first, or a replacement would
      * be debited in addition to the original.
      */
-    private Set<Hash256> correct(List<Hash256> which) {
-        Set<Hash256> done = new HashSet<>();
-        List<WrongBooking> all = settlement.finals().look();
-        for (WrongBooking wrong : all) {
-            if (isMeant(which, wrong.txid())) {
-                requireOwnRival(wrong);
-                sends.forget(wrong.txid());
-                settlement.finals().correct(wrong);
-                done.add(wrong.txid());
+    private Set<Hash256> correct(List<Hash256> txids) {
+        Set<Hash256> handled = new HashSet<>();
+        List<Discrepancy> discrepancies = settlement.finalPayments().verify();
+        for (Discrepancy discrepancy : discrepancies) {
+            if (isSelected(txids, discrepancy.txid())) {
+                requireOwnReplacement(discrepancy);
+                sends.forget(discrepancy.txid());
+                settlement.finalPayments().correct(discrepancy);
+                handled.add(discrepancy.txid());
             }
         }
-        for (WrongBooking wrong : all) {
-            if (!done.contains(wrong.txid()) && !done.containsAll(which)) {
-                throw new PoolException("book or ignore transaction " + wrong.txid() + " first, which "
-                        + wrong.problem() + "; nothing more was booked");
+        for (Discrepancy discrepancy : discrepancies) {
+            if (!handled.contains(discrepancy.txid()) && !handled.containsAll(txids)) {
+                throw new PoolException("book or ignore transaction " + discrepancy.txid() + " first, which "
+                        + discrepancy.problem() + "; nothing more was booked");
             }
         }
-        return done;
+        return handled;
     }
 
     /**
      * Rejects the correction if another wallet sent the replacement, because the replacement would then never be
      * recorded.
      */
-    private void requireOwnRival(WrongBooking wrong) {
-        Hash256 rival = wrong.place().state().conflict();
-        if (rival != null
-                && wrong.wrong().keySet().stream().anyMatch(payment -> context.paidBy(payment, rival) > 0)
-                && unknown().stream().noneMatch(send -> send.txid().equals(rival))
-                && !sends.isExplained(rival)) {
-            throw new PoolException("transaction " + rival + " replaced " + wrong.txid()
-                    + " and pays the same miners, who would be paid twice; run `payout ignore " + wrong.txid()
+    private void requireOwnReplacement(Discrepancy discrepancy) {
+        Hash256 conflictingTxid = discrepancy.position().state().conflict();
+        if (conflictingTxid != null
+                && discrepancy.wrong().keySet().stream()
+                        .anyMatch(payment -> context.countPayeesPaidBy(payment, conflictingTxid) > 0)
+                && findUnrecorded().stream().noneMatch(send -> send.txid().equals(conflictingTxid))
+                && !sends.isResolved(conflictingTxid)) {
+            throw new PoolException("transaction " + conflictingTxid + " replaced " + discrepancy.txid()
+                    + " and pays the same miners, who would be paid twice; run `payout ignore " + discrepancy.txid()
                     + "` instead");
         }
     }
 
-    private static boolean isMeant(List<Hash256> which, Hash256 id) {
-        return which.isEmpty() || which.contains(id);
+    private static boolean isSelected(List<Hash256> txids, Hash256 id) {
+        return txids.isEmpty() || txids.contains(id);
     }
 
-    private List<WalletSend> unknown() {
-        context.requireWholeHistory();
+    private List<WalletSend> findUnrecorded() {
+        context.requireWalletSynced();
         return sends.find();
     }
 
     /**
      * Returns the unrecorded transactions that the command selects.
      *
-     * @param done ids that this command has already handled
+     * @param handled ids that this command has already handled
      */
-    private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which, Set<Hash256> done) {
-        List<Hash256> missing = new ArrayList<>(which);
-        missing.removeAll(done);
-        unknown.forEach(send -> missing.remove(send.txid()));
+    private static List<WalletSend> choose(List<WalletSend> unrecorded, List<Hash256> txids, Set<Hash256> handled) {
+        List<Hash256> missing = new ArrayList<>(txids);
+        missing.removeAll(handled);
+        unrecorded.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
             throw new PoolException(
                     missing.get(0) + " is not waiting to be booked or ignored; check the id against the payout status");
         }
-        return unknown.stream().filter(send -> isMeant(which, send.txid())).toList();
+        return unrecorded.stream()
+                .filter(send -> isSelected(txids, send.txid()))
+                .toList();
     }
 
-    private void book(WalletSend send, LaterEarnings later) {
+    private void book(WalletSend send, LaterEarnings laterEarnings) {
         if (send.payeesUnknown()) {
             throw new PoolException("nothing more was booked: " + UnbookedTransactions.explainUnknownPayees(send));
         }
@@ -296,65 +301,65 @@ final class OperatorDecisions {
                 .filter(found -> found.raw().length > 0)
                 .orElseThrow(() -> new PoolException("the wallet lists transaction " + send.txid()
                         + " but cannot return it; check the wallet and try again"));
-        makeRoom();
-        later.advanceTo(ledger.lastSequence());
-        boolean mayBeLost = mayBeLostByRestore(send, later);
-        if (mayBeLost && !sends.isKnownInPart(send)) {
-            excesses.openAccounts(send, later.timing(send));
+        settleIfAtLimit();
+        laterEarnings.advanceTo(ledger.lastSequence());
+        boolean mayBeLost = mayBeLostByRestore(send, laterEarnings);
+        if (mayBeLost && !sends.isPartlyRecorded(send)) {
+            overpayments.openAccounts(send, laterEarnings.timing(send));
         }
         MinerScripts miners = ledger.minerScripts();
         Map<List<Integer>, Long> paid = miners.paid(send.outputs());
-        giveUpRivals(transaction, paid);
-        Map<Integer, Long> owed = owedThen(send, later);
+        cancelConflicting(transaction, paid);
+        Map<Integer, Long> owed = owedAtSendTime(send, laterEarnings);
         List<Output> outputs = new ArrayList<>();
-        Set<Integer> paidBeyond = new HashSet<>();
+        Set<Integer> overpaidAccounts = new HashSet<>();
         Map<Integer, Long> excess = new TreeMap<>();
-        Map<List<Integer>, Long> borne = borne(send, transaction.fee(), miners, owed);
+        Map<List<Integer>, Long> feeShares = feeShares(send, transaction.fee(), miners, owed);
         paid.forEach((spellings, sent) -> {
-            long fee = borne.getOrDefault(spellings, 0L);
+            long fee = feeShares.getOrDefault(spellings, 0L);
             List<Output> debits = debit(spellings, sent, fee, owed);
             outputs.addAll(debits);
             if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
-                paidBeyond.addAll(spellings);
+                overpaidAccounts.addAll(spellings);
                 excess.put(
                         spellings.get(0),
                         sent + fee - debits.stream().mapToLong(Output::debited).sum());
             }
         });
-        if (!paidBeyond.isEmpty()) {
-            requireOlderEarningsCredited(send, paidBeyond, later);
+        if (!overpaidAccounts.isEmpty()) {
+            requireOlderEarningsCredited(send, overpaidAccounts, laterEarnings);
         }
         if (mayBeLost) {
-            excesses.record(send, later.timing(send), excess);
+            overpayments.record(send, laterEarnings.timing(send), excess);
         }
         if (outputs.isEmpty()) {
-            ledger.ignored(send.txid(), "it pays no address");
+            ledger.recordIgnored(send.txid(), "it pays no address");
         } else {
-            ledger.book(send.epochMillis(), transaction, outputs);
+            ledger.recordExternalPayment(send.epochMillis(), transaction, outputs);
         }
-        sends.explained(send.txid());
+        sends.markResolved(send.txid());
     }
 
     /**
      * Whether a restore may have removed this payment from the journal. If not, the ledger has lost no credits, and any
      * overpayment is at the operator's expense.
      */
-    private boolean mayBeLostByRestore(WalletSend send, LaterEarnings later) {
+    private boolean mayBeLostByRestore(WalletSend send, LaterEarnings laterEarnings) {
         return ledger.isUnreconciled()
                 || switch (wallet.origin(send.txid())) {
                     case POOL -> true;
                     case OTHER -> false;
-                    case UNKNOWN -> later.wasSentWhileDown(send);
+                    case UNKNOWN -> laterEarnings.wasSentWhileDown(send);
                 };
     }
 
-    private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts, LaterEarnings later) {
-        if (ledger.mayOweMore(accounts, later.timing(send).newestPaidBlock())) {
+    private void requireOlderEarningsCredited(WalletSend send, Set<Integer> accounts, LaterEarnings laterEarnings) {
+        if (ledger.mayOweMore(accounts, laterEarnings.timing(send).newestPaidBlock())) {
             throw new PoolException("transaction " + send.txid()
                     + " may have paid for blocks that are not mature in this ledger yet. Run the pool until they"
                     + " mature (payouts stay on hold), then book it");
         }
-        if (later.hasUncreditedShares(send)) {
+        if (laterEarnings.hasUncreditedShares(send)) {
             throw new PoolException(
                     "transaction " + send.txid() + " may have paid for shares that this ledger has not credited"
                             + " yet. Run the pool until the next block (payouts stay on hold), then book it");
@@ -362,18 +367,19 @@ final class OperatorDecisions {
     }
 
     /** Returns the payable balances without what was earned after the transaction was made. */
-    private Map<Integer, Long> owedThen(WalletSend send, LaterEarnings later) {
-        PaymentLedger.Balances now = ledger.balances();
-        later.advanceTo(now.sequence());
-        Map<Integer, Long> owed = new HashMap<>(now.payable());
-        later.since(send)
+    private Map<Integer, Long> owedAtSendTime(WalletSend send, LaterEarnings laterEarnings) {
+        PaymentLedger.Balances balances = ledger.balances();
+        laterEarnings.advanceTo(balances.sequence());
+        Map<Integer, Long> owed = new HashMap<>(balances.payable());
+        laterEarnings
+                .earnedSince(send)
                 .forEach((account, units) ->
-                        owed.computeIfPresent(account, (a, all) -> Math.max(0, all - Math.max(0, units))));
+                        owed.computeIfPresent(account, (a, balance) -> Math.max(0, balance - Math.max(0, units))));
         return owed;
     }
 
     /** Settles confirmed payments if the limit on open payments has been reached. */
-    private void makeRoom() {
+    private void settleIfAtLimit() {
         if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
             var unused = settlement.settle();
             if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
@@ -383,19 +389,19 @@ final class OperatorDecisions {
     }
 
     /** Cancels the open payments whose inputs this transaction spent, since they can never confirm. */
-    private void giveUpRivals(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
+    private void cancelConflicting(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
         for (Payment payment : ledger.open()) {
             if (PaymentTransactions.inputs(List.of(payment)).stream().noneMatch(transaction.inputs()::contains)) {
-                giveUpReplaced(payment, transaction.txid(), paid);
+                cancelIfReplaced(payment, transaction.txid(), paid);
                 continue;
             }
             boolean isFinal = context.isFinal(transaction.txid(), transaction.inputs());
-            if (!isFinal || !PaymentTransactions.excludes(transaction.inputs(), payment)) {
+            if (!isFinal || !PaymentTransactions.conflictsWithAllVersions(transaction.inputs(), payment)) {
                 throw new PoolException(
                         "transaction " + transaction.txid() + " spends an input of payment " + payment.id()
                                 + "; book it when it has " + context.policy().confirmations() + " confirmations");
             }
-            giveUp(payment);
+            cancelAndUnlock(payment);
         }
     }
 
@@ -404,23 +410,24 @@ final class OperatorDecisions {
      *
      * @param paid base units that the manual transaction sends, by the accounts of each address
      */
-    private void giveUpReplaced(Payment payment, Hash256 byHand, Map<List<Integer>, Long> paid) {
+    private void cancelIfReplaced(Payment payment, Hash256 manualTxid, Map<List<Integer>, Long> paid) {
         List<Integer> payees = payment.outputs().stream().map(Output::account).toList();
         if (paid.keySet().stream().flatMap(List::stream).noneMatch(payees::contains)
                 || context.states(payment).stream()
                         .anyMatch(state -> state.status() != TransactionState.Status.UNKNOWN)) {
             return;
         }
-        if (context.hasAbandonedVersion(payment) || paysBeyond(paid)) {
+        if (context.hasAbandonedVersion(payment) || overpays(paid)) {
             requireAllAbandoned(
                     payment,
-                    "transaction " + byHand + " pays miners of payment " + payment.id() + ", which cannot be replaced");
-            giveUp(payment);
+                    "transaction " + manualTxid + " pays miners of payment " + payment.id()
+                            + ", which cannot be replaced");
+            cancelAndUnlock(payment);
         }
     }
 
     /** Whether any address receives more than its payable balance. */
-    private boolean paysBeyond(Map<List<Integer>, Long> paid) {
+    private boolean overpays(Map<List<Integer>, Long> paid) {
         Map<Integer, Long> owed = ledger.payable();
         return paid.entrySet().stream().anyMatch(sent -> sum(owed, sent.getKey()) < sent.getValue());
     }
@@ -429,48 +436,48 @@ final class OperatorDecisions {
      * Declares that transactions were not payouts, that a manual payment was recorded correctly, that a lost block is
      * paid anyway, or that the wallet may lack a payment. Lost blocks and missing payments must be named explicitly.
      *
-     * @param which the ids; empty for all unrecorded transactions and wrongly recorded payments
+     * @param txids the ids; empty for all unrecorded transactions and wrongly recorded payments
      * @return how many were ignored
-     * @throws PoolException if an id is not waiting for a decision, or {@code which} is empty and only lost blocks are
+     * @throws PoolException if an id is not waiting for a decision, or {@code txids} is empty and only lost blocks are
      *     waiting
      */
-    int ignore(List<Hash256> which, String reason) {
+    int ignore(List<Hash256> txids, String reason) {
         List<BlockBook.Entry> lost = lostBlocks.find();
-        Set<Hash256> done = new HashSet<>(lostReceipts.accept(which, reason));
+        Set<Hash256> handled = new HashSet<>(lostReceipts.accept(txids, reason));
         for (BlockBook.Entry block : lost) {
-            if (which.contains(block.hash())) {
+            if (txids.contains(block.hash())) {
                 lostBlocks.accept(block, reason);
-                done.add(block.hash());
+                handled.add(block.hash());
             }
         }
-        if (!done.containsAll(which)) {
+        if (!handled.containsAll(txids)) {
             for (Hash256 txid : missingPayments.find(sends.listed())) {
-                if (which.contains(txid)) {
+                if (txids.contains(txid)) {
                     missingPayments.accept(txid, reason);
-                    done.add(txid);
+                    handled.add(txid);
                 }
             }
         }
-        if (!done.isEmpty() && done.containsAll(which)) {
-            return done.size();
+        if (!handled.isEmpty() && handled.containsAll(txids)) {
+            return handled.size();
         }
         Set<Hash256> chosen = new LinkedHashSet<>();
-        settlement.finals().look().stream()
-                .map(WrongBooking::txid)
-                .filter(txid -> isMeant(which, txid))
+        settlement.finalPayments().verify().stream()
+                .map(Discrepancy::txid)
+                .filter(txid -> isSelected(txids, txid))
                 .forEach(chosen::add);
-        done.addAll(chosen);
-        choose(unknown(), which, done).forEach(send -> chosen.add(send.txid()));
-        if (which.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
+        handled.addAll(chosen);
+        choose(findUnrecorded(), txids, handled).forEach(send -> chosen.add(send.txid()));
+        if (txids.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
             throw new PoolException("no transaction is waiting to be booked or ignored, and a lost block must be named"
                     + " explicitly: `payout ignore " + lost.get(0).hash() + "`");
         }
         for (Hash256 txid : chosen) {
-            ledger.ignored(txid, reason);
-            sends.explained(txid);
-            done.add(txid);
+            ledger.recordIgnored(txid, reason);
+            sends.markResolved(txid);
+            handled.add(txid);
         }
-        return done.size();
+        return handled.size();
     }
 
     /**
@@ -481,26 +488,27 @@ final class OperatorDecisions {
      * @param owed the balance of each output's account
      * @return base units for each output
      */
-    private static long[] borneFees(long[] sent, long[] owed, long fee, FeePayer payer) {
-        long[] lacking = IntStream.range(0, sent.length)
+    private static long[] inferFeeShares(long[] sent, long[] owed, long fee, FeePayer payer) {
+        long[] shortfalls = IntStream.range(0, sent.length)
                 .mapToLong(i -> owed[i] - sent[i])
                 .toArray();
-        long all = Arrays.stream(lacking).sum();
+        long totalShortfall = Arrays.stream(shortfalls).sum();
         boolean mayBeFee = payer == FeePayer.OUTPUTS
-                ? all >= 0 && all <= fee
-                : all == fee; // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
-        if (mayBeFee && Arrays.equals(lacking, Apportionment.divide(all, owed))) {
-            return lacking;
+                ? totalShortfall >= 0 && totalShortfall <= fee
+                : totalShortfall
+                        == fee; // The pool pays for a fee bump, so the payees may have borne less than the whole fee.
+        if (mayBeFee && Arrays.equals(shortfalls, Apportionment.divide(totalShortfall, owed))) {
+            return shortfalls;
         }
         if (payer == FeePayer.WALLET) {
             return new long[sent.length];
         }
         // The fee was divided in proportion to the amounts before it was deducted.
-        long[] guess = Apportionment.divide(fee, sent);
+        long[] estimate = Apportionment.divide(fee, sent);
         return Apportionment.divide(
                 fee,
                 IntStream.range(0, sent.length)
-                        .mapToLong(i -> sent[i] + guess[i])
+                        .mapToLong(i -> sent[i] + estimate[i])
                         .toArray());
     }
 }

@@ -19,20 +19,20 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each payer locks its UTXOs and only then looks for locks held by others. Of two concurrent payers, at least one
  * therefore sees the other, unlocks, and retries once the wallet knows the other's transaction. A lock that outlasts
- * {@link #PATIENCE} is taken to be the operator's, or left over from a crash, and is ignored. Confined to the payment
+ * {@link #FOREIGN_LOCK_TIMEOUT} is taken to be the operator's, or left over from a crash, and is ignored. Confined to the payment
  * thread.
  */
 final class OtherPayers {
     /** How long a foreign lock counts as a payment in progress. */
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration FOREIGN_LOCK_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherPayers.class);
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
-    private static final int SHORT_BACKOFF_MS = 50;
-    private static final int LONG_BACKOFF_MS = 300;
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+    private static final int MIN_BACKOFF_MS = 50;
+    private static final int BASE_MAX_BACKOFF_MS = 300;
     private static final int MAX_DOUBLINGS = 6;
 
-    private final Map<TxOutPoint, Long> seenNs = new HashMap<>();
+    private final Map<TxOutPoint, Long> firstSeenNs = new HashMap<>();
 
     private final Wallet wallet;
     private final PoolClock clock;
@@ -46,9 +46,9 @@ final class OtherPayers {
     boolean arePaying() {
         Set<TxOutPoint> locked = wallet.lockedByOthers();
         long now = clock.nanoTime();
-        seenNs.keySet().retainAll(locked);
-        locked.forEach(coin -> seenNs.putIfAbsent(coin, now));
-        return seenNs.values().stream().anyMatch(since -> now - since < PATIENCE.toNanos());
+        firstSeenNs.keySet().retainAll(locked);
+        locked.forEach(utxo -> firstSeenNs.putIfAbsent(utxo, now));
+        return firstSeenNs.values().stream().anyMatch(since -> now - since < FOREIGN_LOCK_TIMEOUT.toNanos());
     }
 
     /**
@@ -56,14 +56,14 @@ final class OtherPayers {
      *
      * @throws PaymentsWaitException if that takes too long
      */
-    void awaitEnd() {
-        long begin = clock.nanoTime();
+    void awaitIdle() {
+        long startNs = clock.nanoTime();
         if (arePaying()) {
             LOG.info("Another program has locked UTXOs of the wallet and may be making a payment; waiting for it"
                     + " to finish");
         }
         while (arePaying()) {
-            if (clock.nanoTime() - begin > LONGEST_WAIT.toNanos()) {
+            if (clock.nanoTime() - startNs > MAX_WAIT.toNanos()) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
                         "another program is paying from this wallet; payouts resume when it has finished");
@@ -75,11 +75,11 @@ final class OtherPayers {
     /**
      * Sleeps for a random, exponentially growing time, so that two slow payers do not keep colliding.
      *
-     * @param times how often this payer has already yielded
+     * @param attempts how often this payer has already yielded
      */
-    void backOff(int times) {
-        int longest = LONG_BACKOFF_MS << Math.min(times, MAX_DOUBLINGS);
-        if (!Threads.sleep(ThreadLocalRandom.current().nextInt(SHORT_BACKOFF_MS, longest))) {
+    void backOff(int attempts) {
+        int maxMs = BASE_MAX_BACKOFF_MS << Math.min(attempts, MAX_DOUBLINGS);
+        if (!Threads.sleep(ThreadLocalRandom.current().nextInt(MIN_BACKOFF_MS, maxMs))) {
             throw new PoolException("interrupted while waiting for another program that pays from the wallet");
         }
     }

@@ -130,9 +130,9 @@ final class PaymentContext {
      *
      * @throws PaymentsWaitException if there is a {@link #lag}
      */
-    void requireWholeHistory() {
-        lag().ifPresent(why -> {
-            throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, why);
+    void requireWalletSynced() {
+        lag().ifPresent(reason -> {
+            throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, reason);
         });
     }
 
@@ -197,9 +197,9 @@ final class PaymentContext {
      * Returns how many of the payment's payees another transaction pays, whatever the amount; 0 if the wallet does not
      * have that transaction.
      */
-    long paidBy(Payment payment, Hash256 rival) {
+    long countPayeesPaidBy(Payment payment, Hash256 conflictingTxid) {
         List<PaymentOutput> paid =
-                wallet.find(rival).map(WalletTransaction::outputs).orElse(List.of());
+                wallet.find(conflictingTxid).map(WalletTransaction::outputs).orElse(List.of());
         return ledger.scripts(payment).stream()
                 .filter(script -> paid.stream().anyMatch(o -> Arrays.equals(o.script(), script)))
                 .count();
@@ -211,13 +211,14 @@ final class PaymentContext {
      *
      * @param isAbandoned whether it was abandoned in the wallet, in which case it only has to be out of the mempool
      */
-    boolean isDead(TransactionState state, List<TxOutPoint> inputs, boolean isAbandoned) {
-        Hash256 rival = state.conflict();
+    boolean canNeverConfirm(TransactionState state, List<TxOutPoint> inputs, boolean isAbandoned) {
+        Hash256 conflictingTxid = state.conflict();
         return switch (state.status()) {
             case CONFIRMED, IN_MEMPOOL -> false;
             case UNKNOWN -> isAbandoned;
             case CONFLICTED ->
-                state.confirmations() >= policy.confirmations() || (rival != null && isFinal(rival, inputs));
+                state.confirmations() >= policy.confirmations()
+                        || (conflictingTxid != null && isFinal(conflictingTxid, inputs));
         };
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PaymentJournal {
     /** The binary search by time stops at a range of this many records. */
-    private static final long FEW = 100_000;
+    private static final long MIN_SEARCH_RANGE = 100_000;
 
     private final JournalSource journal;
     private final PaymentIntentRecord intent = new PaymentIntentRecord();
@@ -53,16 +53,16 @@ final class PaymentJournal {
     }
 
     /** Advances to the next matching record; returns false at the end of the journal. */
-    private static boolean seek(JournalCursor cursor, Predicate<RecordView> wanted) {
+    private static boolean seek(JournalCursor cursor, Predicate<RecordView> filter) {
         while (cursor.next()) {
-            if (wanted.test(cursor.record())) {
+            if (filter.test(cursor.record())) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean mayBeginDebts(RecordView record) {
+    private static boolean mayCreateDebts(RecordView record) {
         return record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION;
     }
 
@@ -77,7 +77,7 @@ final class PaymentJournal {
     }
 
     /** Returns the time of the first record, in epoch milliseconds. */
-    long beginMillis() {
+    long firstRecordMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
             return cursor.next() ? cursor.record().epochMillis() : 0;
         }
@@ -102,7 +102,7 @@ final class PaymentJournal {
      */
     Optional<RecordType> firstActivitySince(long epochMillis, long lastSequence) {
         Set<RecordType> activity = EnumSet.of(RecordType.BOOT, RecordType.JOB, RecordType.SHARE);
-        try (JournalCursor cursor = journal.readFrom(begin(epochMillis, lastSequence))) {
+        try (JournalCursor cursor = journal.readFrom(sequenceBefore(epochMillis, lastSequence))) {
             return seek(cursor, record -> activity.contains(record.type()) && record.epochMillis() >= epochMillis)
                     ? Optional.of(cursor.record().type())
                     : Optional.empty();
@@ -115,7 +115,9 @@ final class PaymentJournal {
      */
     long firstDebtMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
-            return seek(cursor, PaymentJournal::mayBeginDebts) ? cursor.record().epochMillis() : 0;
+            return seek(cursor, PaymentJournal::mayCreateDebts)
+                    ? cursor.record().epochMillis()
+                    : 0;
         }
     }
 
@@ -127,8 +129,8 @@ final class PaymentJournal {
      */
     int firstDebtHeight() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
-            boolean owes = journal.firstSequence() > 1 || seek(cursor, PaymentJournal::mayBeginDebts);
-            return owes && seek(cursor, this::isJob) ? job.height() : 0;
+            boolean mayOwe = journal.firstSequence() > 1 || seek(cursor, PaymentJournal::mayCreateDebts);
+            return mayOwe && seek(cursor, this::isJob) ? job.height() : 0;
         }
     }
 
@@ -153,18 +155,22 @@ final class PaymentJournal {
     Map<String, Integer> firstPayableHeights() {
         Map<String, Integer> heights = new HashMap<>();
         WorkerRecord worker = new WorkerRecord();
-        int mined = 0;
+        int miningHeight = 0;
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
             while (cursor.next()) {
                 RecordView record = cursor.record();
                 switch (record.type()) {
-                    case JOB -> mined = isJob(record) ? job.height() : mined;
-                    case WORKER -> heights.merge(((WorkerRecord) worker.wrap(record)).account(), mined + 1, Math::min);
+                    case JOB -> miningHeight = isJob(record) ? job.height() : miningHeight;
+                    case WORKER ->
+                        heights.merge(((WorkerRecord) worker.wrap(record)).account(), miningHeight + 1, Math::min);
                     case CORRECTION ->
-                        heights.merge(((CorrectionRecord) new CorrectionRecord().wrap(record)).to(), mined, Math::min);
+                        heights.merge(
+                                ((CorrectionRecord) new CorrectionRecord().wrap(record)).to(), miningHeight, Math::min);
                     case CONFIG ->
                         heights.merge(
-                                ((ConfigRecord) new ConfigRecord().wrap(record)).donationAccount(), mined, Math::min);
+                                ((ConfigRecord) new ConfigRecord().wrap(record)).donationAccount(),
+                                miningHeight,
+                                Math::min);
                     case JOIN -> heights.put(((JoinRecord) new JoinRecord().wrap(record)).to(), 0);
                     default -> {} // Other records open no account.
                 }
@@ -213,7 +219,7 @@ final class PaymentJournal {
                 onNote(found);
             }
         }
-        return found.whole();
+        return found.accounted();
     }
 
     /**
@@ -236,7 +242,7 @@ final class PaymentJournal {
     KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
         KnownTransactions found = new KnownTransactions();
         Map<Long, Set<Hash256>> versions = new HashMap<>();
-        try (JournalCursor cursor = journal.readFrom(begin(epochMillis, lastSequence))) {
+        try (JournalCursor cursor = journal.readFrom(sequenceBefore(epochMillis, lastSequence))) {
             while (cursor.next()) {
                 RecordView record = cursor.record();
                 if (record.type() == RecordType.PAYMENT_INTENT) {
@@ -257,49 +263,49 @@ final class PaymentJournal {
     private void onIntent(KnownTransactions found, Set<Hash256> versions) {
         if (intent.inputs() > 0) {
             versions.add(intent.txid());
-            found.whole().add(intent.txid());
+            found.accounted().add(intent.txid());
             return;
         }
         Map<Integer, Long> paid = new HashMap<>();
         for (int i = 0; i < intent.outputs(); i++) {
             paid.merge(intent.output(i).account(), intent.output(i).sent(), Math::addExact);
         }
-        found.addByHand(intent.txid(), paid);
+        found.addManual(intent.txid(), paid);
         payees.put(intent.paymentId(), paid.keySet());
     }
 
     private void onNote(KnownTransactions found) {
         if (note.kind() == PaymentNoteRecord.Kind.SEND_IGNORED) {
             ignored.add(note.txid());
-            found.whole().add(note.txid());
+            found.accounted().add(note.txid());
         }
     }
 
     private void onStatus(KnownTransactions found, Set<Hash256> versions) {
-        boolean isByHand = status.status() == Status.CONFIRMED && status.confirmations() == 0;
+        boolean isManual = status.status() == Status.CONFIRMED && status.confirmations() == 0;
         if (status.status() == Status.CANCELLED) {
-            found.whole().removeAll(versions);
-            found.removeByHand(status.txid(), payees.getOrDefault(status.paymentId(), Set.of()));
-        } else if (!isByHand && status.status() != Status.UNDONE) {
+            found.accounted().removeAll(versions);
+            found.removeManual(status.txid(), payees.getOrDefault(status.paymentId(), Set.of()));
+        } else if (!isManual && status.status() != Status.UNDONE) {
             versions.add(status.txid());
-            found.whole().add(status.txid());
+            found.accounted().add(status.txid());
         }
     }
 
     /** Like {@link #transactionsSince}, but only payments from the pool's wallet. */
     Set<Hash256> paymentsSince(long epochMillis, long lastSequence) {
-        Set<Hash256> found = transactionsSince(epochMillis, lastSequence).whole();
+        Set<Hash256> found = transactionsSince(epochMillis, lastSequence).accounted();
         found.removeAll(ignored);
         return found;
     }
 
     /** Finds, by binary search, a sequence at or before the first record of the given time. */
-    private long begin(long epochMillis, long lastSequence) {
+    private long sequenceBefore(long epochMillis, long lastSequence) {
         long low = journal.firstSequence();
         long high = lastSequence;
-        while (high - low > FEW) {
+        while (high - low > MIN_SEARCH_RANGE) {
             long middle = low + (high - low) / 2;
-            if (millis(middle, high) < epochMillis) {
+            if (millisAt(middle, high) < epochMillis) {
                 low = middle;
             } else {
                 high = middle;
@@ -312,7 +318,7 @@ final class PaymentJournal {
      * Returns the time of a record at or after {@code from}. Skips intents, because one that was recorded afterwards
      * carries the time of its transaction.
      */
-    private long millis(long from, long end) {
+    private long millisAt(long from, long end) {
         try (JournalCursor cursor = journal.readFrom(from)) {
             boolean isFound = seek(cursor, record -> record.type() != RecordType.PAYMENT_INTENT);
             return isFound && cursor.record().sequence() < end ? cursor.record().epochMillis() : Long.MAX_VALUE;
@@ -322,12 +328,12 @@ final class PaymentJournal {
     /**
      * The transactions that the ledger and the journal account for.
      *
-     * @param whole the transactions that are fully accounted for: payments from the pool's wallet, and transactions
+     * @param accounted the transactions that are fully accounted for: payments from the pool's wallet, and transactions
      *     that the operator chose to ignore
-     * @param byHand for each manual payment's transaction, the base units recorded per account; the transaction may
+     * @param manual for each manual payment's transaction, the base units recorded per account; the transaction may
      *     have paid more
      */
-    record KnownTransactions(Set<Hash256> whole, Map<Hash256, Map<Integer, Long>> byHand) {
+    record KnownTransactions(Set<Hash256> accounted, Map<Hash256, Map<Integer, Long>> manual) {
         KnownTransactions() {
             this(new HashSet<>(), new HashMap<>());
         }
@@ -336,12 +342,12 @@ final class PaymentJournal {
          * Adds a manual payment. A transaction is recorded at most once per account, so a repeated entry replaces the
          * earlier one.
          */
-        void addByHand(Hash256 txid, Map<Integer, Long> paid) {
-            byHand.computeIfAbsent(txid, id -> new HashMap<>()).putAll(paid);
+        void addManual(Hash256 txid, Map<Integer, Long> paid) {
+            manual.computeIfAbsent(txid, id -> new HashMap<>()).putAll(paid);
         }
 
-        void removeByHand(Hash256 txid, Set<Integer> accounts) {
-            byHand.computeIfPresent(txid, (id, paid) -> {
+        void removeManual(Hash256 txid, Set<Integer> accounts) {
+            manual.computeIfPresent(txid, (id, paid) -> {
                 paid.keySet().removeAll(accounts);
                 return paid.isEmpty() ? null : paid;
             });

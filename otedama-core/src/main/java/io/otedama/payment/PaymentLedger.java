@@ -66,7 +66,7 @@ final class PaymentLedger {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
 
     /** The timeout for a query or a write. */
-    static final long WAIT_MS = Answers.WAIT_MS;
+    static final long TIMEOUT_MS = Answers.WAIT_MS;
 
     /**
      * The allowed difference between the clocks of wallet and pool, for a wallet that does not report block heights.
@@ -76,28 +76,32 @@ final class PaymentLedger {
     /**
      * The allowed clock difference when a transaction is compared with the time at which the pool first owed anything.
      */
-    private static final Duration BEGIN_SLACK = Duration.ofSeconds(30);
+    private static final Duration FIRST_DEBT_SLACK = Duration.ofSeconds(30);
 
-    private static final int MATURE_WATCHED = 256;
+    private static final int MAX_WATCHED_MATURE_BLOCKS = 256;
 
     private final BooksGate pipeline;
     private final Supplier<Optional<byte[]>> oldestState;
     private final Network network;
     private final PoolClock clock;
-    private final long waitMs;
+    private final long timeoutMs;
 
-    PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long waitMs) {
-        this(pipeline, Optional::empty, network, clock, waitMs);
+    PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long timeoutMs) {
+        this(pipeline, Optional::empty, network, clock, timeoutMs);
     }
 
     /** @param oldestState loads the oldest ledger state from which a pruned journal can be replayed */
     PaymentLedger(
-            BooksGate pipeline, Supplier<Optional<byte[]>> oldestState, Network network, PoolClock clock, long waitMs) {
+            BooksGate pipeline,
+            Supplier<Optional<byte[]>> oldestState,
+            Network network,
+            PoolClock clock,
+            long timeoutMs) {
         this.oldestState = oldestState;
         this.pipeline = pipeline;
         this.network = network;
         this.clock = clock;
-        this.waitMs = waitMs;
+        this.timeoutMs = timeoutMs;
     }
 
     Network network() {
@@ -109,7 +113,7 @@ final class PaymentLedger {
     }
 
     /** The outcome of a journal write. */
-    enum Kept {
+    enum WriteResult {
         DURABLE,
         /** The record was not stored and never will be. */
         REFUSED,
@@ -117,36 +121,36 @@ final class PaymentLedger {
         UNKNOWN
     }
 
-    Kept publish(RecordView record) {
+    WriteResult publish(RecordView record) {
         try {
-            pipeline.publish(record).get(waitMs, TimeUnit.MILLISECONDS);
-            return Kept.DURABLE;
+            pipeline.publish(record).get(timeoutMs, TimeUnit.MILLISECONDS);
+            return WriteResult.DURABLE;
         } catch (ExecutionException e) {
-            return e.getCause() instanceof JournalException ? Kept.REFUSED : Kept.UNKNOWN;
+            return e.getCause() instanceof JournalException ? WriteResult.REFUSED : WriteResult.UNKNOWN;
         } catch (TimeoutException e) {
-            return Kept.UNKNOWN;
+            return WriteResult.UNKNOWN;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Kept.UNKNOWN;
+            return WriteResult.UNKNOWN;
         }
     }
 
     /**
      * Writes a record durably.
      *
-     * @param what describes the record in the error message
+     * @param description describes the record in the error message
      * @throws JournalException if it may not have been stored
      */
-    void keep(RecordView record, String what) {
-        if (publish(record) != Kept.DURABLE) {
-            throw new JournalException("the journal did not store " + what + "; check the journal's health");
+    void writeDurably(RecordView record, String description) {
+        if (publish(record) != WriteResult.DURABLE) {
+            throw new JournalException("the journal did not store " + description + "; check the journal's health");
         }
     }
 
     /** Creates the intent record for a transaction that the pool is about to broadcast. */
     PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
-        WalletTransaction whole = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());
-        return intent(clock.epochMillis(), id, whole, outputs);
+        WalletTransaction transaction = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());
+        return intent(clock.epochMillis(), id, transaction, outputs);
     }
 
     static PaymentIntentRecord intent(long epochMillis, long id, WalletTransaction t, List<Output> outputs) {
@@ -162,16 +166,16 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    long book(long epochMillis, WalletTransaction sent, List<Output> outputs) {
+    long recordExternalPayment(long epochMillis, WalletTransaction sent, List<Output> outputs) {
         long id = lastPaymentId() + 1;
-        keep(intent(epochMillis, id, sent, outputs), "the booking of transaction " + sent.txid());
+        writeDurably(intent(epochMillis, id, sent, outputs), "the booking of transaction " + sent.txid());
         return id;
     }
 
     /** Journals a new status, unless the payment already has it. */
-    void mark(Payment payment, Status status, int confirmations, Hash256 txid) {
+    void recordStatus(Payment payment, Status status, int confirmations, Hash256 txid) {
         if (payment.status() != status) {
-            mark(payment.id(), status, confirmations, txid);
+            recordStatus(payment.id(), status, confirmations, txid);
             log(txid).log("payment {} is {}", payment.id(), status);
         }
     }
@@ -186,7 +190,7 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    void mark(long paymentId, Status status, int confirmations, Hash256 txid) {
+    void recordStatus(long paymentId, Status status, int confirmations, Hash256 txid) {
         PaymentStatusRecord record = new PaymentStatusRecord()
                 .encode(
                         LittleEndian.bytes(PaymentStatusRecord.BYTES),
@@ -195,7 +199,7 @@ final class PaymentLedger {
                         status,
                         confirmations,
                         txid);
-        keep(record, "status " + status + " of payment " + paymentId);
+        writeDurably(record, "status " + status + " of payment " + paymentId);
     }
 
     /**
@@ -203,8 +207,8 @@ final class PaymentLedger {
      *
      * @throws JournalException if that may not have been stored
      */
-    void undone(long paymentId, Hash256 txid) {
-        mark(paymentId, Status.UNDONE, 0, txid);
+    void reopen(long paymentId, Hash256 txid) {
+        recordStatus(paymentId, Status.UNDONE, 0, txid);
         LOG.warn(
                 "A reorganisation removed {} payment {} (transaction {}) from the chain after it was final;"
                         + " it is pending again and will be rebroadcast",
@@ -218,16 +222,16 @@ final class PaymentLedger {
      *
      * @throws JournalException if it may not have been stored
      */
-    void paidByHand(Hash256 txid, List<Output> outputs) {
+    void recordManualPayment(Hash256 txid, List<Output> outputs) {
         long deductedFee =
                 outputs.stream().mapToLong(o -> o.debited() - o.sent()).sum();
-        WalletTransaction unseen = new WalletTransaction(txid, new byte[0], List.of(), List.of(), deductedFee);
-        mark(book(clock.epochMillis(), unseen, outputs), Status.CONFIRMED, 0, txid);
+        WalletTransaction placeholder = new WalletTransaction(txid, new byte[0], List.of(), List.of(), deductedFee);
+        recordStatus(recordExternalPayment(clock.epochMillis(), placeholder, outputs), Status.CONFIRMED, 0, txid);
     }
 
     /** Notes that the node rejects every payment to this account. Losing the note only costs another attempt. */
-    void payeeRefused(int account, String why) {
-        publish(new PaymentNoteRecord().encodeRefused(note(), clock.epochMillis(), account, why));
+    void recordRejectedPayee(int account, String reason) {
+        publish(new PaymentNoteRecord().encodeRefused(noteBuffer(), clock.epochMillis(), account, reason));
     }
 
     /**
@@ -235,13 +239,13 @@ final class PaymentLedger {
      *
      * @throws JournalException if that may not have been stored
      */
-    void ignored(Hash256 id, String why) {
-        keep(
-                new PaymentNoteRecord().encodeIgnored(note(), clock.epochMillis(), id, why),
+    void recordIgnored(Hash256 id, String reason) {
+        writeDurably(
+                new PaymentNoteRecord().encodeIgnored(noteBuffer(), clock.epochMillis(), id, reason),
                 "the decision to ignore " + id);
     }
 
-    private static ByteBuffer note() {
+    private static ByteBuffer noteBuffer() {
         return LittleEndian.bytes(PaymentNoteRecord.maxBytes());
     }
 
@@ -259,7 +263,7 @@ final class PaymentLedger {
     }
 
     List<Payment> open() {
-        return ask(books -> books.payments().open());
+        return query(accounting -> accounting.payments().open());
     }
 
     /** Returns the open payments and the final ones that the ledger state retains, oldest first. */
@@ -270,7 +274,7 @@ final class PaymentLedger {
     }
 
     long lastPaymentId() {
-        return ask(books -> books.payments().lastId());
+        return query(accounting -> accounting.payments().lastId());
     }
 
     /**
@@ -278,27 +282,27 @@ final class PaymentLedger {
      * is known.
      */
     long lastPaymentMillis() {
-        return ask(books -> books.payments().lastMillis());
+        return query(accounting -> accounting.payments().lastMillis());
     }
 
     /** Matches sends made before this ledger could owe anything, or before its journal begins. Scans the journal. */
     Predicate<WalletSend> isOlderThanDebts() {
-        long firstMillis = isShortened()
-                ? journal().beginMillis() + CLOCK_SLACK.toMillis()
-                : firstDebtMillis() - BEGIN_SLACK.toMillis();
+        long firstMillis = isPruned()
+                ? journal().firstRecordMillis() + CLOCK_SLACK.toMillis()
+                : firstDebtMillis() - FIRST_DEBT_SLACK.toMillis();
         int firstHeight = hasJobs() ? journal().firstDebtHeight() : firstBlockHeight();
         boolean hasNoBlock = !hasJobs() && firstHeight == 0;
         Predicate<WalletSend> byTime = send -> send.epochMillis() < firstMillis;
         Predicate<WalletSend> byHeight = send -> send.height() > 0 && send.height() < firstHeight;
         // The first block in a pruned journal may be much later than the journal's start, and later than payments that
         // a restored backup lacks.
-        Predicate<WalletSend> inBlock = !hasJobs() && isShortened() ? byHeight.and(byTime) : byHeight;
+        Predicate<WalletSend> inBlock = !hasJobs() && isPruned() ? byHeight.and(byTime) : byHeight;
         return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock) ? byTime.test(send) : inBlock.test(send);
     }
 
     /** Whether this ledger was restored from a backup and has not been reconciled with the wallet yet. */
     boolean isUnreconciled() {
-        return ask(books -> books.restoreStatus().isUnreconciled());
+        return query(accounting -> accounting.restoreStatus().isUnreconciled());
     }
 
     /**
@@ -306,8 +310,9 @@ final class PaymentLedger {
      * format cannot record that, and is compared again.
      */
     void markReconciled() {
-        if (ask(books -> books.tracksRestores() && books.restoreStatus().isUnreconciled())) {
-            keep(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
+        if (query(accounting ->
+                accounting.tracksRestores() && accounting.restoreStatus().isUnreconciled())) {
+            writeDurably(PaymentNoteRecord.reconciled(clock.epochMillis()), "the end of the restore");
         }
     }
 
@@ -318,8 +323,8 @@ final class PaymentLedger {
     }
 
     /** Returns the time of the journal's oldest record, rounded down to the whole seconds that wallets report. */
-    long beginMillis() {
-        return journal().beginMillis() / 1_000 * 1_000;
+    long journalStartMillis() {
+        return journal().firstRecordMillis() / 1_000 * 1_000;
     }
 
     /**
@@ -336,8 +341,8 @@ final class PaymentLedger {
     }
 
     private long firstDebtMillis() {
-        long begin = journal().firstDebtMillis();
-        return !hasJobs() && lastPaymentId() == 0 ? Math.max(begin, lastPaymentMillis()) : begin;
+        long firstDebt = journal().firstDebtMillis();
+        return !hasJobs() && lastPaymentId() == 0 ? Math.max(firstDebt, lastPaymentMillis()) : firstDebt;
     }
 
     /**
@@ -345,7 +350,7 @@ final class PaymentLedger {
      * from its first block.
      */
     private int firstBlockHeight() {
-        if (isShortened()) {
+        if (isPruned()) {
             return journal().firstTipHeight();
         }
         return blocks().mapToInt(BlockBook.Entry::height).min().orElse(0);
@@ -361,13 +366,13 @@ final class PaymentLedger {
     }
 
     /** Returns the height of the highest block that the pool found, whatever its status; 0 if there is none. */
-    int highestFound() {
+    int highestFoundHeight() {
         return blocks().mapToInt(BlockBook.Entry::height).max().orElse(0);
     }
 
     /** Streams a copy of the found blocks, so that share processing does not wait for the caller. */
     private Stream<BlockBook.Entry> blocks() {
-        return ask(books -> books.blocks().list()).stream();
+        return query(accounting -> accounting.blocks().list()).stream();
     }
 
     /** Whether the journal's jobs are of this chain. They are not for a merge-mined coin. */
@@ -380,7 +385,7 @@ final class PaymentLedger {
     }
 
     /** Whether the journal's oldest records have been pruned. */
-    private boolean isShortened() {
+    private boolean isPruned() {
         return pipeline.journal().firstSequence() > 1;
     }
 
@@ -391,12 +396,13 @@ final class PaymentLedger {
     KnownTransactions transactionsSince(long epochMillis) {
         long last = lastSequence();
         KnownTransactions known = journal().transactionsSince(epochMillis, last);
-        return ask(books -> {
-            known.whole().addAll(books.payments().explained());
-            books.payments().paidByHand().forEach(known::addByHand);
-            known.byHand().replaceAll((txid, paid) -> {
+        return query(accounting -> {
+            known.accounted().addAll(accounting.payments().explained());
+            accounting.payments().paidByHand().forEach(known::addManual);
+            known.manual().replaceAll((txid, paid) -> {
                 Map<Integer, Long> byOwner = new HashMap<>();
-                paid.forEach((account, units) -> byOwner.merge(books.ledger().owner(account), units, Math::addExact));
+                paid.forEach(
+                        (account, units) -> byOwner.merge(accounting.ledger().owner(account), units, Math::addExact));
                 return byOwner;
             });
             return known;
@@ -405,13 +411,13 @@ final class PaymentLedger {
 
     /** Whether the ledger state keeps decisions and has none for this id. */
     boolean lacksDecision(Hash256 id) {
-        return ask(books ->
-                books.payments().recalls() && !books.payments().explained().contains(id));
+        return query(accounting -> accounting.payments().recalls()
+                && !accounting.payments().explained().contains(id));
     }
 
     /** Returns {@link io.otedama.ledger.PaymentBook#lastConfirmed}. */
     Map<Hash256, List<Payment>> lastConfirmed() {
-        return ask(books -> books.payments().lastConfirmed());
+        return query(accounting -> accounting.payments().lastConfirmed());
     }
 
     /**
@@ -425,13 +431,14 @@ final class PaymentLedger {
 
     /** Returns the miners' account names by number, in order. Accounts that were merged into another are left out. */
     Map<Integer, String> miners() {
-        return ask(books -> {
+        return query(accounting -> {
             Map<Integer, String> names = new LinkedHashMap<>();
             for (int account = AccountTable.FIRST_MINER;
-                    account < books.accounts().size();
+                    account < accounting.accounts().size();
                     account++) {
-                if (books.ledger().owner(account) == account && books.accounts().isMiner(account)) {
-                    names.put(account, books.accounts().name(account));
+                if (accounting.ledger().owner(account) == account
+                        && accounting.accounts().isMiner(account)) {
+                    names.put(account, accounting.accounts().name(account));
                 }
             }
             return names;
@@ -449,30 +456,30 @@ final class PaymentLedger {
 
     /** Whether blocks up to this height may still add to the payable balance of one of these accounts. */
     boolean mayOweMore(Set<Integer> accounts, int height) {
-        return ask(books -> {
-            boolean areWaiting =
-                    accounts.stream().anyMatch(account -> books.ledger().balance(account, Bucket.IMMATURE) > 0);
-            return books.blocks().list().stream()
+        return query(accounting -> {
+            boolean hasImmature =
+                    accounts.stream().anyMatch(account -> accounting.ledger().balance(account, Bucket.IMMATURE) > 0);
+            return accounting.blocks().list().stream()
                     .filter(block -> block.height() <= height)
                     .anyMatch(block -> block.status()
                                     == BlockRecord.Status.FOUND // The block's reward has not been attributed yet.
-                            || (areWaiting && block.status() == BlockRecord.Status.IN_CHAIN));
+                            || (hasImmature && block.status() == BlockRecord.Status.IN_CHAIN));
         });
     }
 
     /** Returns the most recent credited blocks, lowest first. Older ones are beyond the reach of a reorganisation. */
     List<BlockBook.Entry> matureBlocks() {
-        List<BlockBook.Entry> mature = ask(Accounting::creditedBlocks).stream()
+        List<BlockBook.Entry> mature = query(Accounting::creditedBlocks).stream()
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
                 .toList();
-        return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());
+        return mature.subList(Math.max(0, mature.size() - MAX_WATCHED_MATURE_BLOCKS), mature.size());
     }
 
     /** Replays the journal to find what a mature block's coinbase paid; empty if those records were deleted. */
     Optional<List<CoinbasePayment>> coinbasePayments(Hash256 block) {
         JournalSource journal = pipeline.journal();
         try (Accounting replay = new Accounting(journal)) {
-            if (isShortened()) {
+            if (isPruned()) {
                 oldestState.get().ifPresent(replay::restore);
             }
             if (replay.lastSequence() + 1 < journal.firstSequence()
@@ -494,17 +501,17 @@ final class PaymentLedger {
     }
 
     long lastSequence() {
-        return ask(Accounting::lastSequence);
+        return query(Accounting::lastSequence);
     }
 
     /** Returns the payable balances together with the journal sequence at which they were read. */
     Balances balances() {
-        return ask(books -> new Balances(books.lastSequence(), byAccount(Owed.all(books))));
+        return query(accounting -> new Balances(accounting.lastSequence(), byAccount(Owed.all(accounting))));
     }
 
     /** Returns the ids of recent payments, and of ignored transactions and blocks, that the ledger state retains. */
     Set<Hash256> explainedIds() {
-        return ask(books -> books.payments().explained());
+        return query(accounting -> accounting.payments().explained());
     }
 
     /** Returns the ids of ignored transactions and blocks. Scans the journal. */
@@ -516,8 +523,9 @@ final class PaymentLedger {
      * Returns {@link PaymentJournal#cancelledTransactions}. Scans the journal if any payment has ever been cancelled.
      */
     Map<Hash256, List<TxOutPoint>> cancelledTransactions() {
-        boolean hasCancelled = ask(books -> books.payments().lastId()
-                > books.payments().confirmed() + books.payments().open().size());
+        boolean hasCancelled = query(accounting -> accounting.payments().lastId()
+                > accounting.payments().confirmed()
+                        + accounting.payments().open().size());
         return hasCancelled ? journal().cancelledTransactions() : Map.of();
     }
 
@@ -527,7 +535,7 @@ final class PaymentLedger {
      */
     Map<ByteBuffer, Integer> firstPayableHeights() {
         Map<ByteBuffer, Integer> byScript = new HashMap<>();
-        if (hasJobs() && !isShortened()) {
+        if (hasJobs() && !isPruned()) {
             journal()
                     .firstPayableHeights()
                     .forEach((name, height) ->
@@ -538,7 +546,7 @@ final class PaymentLedger {
 
     /** Returns the miners who are owed something, in account order. */
     List<Owed> owed() {
-        return ask(Owed::all);
+        return query(Owed::all);
     }
 
     /**
@@ -546,8 +554,8 @@ final class PaymentLedger {
      * address.
      */
     List<byte[]> scripts(Payment payment) {
-        return ask(books -> payment.outputs().stream()
-                        .map(o -> books.accounts().name(o.account()))
+        return query(accounting -> payment.outputs().stream()
+                        .map(o -> accounting.accounts().name(o.account()))
                         .toList())
                 .stream()
                 .map(name -> PaymentPlanner.script(name, network))
@@ -555,7 +563,7 @@ final class PaymentLedger {
     }
 
     String name(int account) {
-        return ask(books -> books.accounts().name(account));
+        return query(accounting -> accounting.accounts().name(account));
     }
 
     MinerScripts minerScripts() {
@@ -571,14 +579,15 @@ final class PaymentLedger {
     }
 
     /** Returns the numbers of the accounts whose payments a node has rejected since the given time. */
-    Set<Integer> refused(long sinceMillis) {
-        return ask(books -> books.payments().refused().since(sinceMillis).keySet());
+    Set<Integer> rejectedAccounts(long sinceMillis) {
+        return query(
+                accounting -> accounting.payments().refused().since(sinceMillis).keySet());
     }
 
     /** Whether every payee is still owed what the batch would pay. */
     boolean stillOwes(Batch batch) {
-        return ask(books -> batch.payees().stream()
-                .allMatch(p -> books.ledger().balance(p.account(), Bucket.PAYABLE)
+        return query(accounting -> batch.payees().stream()
+                .allMatch(p -> accounting.ledger().balance(p.account(), Bucket.PAYABLE)
                         >= p.output().amount()));
     }
 
@@ -587,10 +596,10 @@ final class PaymentLedger {
      *
      * @throws PoolException if the ledger does not respond
      */
-    <T extends @Nullable Object> T ask(Function<Accounting, T> question) {
+    <T extends @Nullable Object> T query(Function<Accounting, T> query) {
         return Answers.await(
-                pipeline.query(question),
-                waitMs,
+                pipeline.query(query),
+                timeoutMs,
                 "the ledger is not responding; the share pipeline is overloaded or has stopped");
     }
 

@@ -9,9 +9,9 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
-import io.otedama.payment.PaymentLedger.Kept;
+import io.otedama.payment.PaymentLedger.WriteResult;
 import io.otedama.payment.PayoutPlan.Batch;
-import io.otedama.payment.ReservedCoins.Reservation;
+import io.otedama.payment.ReservedUtxos.Reservation;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -48,8 +48,8 @@ final class PaymentMaker {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final BroadcastCheck broadcasts;
-    private final OtherPayers others;
+    private final BroadcastCheck broadcastCheck;
+    private final OtherPayers otherPayers;
 
     private boolean isSearchPaused;
     private long nextSearchNs;
@@ -57,12 +57,12 @@ final class PaymentMaker {
     /** The accounts of the last run in which every payee was rejected. */
     private Set<Integer> allRejected = Set.of();
 
-    PaymentMaker(PaymentContext context, BroadcastCheck broadcasts) {
+    PaymentMaker(PaymentContext context, BroadcastCheck broadcastCheck) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
-        this.broadcasts = broadcasts;
-        this.others = new OtherPayers(wallet, context.clock());
+        this.broadcastCheck = broadcastCheck;
+        this.otherPayers = new OtherPayers(wallet, context.clock());
     }
 
     /**
@@ -82,7 +82,7 @@ final class PaymentMaker {
             }
         } finally {
             if (!search.made().isEmpty()) { // If nobody was paid, the wallet is at fault rather than these payees.
-                search.refused().forEach((payee, why) -> ledger.payeeRefused(payee.account(), why));
+                search.rejected().forEach((payee, reason) -> ledger.recordRejectedPayee(payee.account(), reason));
             }
         }
         if (!search.deferred().isEmpty()) {
@@ -91,12 +91,12 @@ final class PaymentMaker {
                     "the payout to " + search.deferred().size() + " account(s) is waiting: "
                             + search.deferred().values().iterator().next());
         }
-        if (search.made().isEmpty() && !search.refused().isEmpty()) {
+        if (search.made().isEmpty() && !search.rejected().isEmpty()) {
             nextSearchNs = context.clock().nanoTime() + SEARCH_PAUSE.toNanos();
             allRejected = payees;
             throw new ObstacleException(
                     Obstacle.WALLET_REJECTS,
-                    search.refused().values().iterator().next());
+                    search.rejected().values().iterator().next());
         }
         allRejected = Set.of();
         if (search.uncovered() > 0) {
@@ -115,8 +115,8 @@ final class PaymentMaker {
                     open.size()
                             + " payments are unconfirmed, which is the limit; payouts resume when some of them are final");
         }
-        for (int times = 1; !payAlone(search, batch, open); times++) {
-            others.backOff(times);
+        for (int attempts = 1; !tryPay(search, batch, open); attempts++) {
+            otherPayers.backOff(attempts);
         }
     }
 
@@ -124,20 +124,20 @@ final class PaymentMaker {
      * Tries to pay a batch. Returns false, after unlocking the UTXOs, if another program started paying at the same
      * time.
      */
-    private boolean payAlone(BatchSearch search, Batch batch, List<Payment> open) {
-        others.awaitEnd();
+    private boolean tryPay(BatchSearch search, Batch batch, List<Payment> open) {
+        otherPayers.awaitIdle();
         PreparedTransaction transaction = prepare(search, batch, open);
         if (transaction == null) {
             return true;
         }
-        try (Reservation coins = broadcasts.coins().of(transaction, open)) {
-            if (others.arePaying()) {
+        try (Reservation reservation = broadcastCheck.reservedUtxos().reserve(transaction, open)) {
+            if (otherPayers.arePaying()) {
                 return false;
             }
             if (isTooLarge(transaction)) {
-                refuse(search, batch, new PaymentTooLargeException("the payment is too large for one transaction"));
+                onRejected(search, batch, new PaymentTooLargeException("the payment is too large for one transaction"));
             } else {
-                pay(batch, transaction, coins);
+                pay(batch, transaction, reservation);
                 search.made(batch);
             }
             return true;
@@ -148,30 +148,30 @@ final class PaymentMaker {
      * Has the wallet prepare the batch's transaction. Returns null if the batch was split, shrunk or deferred instead.
      */
     private @Nullable PreparedTransaction prepare(BatchSearch search, Batch batch, List<Payment> open) {
-        Set<TxOutPoint> spendFirst = broadcasts.cancelledPayments().inputsToSpend(open);
+        Set<TxOutPoint> spendFirst = broadcastCheck.cancelledPayments().inputsToSpend(open);
         try {
             return wallet.prepare(plan(batch), spendFirst);
         } catch (PaymentTooDearException e) {
             search.defer(batch, String.valueOf(e.getMessage()));
         } catch (PaymentRefusedException e) {
-            refuse(search, batch, e);
+            onRejected(search, batch, e);
         } catch (WalletException e) {
-            if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangeUnderWay(open)) {
+            if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangePending(open)) {
                 throw new PaymentsWaitException(
                         Obstacle.CHANGE_PENDING,
                         "the wallet's funds are tied up in the change of the last payment; payouts resume when it"
                                 + " confirms");
             }
-            if (e.reason() != Reason.INSUFFICIENT_FUNDS || !search.cover(batch, wallet.spendable())) {
+            if (e.reason() != Reason.INSUFFICIENT_FUNDS || !search.shrinkToFunds(batch, wallet.spendable())) {
                 throw e;
             }
         }
         return null;
     }
 
-    private void refuse(BatchSearch search, Batch batch, PaymentRefusedException why) {
-        if (isSearchPaused || !search.refuse(batch, why)) {
-            throw why;
+    private void onRejected(BatchSearch search, Batch batch, PaymentRefusedException rejection) {
+        if (isSearchPaused || !search.onRejected(batch, rejection)) {
+            throw rejection;
         }
     }
 
@@ -179,9 +179,9 @@ final class PaymentMaker {
      * Whether a recent payment is still open. Its change becomes spendable with the first confirmation, and waiting for
      * that is cheaper than many small payments.
      */
-    private boolean isChangeUnderWay(List<Payment> open) {
-        long youngest = context.clock().epochMillis() - CHANGE_WAIT.toMillis();
-        return open.stream().anyMatch(p -> p.sinceMillis() > youngest);
+    private boolean isChangePending(List<Payment> open) {
+        long cutoffMillis = context.clock().epochMillis() - CHANGE_WAIT.toMillis();
+        return open.stream().anyMatch(p -> p.sinceMillis() > cutoffMillis);
     }
 
     private TransactionPlan plan(Batch batch) {
@@ -190,35 +190,36 @@ final class PaymentMaker {
         return context.policy().plan(outputs, context.policy().feePayer());
     }
 
-    private static boolean isTooLarge(PreparedTransaction t) {
-        return t.weight() > PaymentPlanner.MAX_WEIGHT || recordBytes(t) > RecordView.MAX_BYTES;
+    private static boolean isTooLarge(PreparedTransaction transaction) {
+        return transaction.weight() > PaymentPlanner.MAX_WEIGHT || recordBytes(transaction) > RecordView.MAX_BYTES;
     }
 
-    static int recordBytes(PreparedTransaction t) {
-        return PaymentIntentRecord.bytes(t.inputs().size(), t.outputs().size(), t.raw().length);
+    static int recordBytes(PreparedTransaction transaction) {
+        return PaymentIntentRecord.bytes(
+                transaction.inputs().size(), transaction.outputs().size(), transaction.raw().length);
     }
 
-    private void pay(Batch batch, PreparedTransaction transaction, Reservation coins) {
-        check(batch, transaction, coins);
+    private void pay(Batch batch, PreparedTransaction transaction, Reservation reservation) {
+        verifyPrepared(batch, transaction, reservation);
         long id = ledger.lastPaymentId() + 1;
         if (!ledger.stillOwes(batch)) {
             throw new PoolException("balances changed while a payment was being prepared; it will be planned again");
         }
         // Check after locking the UTXOs, by which time any earlier payer has broadcast its transaction.
-        BroadcastCheck.Pass pass = broadcasts.open();
-        Kept kept = coins.publish(intent(id, batch, transaction));
-        if (kept == Kept.UNKNOWN) {
+        BroadcastCheck.Permit permit = broadcastCheck.acquirePermit();
+        WriteResult writeResult = reservation.publish(intent(id, batch, transaction));
+        if (writeResult == WriteResult.UNKNOWN) {
             throw new ObstacleException(
                     Obstacle.JOURNAL,
                     "the journal did not confirm that it stored payment " + id
                             + "; nothing was broadcast, and its UTXOs stay locked until the next check");
         }
-        if (kept == Kept.REFUSED) {
+        if (writeResult == WriteResult.REFUSED) {
             throw new ObstacleException(
                     Obstacle.JOURNAL,
                     "the journal rejected payment " + id + "; nothing was sent. Check the journal's health");
         }
-        BroadcastResult result = pass.send(transaction.raw(), transaction.txid());
+        BroadcastResult result = permit.send(transaction.raw(), transaction.txid());
         if (!result.isSuccess()) {
             throw new ObstacleException(
                     Obstacle.UNCONFIRMED,
@@ -226,51 +227,53 @@ final class PaymentMaker {
                             + ") could not be broadcast and will be retried: " + result.outcome() + ", "
                             + result.reason());
         }
-        ledger.mark(id, Status.BROADCAST, 0, transaction.txid());
+        ledger.recordStatus(id, Status.BROADCAST, 0, transaction.txid());
         ledger.log(transaction.txid()).log(
                 "payment {} sends {} to {} accounts",
                 id,
-                CoinUnit.of(ledger.network()).format(sent(transaction)),
+                CoinUnit.of(ledger.network()).format(totalSent(transaction)),
                 batch.payees().size());
     }
 
-    private static long sent(PreparedTransaction transaction) {
+    private static long totalSent(PreparedTransaction transaction) {
         return transaction.outputs().stream().mapToLong(PaymentOutput::amount).sum();
     }
 
     /**
      * Verifies that the wallet prepared exactly what was planned, before anything is journaled.
      *
-     * @param own the transaction's inputs that no open payment spends; if that is not all of them, it means that the
+     * @param reservation the transaction's inputs that no open payment spends; if that is not all of them, it means that the
      *     wallet has lost its locks
      */
-    private void check(Batch batch, PreparedTransaction t, Reservation own) {
-        if (own.size() < t.inputs().size()) {
+    private void verifyPrepared(Batch batch, PreparedTransaction transaction, Reservation reservation) {
+        if (reservation.size() < transaction.inputs().size()) {
             throw new PoolException(
                     "the wallet lost its UTXO locks and selected inputs of a pending payment; they will be"
                             + " locked again before the next attempt");
         }
         List<PaymentOutput> planned = plan(batch).outputs();
-        boolean same = t.outputs().size() == planned.size()
-                && t.fee() <= context.policy().maxFee();
-        for (int i = 0; same && i < planned.size(); i++) {
-            PaymentOutput made = t.outputs().get(i);
-            PaymentOutput owed = planned.get(i);
-            same = Arrays.equals(made.script(), owed.script()) && made.amount() <= owed.amount();
+        boolean matches = transaction.outputs().size() == planned.size()
+                && transaction.fee() <= context.policy().maxFee();
+        for (int i = 0; matches && i < planned.size(); i++) {
+            PaymentOutput actual = transaction.outputs().get(i);
+            PaymentOutput expected = planned.get(i);
+            matches = Arrays.equals(actual.script(), expected.script()) && actual.amount() <= expected.amount();
         }
-        if (!same) {
-            throw new PoolException(
-                    "the wallet prepared " + t + ", which differs from the planned payment; nothing was sent");
+        if (!matches) {
+            throw new PoolException("the wallet prepared " + transaction
+                    + ", which differs from the planned payment; nothing was sent");
         }
     }
 
-    private PaymentIntentRecord intent(long id, Batch batch, PreparedTransaction t) {
+    private PaymentIntentRecord intent(long id, Batch batch, PreparedTransaction transaction) {
         List<Output> outputs = new ArrayList<>();
         for (int i = 0; i < batch.payees().size(); i++) {
             PayoutPlan.Payee payee = batch.payees().get(i);
             outputs.add(new Output(
-                    payee.account(), payee.output().amount(), t.outputs().get(i).amount()));
+                    payee.account(),
+                    payee.output().amount(),
+                    transaction.outputs().get(i).amount()));
         }
-        return ledger.intent(id, t, outputs);
+        return ledger.intent(id, transaction, outputs);
     }
 }

@@ -48,15 +48,15 @@ public final class PaymentPlanner {
     private static final int AMOUNT_AND_LENGTH_BYTES = 9;
 
     /** The size of the script cache, which saves parsing every address in every round. */
-    private static final int MAX_KNOWN = 100_000;
+    private static final int MAX_CACHED_SCRIPTS = 100_000;
 
-    private static final byte[] NONE = {};
+    private static final byte[] NO_SCRIPT = {};
 
     private final PaymentPolicy policy;
     private final Network network;
 
-    /** Output scripts by account name; {@link #NONE} for a name that is not an address. */
-    private final Map<String, byte[]> scripts = Collections.synchronizedMap(RecentMap.byAge(MAX_KNOWN));
+    /** Output scripts by account name; {@link #NO_SCRIPT} for a name that is not an address. */
+    private final Map<String, byte[]> scripts = Collections.synchronizedMap(RecentMap.byAge(MAX_CACHED_SCRIPTS));
 
     /** Per-account thresholds by output script, which all spellings of an address share. */
     private final Map<ByteBuffer, Long> thresholds = new HashMap<>();
@@ -73,14 +73,14 @@ public final class PaymentPlanner {
     /** An account and its payable balance in base units. */
     public record Owed(int account, String name, long payable) {
         /** Returns all miners with a positive payable balance, in account order. */
-        public static List<Owed> all(Accounting books) {
+        public static List<Owed> all(Accounting accounting) {
             List<Owed> owed = new ArrayList<>();
             for (int account = AccountTable.FIRST_MINER;
-                    account < books.accounts().size();
+                    account < accounting.accounts().size();
                     account++) {
-                long payable = books.ledger().balance(account, Bucket.PAYABLE);
-                if (payable > 0 && books.accounts().isMiner(account)) {
-                    owed.add(new Owed(account, books.accounts().name(account), payable));
+                long payable = accounting.ledger().balance(account, Bucket.PAYABLE);
+                if (payable > 0 && accounting.accounts().isMiner(account)) {
+                    owed.add(new Owed(account, accounting.accounts().name(account), payable));
                 }
             }
             return owed;
@@ -95,9 +95,9 @@ public final class PaymentPlanner {
     /**
      * Plans a run that skips some accounts.
      *
-     * @param refused the numbers of accounts whose payments the node rejects
+     * @param rejected the numbers of accounts whose payments the node rejects
      */
-    public PayoutPlan plan(List<Owed> accounts, Set<Integer> refused) {
+    public PayoutPlan plan(List<Owed> accounts, Set<Integer> rejected) {
         List<Payee> payees = new ArrayList<>();
         List<Skipped> skipped = new ArrayList<>();
         for (Owed owed : accounts) {
@@ -105,8 +105,8 @@ public final class PaymentPlanner {
                 continue;
             }
             byte[] script = scripts.computeIfAbsent(owed.name, name -> script(name, network));
-            Reason reason = reason(owed, script);
-            if (reason == null && refused.contains(owed.account)) {
+            Reason reason = skipReason(owed, script);
+            if (reason == null && rejected.contains(owed.account)) {
                 reason = Reason.REFUSED_BY_NODE;
             }
             if (reason != null) {
@@ -118,14 +118,14 @@ public final class PaymentPlanner {
         return new PayoutPlan(batches(payees), skipped);
     }
 
-    private @Nullable Reason reason(Owed owed, byte[] script) {
+    private @Nullable Reason skipReason(Owed owed, byte[] script) {
         if (script.length == 0) {
             return Reason.NOT_AN_ADDRESS;
         }
         if (owed.payable < threshold(script)) {
             return Reason.BELOW_THRESHOLD;
         }
-        return owed.payable < leastOutput() ? Reason.DUST : null;
+        return owed.payable < minOutput() ? Reason.DUST : null;
     }
 
     private long threshold(byte[] script) {
@@ -139,60 +139,61 @@ public final class PaymentPlanner {
      */
     Optional<Payee> affordablePart(Payee payee, long funds) {
         long amount = funds - Math.min(policy.maxFee(), funds / FEE_MARGIN_DIVISOR);
-        long least = Math.max(threshold(payee.output().script()), leastOutput());
-        return amount >= least && amount < payee.output().amount()
+        long minAmount = Math.max(threshold(payee.output().script()), minOutput());
+        return amount >= minAmount && amount < payee.output().amount()
                 ? Optional.of(payee.withAmount(amount))
                 : Optional.empty();
     }
 
     /** Describes the next run, with the effective thresholds that {@link #plan} applies. */
     PayoutStatus.Next next(PayoutStatus.State state, long atMillis) {
-        Map<String, Long> own = new HashMap<>();
+        Map<String, Long> accountThresholds = new HashMap<>();
         policy.thresholds()
-                .forEach((address, units) ->
-                        own.merge(WorkerNames.canonical(address, network), Math.max(units, leastOutput()), Math::max));
-        return new PayoutStatus.Next(state, atMillis, Math.max(policy.threshold(), leastOutput()), own);
+                .forEach((address, units) -> accountThresholds.merge(
+                        WorkerNames.canonical(address, network), Math.max(units, minOutput()), Math::max));
+        return new PayoutStatus.Next(state, atMillis, Math.max(policy.threshold(), minOutput()), accountThresholds);
     }
 
     /**
      * Returns the smallest amount that can be paid. If payees pay the fee, an output must stay above the dust limit
      * after losing up to half of its amount.
      */
-    long leastOutput() {
+    long minOutput() {
         return policy.feePayer() == FeePayer.OUTPUTS ? Math.multiplyExact(2, policy.dust()) : policy.dust();
     }
 
     /** Returns the output script for an account name; empty if the name is not an address. */
     static byte[] script(String name, Network network) {
-        return Address.tryParse(name, network).map(Address::script).orElse(NONE);
+        return Address.tryParse(name, network).map(Address::script).orElse(NO_SCRIPT);
     }
 
     /** Groups payees, in their order, into transactions that the policy and the chain allow. */
     List<Batch> batches(List<Payee> payees) {
         FamilyTraits family = FamilyTraits.of(network);
         int maxPayees = Math.min(policy.maxOutputs(), family.maxPayees());
-        List<Batch> alone = new ArrayList<>();
+        List<Batch> singlePayeeBatches = new ArrayList<>();
         List<Batch> batches = new ArrayList<>();
         List<Payee> current = new ArrayList<>();
         int weight = 0;
         for (Payee payee : payees) {
             if (family.paysAlone(payee.output().script())) {
-                alone.add(new Batch(List.of(payee)));
+                singlePayeeBatches.add(new Batch(List.of(payee)));
                 continue;
             }
-            int more = WITNESS_SCALE * (AMOUNT_AND_LENGTH_BYTES + payee.output().script().length);
-            if (current.size() == maxPayees || weight + more > MAX_WEIGHT - RESERVED_WEIGHT) {
+            int outputWeight =
+                    WITNESS_SCALE * (AMOUNT_AND_LENGTH_BYTES + payee.output().script().length);
+            if (current.size() == maxPayees || weight + outputWeight > MAX_WEIGHT - RESERVED_WEIGHT) {
                 batches.add(new Batch(current));
                 current = new ArrayList<>();
                 weight = 0;
             }
             current.add(payee);
-            weight += more;
+            weight += outputWeight;
         }
         if (!current.isEmpty()) {
             batches.add(new Batch(current));
         }
-        batches.addAll(alone); // These go last, so that scarce UTXOs pay as many miners as possible.
+        batches.addAll(singlePayeeBatches); // These go last, so that scarce UTXOs pay as many miners as possible.
         return batches;
     }
 }

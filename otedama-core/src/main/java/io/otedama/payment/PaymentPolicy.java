@@ -167,11 +167,11 @@ public record PaymentPolicy(
     }
 
     /** Sets the interval between runs, and the interval between checks of open payments. */
-    public PaymentPolicy withSchedule(Duration runs, Duration checks) {
+    public PaymentPolicy withSchedule(Duration runInterval, Duration checkEvery) {
         return with(
                 draft -> {
-                    draft.interval = Objects.requireNonNull(runs);
-                    draft.checkInterval = Objects.requireNonNull(checks);
+                    draft.interval = Objects.requireNonNull(runInterval);
+                    draft.checkInterval = Objects.requireNonNull(checkEvery);
                 },
                 "interval",
                 "checkInterval");
@@ -180,13 +180,13 @@ public record PaymentPolicy(
     /**
      * Sets the fee rate, who pays the fee, and its limit.
      *
-     * @param most the highest fee of one transaction, in base units. The value of {@link #defaults()} leaves the limit
+     * @param feeLimit the highest fee of one transaction, in base units. The value of {@link #defaults()} leaves the limit
      *     to the settings file or the chain; use {@link #withMaxFee} to set exactly that value
      */
-    public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long most) {
-        PaymentPolicy copy = withFeeRate(rate).withFeePayer(payer).withMaxFee(most);
-        boolean repeatsSetLimit = most == maxFee && ExplicitValues.isSet(this, MAX_FEE);
-        if (most == Fees.USUAL.maxFee() && !repeatsSetLimit) {
+    public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long feeLimit) {
+        PaymentPolicy copy = withFeeRate(rate).withFeePayer(payer).withMaxFee(feeLimit);
+        boolean repeatsSetLimit = feeLimit == maxFee && ExplicitValues.isSet(this, MAX_FEE);
+        if (feeLimit == Fees.USUAL.maxFee() && !repeatsSetLimit) {
             ExplicitValues.unset(copy, MAX_FEE);
         }
         return copy;
@@ -242,8 +242,9 @@ public record PaymentPolicy(
         new TreeMap<>(thresholds)
                 .forEach((account, units) ->
                         checks.require(units > 0, "thresholds", account + " has " + units, "Use at least 1 base unit"));
-        boolean whole = interval.isZero() || interval.compareTo(Duration.ofMillis(1)) >= 0;
-        checks.require(whole, "interval", "is " + interval, "Use 1 ms or more, or zero for a run with every check");
+        boolean isValidInterval = interval.isZero() || interval.compareTo(Duration.ofMillis(1)) >= 0;
+        checks.require(
+                isValidInterval, "interval", "is " + interval, "Use 1 ms or more, or zero for a run with every check");
         checks.require(
                 checkInterval.compareTo(MIN_CHECK_INTERVAL) >= 0,
                 "checkInterval",
@@ -265,10 +266,10 @@ public record PaymentPolicy(
     /** Returns the per-account thresholds that are not for an address of this chain, or that repeat an address. */
     public List<ConfigProblem> thresholdProblems(Network chain) {
         ConfigChecks checks = new ConfigChecks("payments.");
-        Map<String, String> spelled = new HashMap<>();
+        Map<String, String> spellings = new HashMap<>();
         for (String name : new TreeMap<>(thresholds).keySet()) {
             try {
-                String other = spelled.putIfAbsent(Address.parse(name, chain).canonical(), name);
+                String other = spellings.putIfAbsent(Address.parse(name, chain).canonical(), name);
                 checks.require(
                         other == null,
                         "thresholds",

@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.Obstacle.Found;
+import io.otedama.payment.Obstacle.Occurrence;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentContext.Depth;
@@ -34,24 +34,24 @@ final class PaymentSettlement {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final BroadcastCheck broadcasts;
+    private final BroadcastCheck broadcastCheck;
     private final PaymentVersions versions;
-    private final FinalPayments finals;
+    private final FinalPayments finalPayments;
 
     /** Replacements that this process has rebroadcast while an older version was in the mempool. */
-    private final Set<Hash256> offered = new HashSet<>();
+    private final Set<Hash256> rebroadcastReplacements = new HashSet<>();
 
-    private final List<Found> problems = new ArrayList<>();
-    private final List<Found> holds = new ArrayList<>();
+    private final List<Occurrence> problems = new ArrayList<>();
+    private final List<Occurrence> holds = new ArrayList<>();
     private final List<Unsent> unsent = new ArrayList<>();
 
-    PaymentSettlement(PaymentContext context, BroadcastCheck broadcasts) {
+    PaymentSettlement(PaymentContext context, BroadcastCheck broadcastCheck) {
         this.context = context;
         this.wallet = context.wallet();
         this.ledger = context.ledger();
-        this.broadcasts = broadcasts;
-        this.versions = new PaymentVersions(context, broadcasts);
-        this.finals = new FinalPayments(context);
+        this.broadcastCheck = broadcastCheck;
+        this.versions = new PaymentVersions(context, broadcastCheck);
+        this.finalPayments = new FinalPayments(context);
     }
 
     /** A transaction that is in neither the chain nor the mempool. */
@@ -63,11 +63,11 @@ final class PaymentSettlement {
      * @return the obstacle that puts new payments on hold, if any
      * @throws PoolException if the wallet or the journal does not respond; no new payment may be made then
      */
-    Optional<Found> settle() {
+    Optional<Occurrence> settle() {
         problems.clear();
         unsent.clear();
         holds.clear();
-        finals.look().forEach(wrong -> hold(Obstacle.WRONG_BOOKING, wrong.explain()));
+        finalPayments.verify().forEach(discrepancy -> addHold(Obstacle.WRONG_BOOKING, discrepancy.explain()));
         List<Payment> open = ledger.open();
         Set<TxOutPoint> inputs = PaymentTransactions.inputs(open);
         if (!inputs.isEmpty()) {
@@ -76,30 +76,30 @@ final class PaymentSettlement {
 
         open.forEach(payment -> settle(payment, open));
         // Rebroadcast last, once every replacement that the operator made has been adopted.
-        unsent.forEach(one -> send(one.payment, one.transaction, open));
+        unsent.forEach(entry -> rebroadcast(entry.payment, entry.transaction, open));
         return holds.stream().findFirst();
     }
 
-    FinalPayments finals() {
-        return finals;
+    FinalPayments finalPayments() {
+        return finalPayments;
     }
 
     /** Returns the problems of individual payments in the last check. They do not put new payments on hold. */
-    List<Found> problems() {
+    List<Occurrence> problems() {
         return List.copyOf(problems);
     }
 
-    private void problem(Obstacle obstacle, String detail) {
-        problems.add(obstacle.found(detail));
+    private void addProblem(Obstacle obstacle, String detail) {
+        problems.add(obstacle.withDetail(detail));
     }
 
-    private void hold(Obstacle obstacle, String detail) {
-        holds.add(obstacle.found(detail));
+    private void addHold(Obstacle obstacle, String detail) {
+        holds.add(obstacle.withDetail(detail));
     }
 
     private void settle(Payment payment, List<Payment> open) {
         if (payment.isByHand()) {
-            problem(
+            addProblem(
                     Obstacle.HALF_BOOKED,
                     "booking of manual payment " + payment.id()
                             + " was interrupted; repeat `payout paid "
@@ -115,12 +115,12 @@ final class PaymentSettlement {
                     return;
                 }
                 case IN_MEMPOOL -> {
-                    ledger.mark(
+                    ledger.recordStatus(
                             payment,
                             Status.BROADCAST,
                             0,
                             payment.transactions().get(i).txid());
-                    hurry(payment, states, open);
+                    accelerate(payment, states, open);
                     return;
                 }
                 case UNKNOWN, CONFLICTED -> {
@@ -134,7 +134,7 @@ final class PaymentSettlement {
                 return;
             }
         }
-        conflict(payment, states);
+        handleConflict(payment, states);
     }
 
     /**
@@ -149,9 +149,9 @@ final class PaymentSettlement {
         if (isFinal) {
             unlockUnspent(payment, winner); // Unlock first, because no later round would do it after a crash.
         }
-        ledger.mark(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
+        ledger.recordStatus(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
         if (depth == Depth.OTHER_BRANCH) {
-            problem(
+            addProblem(
                     Obstacle.OTHER_BRANCH,
                     "payment " + payment.id() + " is not final: " + PaymentContext.explainOtherBranch(state.block()));
         }
@@ -159,10 +159,10 @@ final class PaymentSettlement {
 
     /** Unlocks the inputs that only the losing versions spent. */
     private void unlockUnspent(Payment payment, int winner) {
-        Set<TxOutPoint> left = new HashSet<>(PaymentTransactions.inputs(List.of(payment)));
-        PaymentTransactions.inputs(payment.transactions().get(winner)).forEach(left::remove);
-        if (!left.isEmpty()) {
-            wallet.unlock(List.copyOf(left));
+        Set<TxOutPoint> unspent = new HashSet<>(PaymentTransactions.inputs(List.of(payment)));
+        PaymentTransactions.inputs(payment.transactions().get(winner)).forEach(unspent::remove);
+        if (!unspent.isEmpty()) {
+            wallet.unlock(List.copyOf(unspent));
         }
     }
 
@@ -170,23 +170,25 @@ final class PaymentSettlement {
      * Speeds up a payment in the mempool: broadcasts a replacement that was journaled but never sent, or bumps the fee
      * when that is due.
      */
-    private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
+    private void accelerate(Payment payment, List<TransactionState> states, List<Payment> open) {
         Transaction newest = payment.newest();
-        boolean waits = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
-        Optional<String> stuck = whyStuck(payment, states);
+        boolean isNewestInMempool = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
+        Optional<String> stuck = stuckReason(payment, states);
         if (stuck.isPresent()) {
-            problem(Obstacle.STUCK, "payment " + payment.id() + " is stuck: " + stuck.get());
-        } else if (!waits && !offered.contains(newest.txid()) && !wallet.isAbandoned(newest.txid())) {
-            offer(newest);
-        } else if (versions.isRaiseDue(payment)) {
-            versions.raiseByItself(payment, open)
-                    .ifPresent(why -> problem(
+            addProblem(Obstacle.STUCK, "payment " + payment.id() + " is stuck: " + stuck.get());
+        } else if (!isNewestInMempool
+                && !rebroadcastReplacements.contains(newest.txid())
+                && !wallet.isAbandoned(newest.txid())) {
+            rebroadcastReplacement(newest);
+        } else if (versions.isBumpDue(payment)) {
+            versions.bumpAutomatically(payment, open)
+                    .ifPresent(reason -> addProblem(
                             Obstacle.UNCONFIRMED,
-                            "payment " + payment.id() + " has been unconfirmed for a long time; " + why));
+                            "payment " + payment.id() + " has been unconfirmed for a long time; " + reason));
         }
     }
 
-    private Optional<String> whyStuck(Payment payment, List<TransactionState> states) {
+    private Optional<String> stuckReason(Payment payment, List<TransactionState> states) {
         return IntStream.range(0, states.size())
                 .filter(i -> states.get(i).status() == TransactionState.Status.IN_MEMPOOL)
                 .mapToObj(i -> wallet.whyStuck(payment.transactions().get(i).txid()))
@@ -194,100 +196,104 @@ final class PaymentSettlement {
                 .findFirst();
     }
 
-    private void offer(Transaction newest) {
+    private void rebroadcastReplacement(Transaction newest) {
         try {
-            var unused = broadcasts.openForPending().send(newest.raw(), newest.txid());
-            offered.add(newest.txid());
+            var unused = broadcastCheck.openForPending().send(newest.raw(), newest.txid());
+            rebroadcastReplacements.add(newest.txid());
         } catch (PaymentsHeldException | PaymentsWaitException e) {
             // No harm is done: the older version in the mempool pays the same miners.
         }
     }
 
-    private void send(Payment payment, Transaction transaction, List<Payment> open) {
+    private void rebroadcast(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
-            BroadcastCheck.Pass pass = broadcasts.openForPending(); // also reveals a manual payment that replaced it
+            BroadcastCheck.Permit pass =
+                    broadcastCheck.openForPending(); // also reveals a manual payment that replaced it
             if (context.hasAbandonedVersion(payment)) {
-                hold(Obstacle.ABANDONED, explainAbandoned(payment));
+                addHold(Obstacle.ABANDONED, explainAbandoned(payment));
                 return;
             }
             result = pass.send(transaction.raw(), transaction.txid());
         } catch (PaymentsHeldException e) {
-            String given = context.hasAbandonedVersion(payment) ? explainAbandoned(payment) + "; " : "";
-            hold(e.obstacle(), given + e.getMessage());
+            String abandonedNote = context.hasAbandonedVersion(payment) ? explainAbandoned(payment) + "; " : "";
+            addHold(e.obstacle(), abandonedNote + e.getMessage());
             return;
         }
         if (result.isSuccess()) {
-            ledger.mark(payment, Status.BROADCAST, 0, transaction.txid());
+            ledger.recordStatus(payment, Status.BROADCAST, 0, transaction.txid());
         } else if (result.outcome() == Outcome.CONFLICT) {
-            conflict(payment, context.states(payment));
+            handleConflict(payment, context.states(payment));
         } else {
-            versions.raiseByItself(payment, open)
-                    .ifPresent(why -> problem(
+            versions.bumpAutomatically(payment, open)
+                    .ifPresent(reason -> addProblem(
                             Obstacle.UNCONFIRMED,
                             "payment " + payment.id() + " (transaction " + transaction.txid()
-                                    + ") is refused by the node: " + result.reason() + "; " + why));
+                                    + ") is refused by the node: " + result.reason() + "; " + reason));
         }
     }
 
     private String explainAbandoned(Payment payment) {
-        List<Hash256> left = context.versionsToAbandon(payment);
-        String first = left.isEmpty() ? "" : " To give it up, first " + PaymentContext.abandonAdvice(left) + ".";
+        List<Hash256> toAbandon = context.versionsToAbandon(payment);
+        String abandonStep =
+                toAbandon.isEmpty() ? "" : " To give it up, first " + PaymentContext.abandonAdvice(toAbandon) + ".";
         return "payouts are on hold: payment " + payment.id() + " (transaction "
                 + payment.newest().txid()
-                + ") was abandoned in the wallet and will not be rebroadcast." + first
+                + ") was abandoned in the wallet and will not be rebroadcast." + abandonStep
                 + " If you paid its miners manually, run `payout book TXID`. Otherwise `payout cancel " + payment.id()
                 + "` returns the amounts to their balances, and `payout raise " + payment.id() + "` sends it again";
     }
 
-    private void conflict(Payment payment, List<TransactionState> states) {
-        Optional<Hash256> rival = foreign(payment, states);
-        if (rival.isEmpty() && states.stream().anyMatch(s -> s.conflict() != null)) {
-            hold(
+    private void handleConflict(Payment payment, List<TransactionState> states) {
+        Optional<Hash256> conflictingTxid = findForeignConflict(payment, states);
+        if (conflictingTxid.isEmpty() && states.stream().anyMatch(s -> s.conflict() != null)) {
+            addHold(
                     Obstacle.WALLET_BUSY,
                     "payment " + payment.id()
                             + " is being replaced by another of its versions; payouts resume after the next check");
             return;
         }
         // An adopted version is tracked from the next round.
-        boolean isAdopted = rival.isPresent() && versions.adopt(payment, rival.get());
+        boolean isAdopted = conflictingTxid.isPresent() && versions.adopt(payment, conflictingTxid.get());
         if (!isAdopted) {
-            ledger.mark(payment, Status.CONFLICTED, 0, payment.newest().txid());
-            holds.add(explain(payment, states, rival));
+            ledger.recordStatus(payment, Status.CONFLICTED, 0, payment.newest().txid());
+            holds.add(explain(payment, states, conflictingTxid));
         }
     }
 
-    private Found explain(Payment payment, List<TransactionState> states, Optional<Hash256> rival) {
+    private Occurrence explain(Payment payment, List<TransactionState> states, Optional<Hash256> conflictingTxid) {
         Transaction newest = payment.newest();
-        if (rival.isEmpty() && !wallet.owns(PaymentTransactions.inputs(newest))) {
-            return Obstacle.OTHER_WALLET.found("payment " + payment.id()
+        if (conflictingTxid.isEmpty() && !wallet.owns(PaymentTransactions.inputs(newest))) {
+            return Obstacle.OTHER_WALLET.withDetail("payment " + payment.id()
                     + " was made from another wallet, and this one cannot track it; configure the previous wallet"
                     + " until the payment is final");
         }
         int depth =
                 states.stream().mapToInt(TransactionState::confirmations).max().orElse(0);
-        if (rival.isEmpty() && depth > 0) {
-            return Obstacle.COIN_GONE.found("an input of payment " + payment.id() + " (transaction " + newest.txid()
-                    + ") no longer exists: a reorganisation removed it " + depth + " blocks ago. After "
-                    + context.policy().confirmations() + " blocks, `payout cancel " + payment.id()
-                    + "` returns the amounts to the miners' balances");
+        if (conflictingTxid.isEmpty() && depth > 0) {
+            return Obstacle.COIN_GONE.withDetail(
+                    "an input of payment " + payment.id() + " (transaction " + newest.txid()
+                            + ") no longer exists: a reorganisation removed it " + depth + " blocks ago. After "
+                            + context.policy().confirmations() + " blocks, `payout cancel " + payment.id()
+                            + "` returns the amounts to the miners' balances");
         }
-        String by = rival.map(t -> " by " + t).orElse("");
-        boolean pays = rival.isPresent() && context.paidBy(payment, rival.get()) > 0;
-        String remedy = pays
+        String spentBy = conflictingTxid.map(t -> " by " + t).orElse("");
+        boolean paysSameMiners =
+                conflictingTxid.isPresent() && context.countPayeesPaidBy(payment, conflictingTxid.get()) > 0;
+        String remedy = paysSameMiners
                 ? "it pays some of the same miners, so run `payout book` when it has "
                         + context.policy().confirmations()
                         + " confirmations, or `payout cancel` if it is already booked"
                 : "find out who else has the wallet's keys, then run `payout cancel " + payment.id() + "`";
-        return Obstacle.SPENT_ELSEWHERE.found("an input of payment " + payment.id() + " (transaction " + newest.txid()
-                + ") was spent elsewhere" + by + "; " + remedy);
+        return Obstacle.SPENT_ELSEWHERE.withDetail("an input of payment " + payment.id() + " (transaction "
+                + newest.txid() + ") was spent elsewhere" + spentBy + "; " + remedy);
     }
 
-    private static Optional<Hash256> foreign(Payment payment, List<TransactionState> states) {
+    private static Optional<Hash256> findForeignConflict(Payment payment, List<TransactionState> states) {
         return states.stream()
                 .map(TransactionState::conflict)
                 .filter(Objects::nonNull)
-                .filter(txid -> !PaymentTransactions.has(payment, txid))
+                .filter(txid -> !PaymentTransactions.hasVersion(payment, txid))
                 .findFirst();
     }
 
@@ -296,14 +302,14 @@ final class PaymentSettlement {
      *
      * @throws PoolException if it is already in a block or cannot be bumped
      */
-    void raise(long paymentId) {
+    void bumpFee(long paymentId) {
         Payment payment = ledger.open(paymentId);
         for (TransactionState state : context.states(payment)) {
             if (state.status() == TransactionState.Status.CONFIRMED) {
                 throw new PoolException("payment " + paymentId + " is in a block already, so its fee cannot be bumped");
             }
         }
-        versions.raise(payment, ledger.open());
+        versions.bumpFee(payment, ledger.open());
     }
 
     /**
@@ -323,7 +329,7 @@ final class PaymentSettlement {
                 .map(TransactionState::status)
                 .anyMatch(s -> s == TransactionState.Status.UNKNOWN || s == TransactionState.Status.IN_MEMPOOL)) {
             throw new PoolException("payment " + paymentId + " cannot be cancelled, because it may still confirm; "
-                    + whyStuck(payment, states)
+                    + stuckReason(payment, states)
                             .orElse("if the daemon rejects it, the pool signs it again. `payout raise " + paymentId
                                     + "` tries that now, and shows what prevents it"));
         }

@@ -38,12 +38,12 @@ final class PaymentTransactions {
                 .toList();
     }
 
-    static boolean has(Payment payment, Hash256 txid) {
+    static boolean hasVersion(Payment payment, Hash256 txid) {
         return payment.transactions().stream().anyMatch(t -> t.txid().equals(txid));
     }
 
     /** Whether a transaction with these inputs conflicts with every version of the payment. */
-    static boolean excludes(List<TxOutPoint> spent, Payment payment) {
+    static boolean conflictsWithAllVersions(List<TxOutPoint> spent, Payment payment) {
         return payment.transactions().stream().allMatch(t -> inputs(t).stream().anyMatch(spent::contains));
     }
 }

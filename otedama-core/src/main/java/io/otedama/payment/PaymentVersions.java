@@ -5,8 +5,8 @@ import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.PaymentLedger.Kept;
-import io.otedama.payment.ReservedCoins.Reservation;
+import io.otedama.payment.PaymentLedger.WriteResult;
+import io.otedama.payment.ReservedUtxos.Reservation;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -37,23 +37,23 @@ final class PaymentVersions {
     static final int MAX_VERSIONS = 5;
 
     /** The age of an unconfirmed payment at its first bump. Each further bump comes at twice the age. */
-    static final Duration FIRST_RAISE = Duration.ofHours(6);
+    static final Duration FIRST_BUMP_AGE = Duration.ofHours(6);
 
     /** The delay after a bump before the next automatic attempt. */
-    static final Duration RETRY = Duration.ofMinutes(10);
+    static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final BroadcastCheck broadcasts;
+    private final BroadcastCheck broadcastCheck;
     private final Map<Long, Attempt> attempts = new HashMap<>();
 
     /** The last automatic bump of a payment, and what to report until the next. */
     private record Attempt(long atNs, String outcome) {}
 
-    PaymentVersions(PaymentContext context, BroadcastCheck broadcasts) {
+    PaymentVersions(PaymentContext context, BroadcastCheck broadcastCheck) {
         this.context = context;
         this.ledger = context.ledger();
-        this.broadcasts = broadcasts;
+        this.broadcastCheck = broadcastCheck;
     }
 
     /**
@@ -61,27 +61,28 @@ final class PaymentVersions {
      *
      * @return false if it does not pay the same outputs, or also pays other miners
      */
-    boolean adopt(Payment payment, Hash256 rival) {
-        Optional<WalletTransaction> found = context.wallet().find(rival);
-        if (found.isEmpty() || PaymentTransactions.has(payment, rival)) {
+    boolean adopt(Payment payment, Hash256 conflictingTxid) {
+        Optional<WalletTransaction> found = context.wallet().find(conflictingTxid);
+        if (found.isEmpty() || PaymentTransactions.hasVersion(payment, conflictingTxid)) {
             return false;
         }
         WalletTransaction other = found.get();
-        if (!PaymentTransactions.excludes(other.inputs(), payment) || !paysTheSame(payment, other)) {
+        if (!PaymentTransactions.conflictsWithAllVersions(other.inputs(), payment)
+                || !paysSameOutputs(payment, other)) {
             return false;
         }
-        ledger.keep(
+        ledger.writeDurably(
                 PaymentLedger.intent(context.clock().epochMillis(), payment.id(), other, payment.outputs()),
                 "the replacement of payment " + payment.id());
         return true;
     }
 
-    private boolean paysTheSame(Payment payment, WalletTransaction other) {
-        List<PaymentOutput> ours = outputs(payment);
-        List<PaymentOutput> beside = new ArrayList<>(other.outputs());
-        return !ours.isEmpty()
-                && ours.stream().allMatch(beside::remove)
-                && ledger.minerScripts().paid(beside).isEmpty();
+    private boolean paysSameOutputs(Payment payment, WalletTransaction other) {
+        List<PaymentOutput> expectedOutputs = outputs(payment);
+        List<PaymentOutput> extraOutputs = new ArrayList<>(other.outputs());
+        return !expectedOutputs.isEmpty()
+                && expectedOutputs.stream().allMatch(extraOutputs::remove)
+                && ledger.minerScripts().paid(extraOutputs).isEmpty();
     }
 
     /** Returns the outputs that every version pays; empty if one of the accounts is no longer a valid address. */
@@ -99,37 +100,37 @@ final class PaymentVersions {
     }
 
     /** Whether an unconfirmed payment is old enough for its next bump. */
-    boolean isRaiseDue(Payment payment) {
+    boolean isBumpDue(Payment payment) {
         int versions = payment.transactions().size();
-        long waits = context.clock().epochMillis() - payment.sinceMillis();
-        return versions < MAX_VERSIONS && waits >= FIRST_RAISE.toMillis() << (versions - 1);
+        long ageMillis = context.clock().epochMillis() - payment.sinceMillis();
+        return versions < MAX_VERSIONS && ageMillis >= FIRST_BUMP_AGE.toMillis() << (versions - 1);
     }
 
     /**
      * Bumps the fee, unless that was tried recently or the payment has too many versions.
      *
-     * @param others all open payments, including this one
+     * @param openPayments all open payments, including this one
      * @return why it was not bumped; empty on success
      */
-    Optional<String> raiseByItself(Payment payment, List<Payment> others) {
+    Optional<String> bumpAutomatically(Payment payment, List<Payment> openPayments) {
         if (payment.transactions().size() >= MAX_VERSIONS) {
             return Optional.of(
                     "its fee was already bumped " + (MAX_VERSIONS - 1) + " times; use `payout raise` to bump it again");
         }
         Attempt last = attempts.get(payment.id());
         long now = context.clock().nanoTime();
-        if (last != null && now - last.atNs < RETRY.toNanos()) {
+        if (last != null && now - last.atNs < RETRY_DELAY.toNanos()) {
             return Optional.of(last.outcome);
         }
-        attempts.keySet().retainAll(others.stream().map(Payment::id).toList());
+        attempts.keySet().retainAll(openPayments.stream().map(Payment::id).toList());
         attempts.put(payment.id(), new Attempt(now, "the last fee bump failed and will be retried"));
         try {
-            raise(payment, others);
+            bumpFee(payment, openPayments);
             return Optional.empty();
         } catch (PoolException e) {
-            String why = "its fee cannot be bumped: " + e.getMessage();
-            attempts.put(payment.id(), new Attempt(now, why));
-            return Optional.of(why);
+            String reason = "its fee cannot be bumped: " + e.getMessage();
+            attempts.put(payment.id(), new Attempt(now, reason));
+            return Optional.of(reason);
         }
     }
 
@@ -137,42 +138,44 @@ final class PaymentVersions {
      * Creates, journals and broadcasts a replacement. The pool pays the extra fee, so the payees' amounts do not
      * change.
      *
-     * @param others all open payments, including this one
+     * @param openPayments all open payments, including this one
      * @throws PoolException if that is not possible; the earlier versions remain valid
      */
-    void raise(Payment payment, List<Payment> others) {
+    void bumpFee(Payment payment, List<Payment> openPayments) {
         Transaction last = payment.newest();
         TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
-        PreparedTransaction dearer = context.wallet().raise(plan, last.raw().clone(), last.fee());
-        Set<TxOutPoint> added = new HashSet<>(dearer.inputs());
+        PreparedTransaction replacement =
+                context.wallet().raise(plan, last.raw().clone(), last.fee());
+        Set<TxOutPoint> added = new HashSet<>(replacement.inputs());
         added.removeAll(PaymentTransactions.inputs(List.of(payment)));
         BroadcastResult result;
-        try (Reservation coins = broadcasts.coins().of(dearer, others)) {
-            if (coins.size() < added.size() || !isVersion(dearer, payment, plan)) {
-                throw new PoolException("the wallet prepared " + dearer
+        try (Reservation reservation = broadcastCheck.reservedUtxos().reserve(replacement, openPayments)) {
+            if (reservation.size() < added.size() || !isValidReplacement(replacement, payment, plan)) {
+                throw new PoolException("the wallet prepared " + replacement
                         + ", which is not a valid replacement of payment " + payment.id() + "; nothing was sent");
             }
-            BroadcastCheck.Pass pass = broadcasts.openForPending();
-            if (coins.publish(ledger.intent(payment.id(), dearer, payment.outputs())) != Kept.DURABLE) {
+            BroadcastCheck.Permit permit = broadcastCheck.openForPending();
+            if (reservation.publish(ledger.intent(payment.id(), replacement, payment.outputs()))
+                    != WriteResult.DURABLE) {
                 throw new JournalException("the journal did not store the replacement of payment " + payment.id()
                         + "; check the journal's health");
             }
-            result = pass.send(dearer.raw(), dearer.txid());
+            result = permit.send(replacement.raw(), replacement.txid());
         }
         if (!result.isSuccess()) {
             throw new PoolException("the node rejected the replacement of payment " + payment.id()
                     + ", whose earlier versions remain valid: " + result.reason());
         }
-        ledger.mark(payment.id(), Status.BROADCAST, 0, dearer.txid());
+        ledger.recordStatus(payment.id(), Status.BROADCAST, 0, replacement.txid());
     }
 
     /**
      * Throws if the transaction also pays addresses that a replacement built from the ledger would drop. That can be so
      * for a transaction that the operator recorded as a payment.
      */
-    private void checkOutputs(Hash256 txid, List<PaymentOutput> ours) {
-        if (!ours.containsAll(context.wallet().sentBy(txid))) {
+    private void checkOutputs(Hash256 txid, List<PaymentOutput> expectedOutputs) {
+        if (!expectedOutputs.containsAll(context.wallet().sentBy(txid))) {
             throw new PoolException("transaction " + txid
                     + " also pays addresses outside this payment, which the pool's replacement would omit;"
                     + " bump its fee with the wallet's bumpfee command instead");
@@ -188,11 +191,11 @@ final class PaymentVersions {
         return context.policy().plan(outputs, FeePayer.WALLET);
     }
 
-    private static boolean isVersion(PreparedTransaction dearer, Payment payment, TransactionPlan plan) {
-        return PaymentMaker.recordBytes(dearer) <= RecordView.MAX_BYTES
-                && dearer.outputs().equals(plan.outputs())
-                && PaymentTransactions.excludes(dearer.inputs(), payment)
-                && !PaymentTransactions.has(payment, dearer.txid())
-                && dearer.fee() <= plan.maxFee();
+    private static boolean isValidReplacement(PreparedTransaction replacement, Payment payment, TransactionPlan plan) {
+        return PaymentMaker.recordBytes(replacement) <= RecordView.MAX_BYTES
+                && replacement.outputs().equals(plan.outputs())
+                && PaymentTransactions.conflictsWithAllVersions(replacement.inputs(), payment)
+                && !PaymentTransactions.hasVersion(payment, replacement.txid())
+                && replacement.fee() <= plan.maxFee();
     }
 }

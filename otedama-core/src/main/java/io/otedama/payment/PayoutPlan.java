@@ -42,13 +42,13 @@ public record PayoutPlan(List<Batch> batches, List<Skipped> skipped) {
     }
 
     /** Returns the same plan, restricted to these accounts. */
-    PayoutPlan only(IntPredicate accounts) {
-        List<Batch> left = batches.stream()
+    PayoutPlan restrictedTo(IntPredicate accounts) {
+        List<Batch> restricted = batches.stream()
                 .map(b -> new Batch(
                         b.payees.stream().filter(p -> accounts.test(p.account)).toList()))
                 .filter(b -> !b.payees.isEmpty())
                 .toList();
-        return new PayoutPlan(left, skipped);
+        return new PayoutPlan(restricted, skipped);
     }
 
     /** The payees of one transaction, in output order. */

@@ -15,10 +15,10 @@ import java.util.Set;
  * which also restores the order after a restart. Confined to the payment thread.
  */
 final class PayoutQueue {
-    private static final Comparator<Place> LONGEST_WAITING =
-            Comparator.comparingLong(Place::run).thenComparingLong(Place::lastPayment);
+    private static final Comparator<Position> LONGEST_WAITING =
+            Comparator.comparingLong(Position::run).thenComparingLong(Position::lastPayment);
 
-    private final Map<Integer, Place> places = new HashMap<>();
+    private final Map<Integer, Position> positions = new HashMap<>();
     private long run;
 
     /**
@@ -33,7 +33,7 @@ final class PayoutQueue {
      * @param run the run in which the account became due
      * @param lastPayment the id of its last payment; 0 if the ledger retains none
      */
-    private record Place(long run, long lastPayment) {}
+    private record Position(long run, long lastPayment) {}
 
     /**
      * Starts a run.
@@ -41,7 +41,7 @@ final class PayoutQueue {
      * @param due the accounts that the run pays
      * @param recent the payments that the ledger retains, oldest first
      */
-    void begin(Set<Integer> due, List<Payment> recent) {
+    void startRun(Set<Integer> due, List<Payment> recent) {
         run++;
         Map<Integer, Long> lastPayments = new HashMap<>();
         for (Payment payment : recent) {
@@ -50,34 +50,35 @@ final class PayoutQueue {
                     ? lastServed
                     : payment.outputs().get(0).account();
         }
-        places.keySet().retainAll(due);
-        due.forEach(account -> places.putIfAbsent(account, new Place(run, lastPayments.getOrDefault(account, 0L))));
+        positions.keySet().retainAll(due);
+        due.forEach(
+                account -> positions.putIfAbsent(account, new Position(run, lastPayments.getOrDefault(account, 0L))));
     }
 
     boolean isEmpty() {
-        return places.isEmpty();
+        return positions.isEmpty();
     }
 
     boolean contains(int account) {
-        return places.containsKey(account);
+        return positions.containsKey(account);
     }
 
     /** Whether an earlier run has already left this payee unpaid. */
     boolean isOverdue(Payee payee) {
-        return place(payee).run < run;
+        return positionOf(payee).run < run;
     }
 
     /** Orders payees by how long they have waited, longest first. */
     Comparator<Payee> byWait() {
-        return Comparator.comparing(this::place, LONGEST_WAITING);
+        return Comparator.comparing(this::positionOf, LONGEST_WAITING);
     }
 
-    private Place place(Payee payee) {
-        return places.getOrDefault(payee.account(), last());
+    private Position positionOf(Payee payee) {
+        return positions.getOrDefault(payee.account(), lastPosition());
     }
 
-    private Place last() {
-        return new Place(run, Long.MAX_VALUE);
+    private Position lastPosition() {
+        return new Position(run, Long.MAX_VALUE);
     }
 
     /** Groups payees into transactions, in the order in which they are to be made. */
@@ -98,15 +99,15 @@ final class PayoutQueue {
 
     /** Removes an account that was paid in full. */
     void remove(int account) {
-        places.remove(account);
+        positions.remove(account);
     }
 
     /** Moves an account that was partly paid to the end of the queue. */
     void moveToEnd(int account) {
-        places.put(account, last());
+        positions.put(account, lastPosition());
     }
 
     void clear() {
-        places.clear();
+        positions.clear();
     }
 }

@@ -3,7 +3,7 @@ package io.otedama.payment;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
-import io.otedama.payment.Obstacle.Found;
+import io.otedama.payment.Obstacle.Occurrence;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentPolicy.Approval;
@@ -29,11 +29,11 @@ final class PayoutRounds {
     private static final Logger LOG = LoggerFactory.getLogger(PayoutRounds.class);
 
     /** How long repeats of the same failure are suppressed. */
-    private static final Duration QUIET = Duration.ofMinutes(10);
+    private static final Duration REPORT_INTERVAL = Duration.ofMinutes(10);
 
     private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final BroadcastCheck broadcasts;
+    private final BroadcastCheck broadcastCheck;
     private final PaymentSettlement settlement;
     private final ErrorHandler errors;
     private final PaymentPlanner planner;
@@ -43,11 +43,11 @@ final class PayoutRounds {
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
     private volatile String operatorHold = "";
-    private volatile String stuck = "";
+    private volatile String stuckDetail = "";
     private volatile boolean closed;
 
     /** Why individual payments are stuck. */
-    private volatile Obstacle slowness = Obstacle.UNCONFIRMED;
+    private volatile Obstacle stuckObstacle = Obstacle.UNCONFIRMED;
 
     /** Why all payouts are held or being retried. Written before the status. */
     private volatile Obstacle obstacle = Obstacle.OTHER;
@@ -58,84 +58,87 @@ final class PayoutRounds {
 
     // Confined to the payment thread.
     private long lastSlot;
-    private boolean knowsLastPayment;
+    private boolean isMissedRunChecked;
     private boolean isNewRunDue;
     private boolean approved;
     private boolean canSign;
-    private boolean isCompared;
+    private boolean isReconciled;
     private boolean wasDue;
     private boolean areSkippedCounted;
     private String receiptFailure = "";
-    private String unapproved = "";
-    private boolean areUnpayableTold;
-    private @Nullable String reported;
+    private String pendingApproval = "";
+    private boolean areUnpayableReported;
+    private @Nullable String lastReported;
     private long reportedNs;
 
     /** Accounts that the current run has yet to pay. Others wait for the next run. */
     private final PayoutQueue unpaid = new PayoutQueue();
 
-    PayoutRounds(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement, ErrorHandler errors) {
+    PayoutRounds(
+            PaymentContext context, BroadcastCheck broadcastCheck, PaymentSettlement settlement, ErrorHandler errors) {
         this.context = context;
         this.ledger = context.ledger();
-        this.broadcasts = broadcasts;
+        this.broadcastCheck = broadcastCheck;
         this.settlement = settlement;
         this.errors = errors;
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
-        this.maker = new PaymentMaker(context, broadcasts);
-        this.receipts = new UpstreamReceipts(context, broadcasts.sends());
+        this.maker = new PaymentMaker(context, broadcastCheck);
+        this.receipts = new UpstreamReceipts(context, broadcastCheck.sends());
         this.lastSlot = slot(context.clock().epochMillis());
     }
 
     /** Runs one round. Never throws; failures go to the status and the error handler. */
     void round() {
-        List<Found> slow = List.of();
+        List<Occurrence> paymentProblems = List.of();
         try {
-            lookAtClock();
-            bookReceipts();
-            broadcasts.coins().freeLeftovers();
-            Optional<Found> conflict = settlement.settle();
-            slow = settlement.problems();
-            Optional<Found> hold = Optional.of(operatorHold)
-                    .filter(why -> !why.isEmpty())
-                    .map(Obstacle.OPERATOR::found)
+            checkSchedule();
+            recordReceipts();
+            broadcastCheck.reservedUtxos().unlockLeftovers();
+            Optional<Occurrence> conflict = settlement.settle();
+            paymentProblems = settlement.problems();
+            Optional<Occurrence> hold = Optional.of(operatorHold)
+                    .filter(reason -> !reason.isEmpty())
+                    .map(Obstacle.OPERATOR::withDetail)
                     .or(() -> conflict);
-            slowness = slow.isEmpty() ? slowness : slow.get(0).obstacle();
-            stuck = Stream.concat(conflict.stream(), slow.stream())
-                    .map(Found::detail)
+            stuckObstacle = paymentProblems.isEmpty()
+                    ? stuckObstacle
+                    : paymentProblems.get(0).obstacle();
+            stuckDetail = Stream.concat(conflict.stream(), paymentProblems.stream())
+                    .map(Occurrence::detail)
                     .collect(Collectors.joining("; "));
             if (hold.isPresent()) {
                 obstacle = hold.get().obstacle();
-                show(State.HELD, hold.get().detail());
+                setStatus(State.HELD, hold.get().detail());
             } else {
                 pay();
             }
-            if (stuck.isEmpty()) {
-                reported = null;
+            if (stuckDetail.isEmpty()) {
+                lastReported = null;
             } else {
-                report(new PoolException(stuck));
+                report(new PoolException(stuckDetail));
             }
         } catch (PaymentsWaitException e) {
-            retry(e, slow);
-            if (!slow.isEmpty()) {
+            retry(e, paymentProblems);
+            if (!paymentProblems.isEmpty()) {
                 report(new PoolException(status.reason()));
             } else if (!Objects.equals(
-                    e.getMessage(), reported)) { // The condition resolves itself, so it is not an error.
-                reported = e.getMessage();
-                LOG.info("{}: {}", PayoutRun.NAME, reported);
+                    e.getMessage(), lastReported)) { // The condition resolves itself, so it is not an error.
+                lastReported = e.getMessage();
+                LOG.info("{}: {}", PayoutRun.NAME, lastReported);
             }
         } catch (RuntimeException
                 | Error e) { // An uncaught exception or error would kill the thread and stop all payouts.
             if (!closed) {
-                retry(e, slow);
-                report(slow.isEmpty() ? e : new PoolException(status.reason(), e));
+                retry(e, paymentProblems);
+                report(paymentProblems.isEmpty() ? e : new PoolException(status.reason(), e));
             }
         }
     }
 
     /** Records upstream payments. A failure here must not keep miners from being paid what they are already owed. */
-    private void bookReceipts() {
+    private void recordReceipts() {
         try {
-            receipts.book();
+            receipts.recordFinalReceipts();
             receiptFailure = "";
         } catch (RuntimeException e) {
             String failure = "upstream payments cannot be booked: " + e.getMessage();
@@ -150,14 +153,14 @@ final class PayoutRounds {
      * Determines whether a run is due. Runs are due at multiples of the interval since the epoch, so that restarts do
      * not change the schedule. With an interval of zero, one is due in every round.
      */
-    private void lookAtClock() {
+    private void checkSchedule() {
         long slot = slot(context.clock().epochMillis());
         isNewRunDue |= slot != lastSlot || context.policy().interval().isZero();
         lastSlot = slot;
-        if (!knowsLastPayment) { // A run that was missed while the pool was stopped is due now.
+        if (!isMissedRunChecked) { // A run that was missed while the pool was stopped is due now.
             long last = ledger.lastPaymentMillis();
             isNewRunDue |= last != 0 && slot(last) < slot;
-            knowsLastPayment = true;
+            isMissedRunChecked = true;
         }
     }
 
@@ -179,8 +182,8 @@ final class PayoutRounds {
     private void report(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         long now = context.clock().nanoTime();
-        if (!message.equals(reported) || now - reportedNs >= QUIET.toNanos()) {
-            reported = message;
+        if (!message.equals(lastReported) || now - reportedNs >= REPORT_INTERVAL.toNanos()) {
+            lastReported = message;
             reportedNs = now;
             errors.onError(PayoutRun.NAME, failure, false);
         }
@@ -189,18 +192,20 @@ final class PayoutRounds {
     /**
      * Sets the status to retrying after a failure.
      *
-     * @param slow the problems of open payments. They explain a lack of funds, because the change is tied up in those
+     * @param paymentProblems the problems of open payments. They explain a lack of funds, because the change is tied up in those
      *     payments
      */
-    private void retry(Throwable failure, List<Found> slow) {
+    private void retry(Throwable failure, List<Occurrence> paymentProblems) {
         Obstacle direct = Obstacle.of(failure);
         boolean lacksFunds =
                 direct == Obstacle.WALLET_BUSY || direct == Obstacle.CHANGE_PENDING || direct == Obstacle.WALLET_EMPTY;
-        obstacle = lacksFunds && !slow.isEmpty() ? slow.get(0).obstacle() : direct;
-        String problems = slow.stream().map(Found::detail).collect(Collectors.joining("; "));
+        obstacle = lacksFunds && !paymentProblems.isEmpty()
+                ? paymentProblems.get(0).obstacle()
+                : direct;
+        String problems = paymentProblems.stream().map(Occurrence::detail).collect(Collectors.joining("; "));
         status = status.with(
                 State.RETRYING,
-                join(problems, String.valueOf(failure.getMessage()), unapproved),
+                join(problems, String.valueOf(failure.getMessage()), pendingApproval),
                 status.openPayments());
     }
 
@@ -209,26 +214,26 @@ final class PayoutRounds {
      */
     private void pay() {
         requireSigningKeys();
-        isCompared &= !isDue() || wasDue;
+        isReconciled &= !isDue() || wasDue;
         try {
-            if (!isCompared) {
-                broadcasts.check();
-                isCompared = true;
+            if (!isReconciled) {
+                broadcastCheck.check();
+                isReconciled = true;
             }
             if (isDue()) {
                 run();
             } else {
-                show(State.IDLE, remarks());
+                setStatus(State.IDLE, warnings());
             }
             wasDue = isDue();
         } catch (PaymentsHeldException e) {
-            isCompared = false;
+            isReconciled = false;
             // A lost block cannot be reversed before the pending payments are resolved, so their remedy comes first
-            boolean awaitsPayment = e.obstacle() == Obstacle.LOST_BLOCKS && !stuck.isEmpty();
-            obstacle = awaitsPayment ? slowness : e.obstacle();
+            boolean awaitsPayment = e.obstacle() == Obstacle.LOST_BLOCKS && !stuckDetail.isEmpty();
+            obstacle = awaitsPayment ? stuckObstacle : e.obstacle();
             // This makes the round report the hold.
-            stuck = join(awaitsPayment ? stuck : "", String.valueOf(e.getMessage()));
-            show(State.HELD, stuck);
+            stuckDetail = join(awaitsPayment ? stuckDetail : "", String.valueOf(e.getMessage()));
+            setStatus(State.HELD, stuckDetail);
         }
     }
 
@@ -256,9 +261,9 @@ final class PayoutRounds {
     }
 
     private void run() {
-        PayoutPlan plan = begun(plan());
-        if (unpaid.isEmpty() && !unapproved.isEmpty()) {
-            show(State.AWAITING_APPROVAL, unapproved);
+        PayoutPlan plan = startRunIfDue(plan());
+        if (unpaid.isEmpty() && !pendingApproval.isEmpty()) {
+            setStatus(State.AWAITING_APPROVAL, pendingApproval);
             return;
         }
         pay(plan);
@@ -269,7 +274,7 @@ final class PayoutRounds {
                 status.openPayments(),
                 status.completedRuns() + 1,
                 context.clock().epochMillis());
-        show(State.IDLE, remarks());
+        setStatus(State.IDLE, warnings());
     }
 
     /**
@@ -277,18 +282,19 @@ final class PayoutRounds {
      *
      * @return what remains of the current run
      */
-    private PayoutPlan begun(PayoutPlan all) {
-        if (isNewRunDue && (context.policy().approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
-            unpaid.begin(BatchSearch.accounts(all.batches()), all.isEmpty() ? List.of() : ledger.recentPayments());
+    private PayoutPlan startRunIfDue(PayoutPlan fullPlan) {
+        if (isNewRunDue && (context.policy().approval() == Approval.AUTOMATIC || approved || fullPlan.isEmpty())) {
+            unpaid.startRun(
+                    BatchSearch.accounts(fullPlan.batches()), fullPlan.isEmpty() ? List.of() : ledger.recentPayments());
             isNewRunDue = false;
             approved = false;
         }
-        PayoutPlan others = all.only(account -> !unpaid.contains(account));
-        unapproved = !isNewRunDue || others.isEmpty()
+        PayoutPlan notInRun = fullPlan.restrictedTo(account -> !unpaid.contains(account));
+        pendingApproval = !isNewRunDue || notInRun.isEmpty()
                 ? ""
-                : "a payout of " + others.total() + " base units to " + others.payees()
+                : "a payout of " + notInRun.total() + " base units to " + notInRun.payees()
                         + " account(s) is waiting for approval";
-        return all.only(unpaid::contains);
+        return fullPlan.restrictedTo(unpaid::contains);
     }
 
     private void pay(PayoutPlan plan) {
@@ -298,7 +304,7 @@ final class PayoutRounds {
         } finally {
             lastMade = new PayoutPlan(search.made(), plan.skipped());
             skipped = SkippedAccounts.of(plan, context.policy().threshold());
-            areSkippedCounted = search.refused().isEmpty();
+            areSkippedCounted = search.rejected().isEmpty();
             reportRejected(search);
         }
     }
@@ -309,17 +315,17 @@ final class PayoutRounds {
     }
 
     /** Returns a description of the problems that do not stop payouts. */
-    private String remarks() {
+    private String warnings() {
         if (!areSkippedCounted || skipped.obstacle().isPresent()) { // Recount, so that a fix shows before the next run.
-            PayoutPlan withAllRejections = planner.plan(ledger.owed(), ledger.refused(0));
+            PayoutPlan withAllRejections = planner.plan(ledger.owed(), ledger.rejectedAccounts(0));
             skipped = SkippedAccounts.of(withAllRejections, context.policy().threshold());
             areSkippedCounted = true;
         }
-        if (skipped.unaddressed() > 0 && !areUnpayableTold) {
-            areUnpayableTold = true;
+        if (skipped.unaddressed() > 0 && !areUnpayableReported) {
+            areUnpayableReported = true;
             report(new PoolException(skipped.describeUnaddressed()));
         }
-        return join(stuck, skipped.describeRejected(), skipped.describeUnaddressed(), receiptFailure);
+        return join(stuckDetail, skipped.describeRejected(), skipped.describeUnaddressed(), receiptFailure);
     }
 
     private static String join(String... texts) {
@@ -329,20 +335,21 @@ final class PayoutRounds {
     /** Reports the rejected payees, unless nobody was paid: then the wallet is at fault rather than these payees. */
     private void reportRejected(BatchSearch search) {
         if (!search.made().isEmpty()) {
-            search.refused()
-                    .forEach((payee, why) -> report(new PoolException("the node rejects every payment to "
-                            + payee.address() + ", so it is skipped for a day; the other miners were paid: " + why)));
+            search.rejected()
+                    .forEach((payee, reason) ->
+                            report(new PoolException("the node rejects every payment to " + payee.address()
+                                    + ", so it is skipped for a day; the other miners were paid: " + reason)));
         }
     }
 
-    private void show(State state, String reason) {
+    private void setStatus(State state, String reason) {
         status = status.with(state, reason, ledger.open().size());
     }
 
     /** See {@link PayoutRun#plan}. */
     PayoutPlan plan() {
-        long recently = context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
-        return planner.plan(ledger.owed(), ledger.refused(recently));
+        long rejectionCutoffMillis = context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
+        return planner.plan(ledger.owed(), ledger.rejectedAccounts(rejectionCutoffMillis));
     }
 
     /** Returns the payees that the last run has paid. */
@@ -384,17 +391,18 @@ final class PayoutRounds {
     }
 
     ComponentHealth health(String name) {
-        PayoutStatus now = status;
+        PayoutStatus current = status;
         Obstacle cause = obstacle;
-        String open = join(now.openPayments() + " payment(s) awaiting confirmation", now.reason());
-        return switch (now.state()) {
+        String detail = join(current.openPayments() + " payment(s) awaiting confirmation", current.reason());
+        return switch (current.state()) {
             case HELD, RETRYING ->
                 cause == Obstacle.CHANGE_PENDING
-                        ? healthWhileWorking(name, open)
-                        : cause.explain(ComponentHealth.degraded(name, now.reason()));
+                        ? healthWhileWorking(name, detail)
+                        : cause.explain(ComponentHealth.degraded(name, current.reason()));
             case AWAITING_APPROVAL ->
-                ComponentHealth.up(name, now.reason()).withRemedy("Approve the run with POST admin/payout/approve.");
-            case IDLE -> healthWhileWorking(name, open);
+                ComponentHealth.up(name, current.reason())
+                        .withRemedy("Approve the run with POST admin/payout/approve.");
+            case IDLE -> healthWhileWorking(name, detail);
         };
     }
 
@@ -403,9 +411,9 @@ final class PayoutRounds {
      * stop the others.
      */
     private ComponentHealth healthWhileWorking(String name, String detail) {
-        return (stuck.isEmpty() ? skipped.obstacle() : Optional.of(slowness))
-                .filter(why -> why != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
-                .map(why -> why.explain(ComponentHealth.degraded(name, detail)))
+        return (stuckDetail.isEmpty() ? skipped.obstacle() : Optional.of(stuckObstacle))
+                .filter(problem -> problem != Obstacle.NO_ADDRESS || !expectsNamedAccounts)
+                .map(problem -> problem.explain(ComponentHealth.degraded(name, detail)))
                 .orElseGet(() -> ComponentHealth.up(name, detail));
     }
 }

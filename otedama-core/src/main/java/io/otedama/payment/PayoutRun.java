@@ -53,14 +53,14 @@ public final class PayoutRun implements PoolComponent {
     private static final long CLOSE_WAIT_MS = 5_000;
 
     /** How long one round or request may take before health is degraded. */
-    private static final Duration STALL = Duration.ofMinutes(10);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
 
     private final PaymentContext context;
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
     private final PayoutRounds rounds;
     private final ErrorHandler errors;
-    private final BlockingQueue<Request> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
     private final SharedQuery spendable;
@@ -94,13 +94,13 @@ public final class PayoutRun implements PoolComponent {
      * @param wallet closed together with this service if it is {@link AutoCloseable}
      */
     public PayoutRun(
-            BooksGate books,
+            BooksGate ledgerGate,
             Wallet wallet,
             PaymentPolicy policy,
             Network network,
             PoolClock clock,
             ErrorHandler errors) {
-        this(books, wallet, null, policy, network, clock, errors);
+        this(ledgerGate, wallet, null, policy, network, clock, errors);
     }
 
     /**
@@ -111,14 +111,14 @@ public final class PayoutRun implements PoolComponent {
      * @param chain the chain that the pool mines, on which a payment must confirm to be final; null to trust the wallet
      */
     public PayoutRun(
-            BooksGate books,
+            BooksGate ledgerGate,
             Wallet wallet,
             @Nullable ChainView chain,
             PaymentPolicy policy,
             Network network,
             PoolClock clock,
             ErrorHandler errors) {
-        this(books, Optional::empty, wallet, chain, policy, network, clock, errors);
+        this(ledgerGate, Optional::empty, wallet, chain, policy, network, clock, errors);
     }
 
     /**
@@ -127,7 +127,7 @@ public final class PayoutRun implements PoolComponent {
      * @param oldestState loads the oldest ledger state from which the journal can be replayed
      */
     public PayoutRun(
-            BooksGate books,
+            BooksGate ledgerGate,
             Supplier<Optional<byte[]>> oldestState,
             Wallet wallet,
             @Nullable ChainView chain,
@@ -139,7 +139,7 @@ public final class PayoutRun implements PoolComponent {
                 new PaymentContext(
                         wallet,
                         chain,
-                        new PaymentLedger(books, oldestState, network, clock, PaymentLedger.WAIT_MS),
+                        new PaymentLedger(ledgerGate, oldestState, network, clock, PaymentLedger.TIMEOUT_MS),
                         policy),
                 errors);
     }
@@ -147,13 +147,13 @@ public final class PayoutRun implements PoolComponent {
     PayoutRun(PaymentContext context, ErrorHandler errors) {
         this.context = context;
         this.errors = errors;
-        BroadcastCheck broadcasts = new BroadcastCheck(context);
-        this.settlement = new PaymentSettlement(context, broadcasts);
-        this.decisions = new OperatorDecisions(context, broadcasts, settlement);
-        this.rounds = new PayoutRounds(context, broadcasts, settlement, errors);
+        BroadcastCheck broadcastCheck = new BroadcastCheck(context);
+        this.settlement = new PaymentSettlement(context, broadcastCheck);
+        this.decisions = new OperatorDecisions(context, broadcastCheck, settlement);
+        this.rounds = new PayoutRounds(context, broadcastCheck, settlement, errors);
         this.spendable = new SharedQuery(context.wallet()::spendable);
         this.funds = new SharedQuery(context::funds);
-        this.thread = Threads.named("otedama-payments").newThread(this::work);
+        this.thread = Threads.named("otedama-payments").newThread(this::runLoop);
     }
 
     @Override
@@ -182,13 +182,13 @@ public final class PayoutRun implements PoolComponent {
         thread.start();
     }
 
-    private void work() {
+    private void runLoop() {
         perform(this::round);
         while (!closed) {
             try {
-                long leftNs = TimeUnit.NANOSECONDS.convert(context.policy().checkInterval())
+                long remainingNs = TimeUnit.NANOSECONDS.convert(context.policy().checkInterval())
                         - (PoolClock.system().nanoTime() - roundEndedNs);
-                Request request = leftNs > 0 ? awaitRequest(leftNs) : null;
+                Request request = remainingNs > 0 ? awaitRequest(remainingNs) : null;
                 perform(request == null ? this::round : request::run);
             } catch (InterruptedException e) {
                 // Only close() ends the loop; a wallet may have left the interrupt flag set.
@@ -199,7 +199,7 @@ public final class PayoutRun implements PoolComponent {
     private @Nullable Request awaitRequest(long pauseNs) throws InterruptedException {
         AtomicReference<@Nullable Request> next = new AtomicReference<>();
         Timeline.current().pause(pauseNs, timeoutNs -> {
-            next.set(waiting.poll(timeoutNs, TimeUnit.NANOSECONDS));
+            next.set(requests.poll(timeoutNs, TimeUnit.NANOSECONDS));
             return next.get() != null;
         });
         return next.get();
@@ -258,7 +258,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> runNow() {
-        return order(() -> rounds.makeDue());
+        return submitWithRound(() -> rounds.makeDue());
     }
 
     /**
@@ -267,7 +267,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> refresh() {
-        return order(() -> {});
+        return submitWithRound(() -> {});
     }
 
     /**
@@ -276,7 +276,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round
      */
     public CompletableFuture<PayoutStatus> approve() {
-        return order(() -> rounds.approve());
+        return submitWithRound(() -> rounds.approve());
     }
 
     /**
@@ -301,7 +301,7 @@ public final class PayoutRun implements PoolComponent {
      *     pending
      */
     public CompletableFuture<PayoutStatus> raise(long paymentId) {
-        return order(() -> settlement.raise(paymentId));
+        return submitWithRound(() -> settlement.bumpFee(paymentId));
     }
 
     /**
@@ -312,7 +312,7 @@ public final class PayoutRun implements PoolComponent {
      *     transaction pays one of the payees
      */
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
-        return order(() -> {
+        return submitWithRound(() -> {
             settlement.rejectCancelOfLivePayment(paymentId);
             decisions.cancel(paymentId);
         });
@@ -327,7 +327,7 @@ public final class PayoutRun implements PoolComponent {
      * @return the status after the round; fails if one is not waiting for a decision or cannot be recorded yet
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions) {
-        return explain(() -> decisions.book(List.copyOf(transactions)));
+        return submitDecision(() -> decisions.book(List.copyOf(transactions)));
     }
 
     /**
@@ -342,7 +342,7 @@ public final class PayoutRun implements PoolComponent {
      *     lost blocks are waiting
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
-        return explain(() -> decisions.ignore(List.copyOf(transactions), reason));
+        return submitDecision(() -> decisions.ignore(List.copyOf(transactions), reason));
     }
 
     /**
@@ -360,15 +360,15 @@ public final class PayoutRun implements PoolComponent {
         });
     }
 
-    private CompletableFuture<PayoutStatus> explain(IntSupplier decision) {
+    private CompletableFuture<PayoutStatus> submitDecision(IntSupplier decision) {
         return request(() -> {
             int count = decision.getAsInt();
             round();
-            return status().afterExplaining(count);
+            return status().withResolvedCount(count);
         });
     }
 
-    private CompletableFuture<PayoutStatus> order(Runnable task) {
+    private CompletableFuture<PayoutStatus> submitWithRound(Runnable task) {
         return request(() -> {
             task.run();
             round();
@@ -379,18 +379,18 @@ public final class PayoutRun implements PoolComponent {
     /** Queues a task for the payment thread. The future fails if the queue is full or the service is closed. */
     private CompletableFuture<PayoutStatus> request(Supplier<PayoutStatus> task) {
         Request request = new Request(task, new CompletableFuture<>());
-        if (closed || !waiting.offer(request) || (closed && waiting.remove(request))) {
-            request.refuse();
+        if (closed || !requests.offer(request) || (closed && requests.remove(request))) {
+            request.reject();
         }
-        return request.answer;
+        return request.result;
     }
 
     @Override
     public ComponentHealth health() {
-        ComponentHealth its = context.wallet().health();
-        boolean isExplained =
-                its.status() == ComponentHealth.Status.UP || !its.cause().isEmpty();
-        return loopHealth().with(isExplained ? its : Obstacle.WALLET_UNREACHABLE.explain(its));
+        ComponentHealth walletHealth = context.wallet().health();
+        boolean isExplained = walletHealth.status() == ComponentHealth.Status.UP
+                || !walletHealth.cause().isEmpty();
+        return loopHealth().with(isExplained ? walletHealth : Obstacle.WALLET_UNREACHABLE.explain(walletHealth));
     }
 
     /**
@@ -400,7 +400,7 @@ public final class PayoutRun implements PoolComponent {
     private ComponentHealth loopHealth() {
         Long since = busySinceNs;
         Duration busy = Duration.ofNanos(since == null ? 0 : context.clock().nanoTime() - since);
-        if (busy.compareTo(STALL) <= 0) {
+        if (busy.compareTo(STALL_TIMEOUT) <= 0) {
             return rounds.health(NAME);
         }
         return Obstacle.STALLED.explain(
@@ -416,8 +416,8 @@ public final class PayoutRun implements PoolComponent {
         thread.interrupt();
         closeWallet(); // Closing the wallet aborts a call in progress.
         Threads.join(thread, CLOSE_WAIT_MS);
-        for (Request left = waiting.poll(); left != null; left = waiting.poll()) {
-            left.refuse();
+        for (Request pending = requests.poll(); pending != null; pending = requests.poll()) {
+            pending.reject();
         }
     }
 
@@ -433,38 +433,38 @@ public final class PayoutRun implements PoolComponent {
 
     /** A wallet query that concurrent callers share. It does not start a round, because metrics call it. */
     private final class SharedQuery {
-        private final LongSupplier question;
-        private CompletableFuture<Long> answer = CompletableFuture.completedFuture(0L); // Guarded by this.
+        private final LongSupplier query;
+        private CompletableFuture<Long> result = CompletableFuture.completedFuture(0L); // Guarded by this.
 
-        SharedQuery(LongSupplier question) {
-            this.question = question;
+        SharedQuery(LongSupplier query) {
+            this.query = query;
         }
 
         synchronized CompletableFuture<Long> get() {
-            if (answer.isDone()) {
+            if (result.isDone()) {
                 AtomicLong units = new AtomicLong();
-                answer = request(() -> {
-                            units.set(question.getAsLong());
+                result = request(() -> {
+                            units.set(query.getAsLong());
                             return status();
                         })
                         .thenApply(status -> units.get());
             }
-            return answer.copy();
+            return result.copy();
         }
     }
 
     /** A task for the payment thread, and the future for its result. */
-    private record Request(Supplier<PayoutStatus> task, CompletableFuture<PayoutStatus> answer) {
+    private record Request(Supplier<PayoutStatus> task, CompletableFuture<PayoutStatus> result) {
         void run() {
             try {
-                answer.complete(task.get());
+                result.complete(task.get());
             } catch (RuntimeException | Error e) {
-                answer.completeExceptionally(e);
+                result.completeExceptionally(e);
             }
         }
 
-        void refuse() {
-            answer.completeExceptionally(new PoolException(
+        void reject() {
+            result.completeExceptionally(new PoolException(
                     "the payout service is closed or has too many pending requests; try again later"));
         }
     }

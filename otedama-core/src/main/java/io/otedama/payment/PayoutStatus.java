@@ -49,14 +49,14 @@ public record PayoutStatus(
         }
     }
 
-    PayoutStatus with(State now, String why, int open) {
-        return new PayoutStatus(now, why, open, completedRuns, lastRunMillis);
+    PayoutStatus with(State newState, String newReason, int openCount) {
+        return new PayoutStatus(newState, newReason, openCount, completedRuns, lastRunMillis);
     }
 
-    PayoutStatus afterExplaining(int count) {
-        String none =
+    PayoutStatus withResolvedCount(int count) {
+        String nothingDone =
                 "nothing was done: no transaction is waiting to be booked or ignored" + (reason.isEmpty() ? "" : "; ");
         return new PayoutStatus(
-                state, count == 0 ? none + reason : reason, openPayments, completedRuns, lastRunMillis, count);
+                state, count == 0 ? nothingDone + reason : reason, openPayments, completedRuns, lastRunMillis, count);
     }
 }

@@ -18,7 +18,7 @@ record SkippedAccounts(long rejected, long unaddressed, boolean isUnaddressedDue
                 plan.skipped(Reason.REFUSED_BY_NODE),
                 plan.skipped(Reason.NOT_AN_ADDRESS),
                 plan.skipped().stream()
-                        .anyMatch(one -> one.reason() == Reason.NOT_AN_ADDRESS && one.payable() >= threshold));
+                        .anyMatch(entry -> entry.reason() == Reason.NOT_AN_ADDRESS && entry.payable() >= threshold));
     }
 
     /** Returns the obstacle, if a balance is due and cannot be paid. */

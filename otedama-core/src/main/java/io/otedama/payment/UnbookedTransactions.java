@@ -46,13 +46,13 @@ final class UnbookedTransactions {
     private final Set<Hash256> missing = new HashSet<>();
 
     /** The part of such sends that is recorded as a manual payment, in base units by account. */
-    private final Map<Hash256, Map<Integer, Long>> inPart = new HashMap<>();
+    private final Map<Hash256, Map<Integer, Long>> partlyRecorded = new HashMap<>();
 
     /** Everything older than one of these is accounted for, so the wallet's history need not be read further back. */
-    private final Set<Hash256> compared = new HashSet<>();
+    private final Set<Hash256> checkpoints = new HashSet<>();
 
-    /** The deeply confirmed transactions that the wallet passed to {@link #isKnown} during the current read. */
-    private final Set<Hash256> named = new HashSet<>();
+    /** The deeply confirmed transactions that the wallet passed to {@link #isCheckpoint} during the current read. */
+    private final Set<Hash256> checkpointCandidates = new HashSet<>();
 
     /** When each transaction that the journal lacks was first seen. */
     private final Map<Hash256, Sighting> firstSeen = new HashMap<>();
@@ -75,38 +75,39 @@ final class UnbookedTransactions {
      */
     List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
-        named.clear();
+        checkpointCandidates.clear();
         isRestored = ledger.isUnreconciled();
-        List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isKnown));
+        List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isCheckpoint));
         listed = sends.stream().map(WalletSend::txid).collect(Collectors.toSet());
         journaled.retainAll(listed);
         missing.retainAll(listed);
-        inPart.keySet().retainAll(listed);
+        partlyRecorded.keySet().retainAll(listed);
         lostPayments.retain(listed);
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             MinerScripts miners = ledger.minerScripts();
-            pass(
+            recordWithdrawals(
                     sends,
-                    lostPayments.others(sends.stream()
+                    lostPayments.excludeLost(sends.stream()
                             .filter(send -> isWithdrawal(send, miners))
                             .toList()));
         }
-        look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
-        look(sends, 0);
+        removeJournaled(
+                sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
+        removeJournaled(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
         if (isRestored) { // The backup may also lack the debts that a send paid.
             sends.removeIf(ledger.isNewerThanBackup().negate().and(this::isOlderThanDebts));
         } else {
             sends.removeIf(this::isOlderThanDebts);
-            pass(sends, withdrawals.olderThanTheirPayees(lostPayments.others(sends)));
+            recordWithdrawals(sends, withdrawals.olderThanTheirPayees(lostPayments.excludeLost(sends)));
         }
-        sends.replaceAll(send -> isKnownInPart(send) ? rest(send, ledger.minerScripts()) : send);
+        sends.replaceAll(send -> isPartlyRecorded(send) ? unrecordedRemainder(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
         // Remember these checkpoints, so that a long history is read once and not before each payment.
         if (sends.isEmpty()) {
-            compared.clear();
-            compared.addAll(named);
+            checkpoints.clear();
+            checkpoints.addAll(checkpointCandidates);
         }
         return sends;
     }
@@ -120,9 +121,9 @@ final class UnbookedTransactions {
     }
 
     /** Records some of the sends as withdrawals and removes them from the list. */
-    private void pass(List<WalletSend> sends, List<WalletSend> passed) {
-        withdrawals.record(passed);
-        passed.forEach(send -> journaled.add(send.txid()));
+    private void recordWithdrawals(List<WalletSend> sends, List<WalletSend> withdrawn) {
+        withdrawals.record(withdrawn);
+        withdrawn.forEach(send -> journaled.add(send.txid()));
         sends.removeIf(send -> journaled.contains(send.txid()));
     }
 
@@ -134,19 +135,19 @@ final class UnbookedTransactions {
     private void noteFirstSeen(List<WalletSend> sends) {
         firstSeen.keySet().retainAll(sends.stream().map(WalletSend::txid).toList());
         if (firstSeen.size() < sends.size()) {
-            Sighting now = new Sighting(ledger.lastSequence(), newestHeight());
-            sends.forEach(send -> firstSeen.putIfAbsent(send.txid(), now));
+            Sighting sighting = new Sighting(ledger.lastSequence(), newestHeight());
+            sends.forEach(send -> firstSeen.putIfAbsent(send.txid(), sighting));
         }
     }
 
     /** Returns an upper bound on the height of every block found so far, including one that is not journaled yet. */
     private int newestHeight() {
-        KnownBlock known = ledger.newestBlock();
+        KnownBlock newestBlock = ledger.newestBlock();
         ChainView chain = context.chain();
-        int above = chain == null || known.hash() == null
+        int confirmations = chain == null || newestBlock.hash() == null
                 ? 0
-                : chain.find(known.hash()).confirmations();
-        return Math.max(ledger.highestFound(), known.height() + Math.max(1, above));
+                : chain.find(newestBlock.hash()).confirmations();
+        return Math.max(ledger.highestFoundHeight(), newestBlock.height() + Math.max(1, confirmations));
     }
 
     /** Returns when a transaction from the last {@link #find} was first seen. */
@@ -155,38 +156,38 @@ final class UnbookedTransactions {
     }
 
     /** Removes the sends that the journal has recorded since the given time. */
-    private void look(List<WalletSend> sends, long epochMillis) {
+    private void removeJournaled(List<WalletSend> sends, long epochMillis) {
         if (sends.stream().anyMatch(send -> !missing.contains(send.txid()))) {
             KnownTransactions known = ledger.transactionsSince(epochMillis);
-            journaled.addAll(known.whole());
-            inPart.putAll(known.byHand());
+            journaled.addAll(known.accounted());
+            partlyRecorded.putAll(known.manual());
             MinerScripts miners = ledger.minerScripts();
             sends.stream()
-                    .filter(send -> known.whole().contains(Withdrawals.noteId(send.txid()))
-                            || (isKnownInPart(send) && paysNoMiner(rest(send, miners), miners)))
+                    .filter(send -> known.accounted().contains(Withdrawals.noteId(send.txid()))
+                            || (isPartlyRecorded(send) && paysNoMiner(unrecordedRemainder(send, miners), miners)))
                     .forEach(send -> journaled.add(send.txid()));
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
     }
 
     /** Whether this send is partly recorded, so that {@link #find} returned only its remainder. */
-    boolean isKnownInPart(WalletSend send) {
-        return inPart.containsKey(send.txid());
+    boolean isPartlyRecorded(WalletSend send) {
+        return partlyRecorded.containsKey(send.txid());
     }
 
     /** Returns the send without the amounts that are recorded as manual payments. */
-    private WalletSend rest(WalletSend send, MinerScripts miners) {
-        Map<Integer, Long> booked = new HashMap<>(inPart.getOrDefault(send.txid(), Map.of()));
+    private WalletSend unrecordedRemainder(WalletSend send, MinerScripts miners) {
+        Map<Integer, Long> recorded = new HashMap<>(partlyRecorded.getOrDefault(send.txid(), Map.of()));
         List<PaymentOutput> rest = new ArrayList<>();
         for (PaymentOutput output : send.outputs()) {
-            long left = output.amount();
+            long remaining = output.amount();
             for (int account : miners.accounts(output)) {
-                long part = Math.min(left, booked.getOrDefault(account, 0L));
-                booked.merge(account, -part, Math::addExact);
-                left -= part;
+                long part = Math.min(remaining, recorded.getOrDefault(account, 0L));
+                recorded.merge(account, -part, Math::addExact);
+                remaining -= part;
             }
-            if (left > 0) {
-                rest.add(new PaymentOutput(output.script(), left));
+            if (remaining > 0) {
+                rest.add(new PaymentOutput(output.script(), remaining));
             }
         }
         return new WalletSend(send.txid(), send.epochMillis(), rest, send.height(), send.payeesUnknown());
@@ -196,13 +197,13 @@ final class UnbookedTransactions {
      * Whether the wallet may stop reading its history at this transaction. The last payment is located in the journal
      * by its time; a wrong clock only causes more reading and hides nothing.
      */
-    private boolean isKnown(Hash256 txid) {
-        named.add(txid);
-        if (!isJournalRead && !compared.contains(txid) && ledger.lastPaymentId() > 0) {
+    private boolean isCheckpoint(Hash256 txid) {
+        checkpointCandidates.add(txid);
+        if (!isJournalRead && !checkpoints.contains(txid) && ledger.lastPaymentId() > 0) {
             isJournalRead = true;
-            compared.addAll(ledger.paymentsSince(ledger.lastPaymentMillis() - 1));
+            checkpoints.addAll(ledger.paymentsSince(ledger.lastPaymentMillis() - 1));
         }
-        return compared.contains(txid);
+        return checkpoints.contains(txid);
     }
 
     /**
@@ -217,12 +218,12 @@ final class UnbookedTransactions {
     }
 
     /** Marks a transaction as recorded or ignored. */
-    void explained(Hash256 txid) {
+    void markResolved(Hash256 txid) {
         journaled.add(txid);
     }
 
     /** Whether the last {@link #find} found the whole transaction accounted for. */
-    boolean isExplained(Hash256 txid) {
+    boolean isResolved(Hash256 txid) {
         return journaled.contains(txid);
     }
 
@@ -230,24 +231,25 @@ final class UnbookedTransactions {
     void forget(Hash256 txid) {
         journaled.remove(txid);
         missing.remove(txid);
-        inPart.remove(txid);
-        compared.remove(txid);
+        partlyRecorded.remove(txid);
+        checkpoints.remove(txid);
     }
 
     /** Returns the hold message for these sends. */
-    String explain(List<WalletSend> unknown) {
-        WalletSend first = unknown.get(0);
+    String explain(List<WalletSend> unrecorded) {
+        WalletSend first = unrecorded.get(0);
         if (first.payeesUnknown()) {
             return "payouts are on hold: " + explainUnknownPayees(first);
         }
         if (isRestored) {
             return "payouts are on hold: this data directory was restored from a backup, and the wallet has sent "
-                    + unknown.size() + " transaction(s) that the journal lacks, starting with " + first.txid() + " at "
+                    + unrecorded.size() + " transaction(s) that the journal lacks, starting with " + first.txid()
+                    + " at "
                     + Instant.ofEpochMilli(first.epochMillis())
                     + ". Run `payout ignore TXID` for each one that was your own withdrawal, then `payout book all` to"
                     + " count the others as payments";
         }
-        return "payouts are on hold: the wallet has sent " + unknown.size()
+        return "payouts are on hold: the wallet has sent " + unrecorded.size()
                 + " transaction(s) to miners that the journal lacks in whole or in part, starting with " + first.txid()
                 + " at " + Instant.ofEpochMilli(first.epochMillis())
                 + ". This data directory may be an older copy, a `payout paid` may have been incomplete, or"

@@ -29,7 +29,7 @@ final class UpstreamReceipts {
     private static final Duration RESCAN_INTERVAL = Duration.ofHours(6);
 
     /** How many blocks beyond finality the recent part of the history covers. */
-    private static final int SPARE_DEPTH = 100;
+    private static final int EXTRA_DEPTH = 100;
 
     /** The rules match the oldest work first, so the order must not depend on the wallet. */
     private static final Comparator<WalletReceipt> CHAIN_ORDER = Comparator.comparingInt(WalletReceipt::height)
@@ -49,35 +49,37 @@ final class UpstreamReceipts {
     }
 
     /** Journals the receipts that have become final. Makes no wallet call if the ledger has no earnings account. */
-    void book() {
-        Map<String, Integer> maturities = ledger.ask(books -> books.earnings().accounts().stream()
+    void recordFinalReceipts() {
+        Map<String, Integer> maturities = ledger.query(accounting -> accounting.earnings().accounts().stream()
                 .collect(Collectors.toMap(EarningsAccount::address, EarningsAccount::maturity)));
         if (maturities.isEmpty()) {
             return;
         }
         long now = context.clock().nanoTime();
         boolean isRescan = now - nextRescanNs >= 0;
-        int recent = Collections.max(maturities.values()) + context.policy().confirmations() + SPARE_DEPTH;
-        List<WalletReceipt> deep =
-                context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recent).stream()
-                        .filter(receipt -> receipt.confirmations() >= required(receipt, maturities))
+        int recentDepth =
+                Collections.max(maturities.values()) + context.policy().confirmations() + EXTRA_DEPTH;
+        List<WalletReceipt> finalReceipts =
+                context.wallet().receipts(maturities.keySet(), isRescan ? Integer.MAX_VALUE : recentDepth).stream()
+                        .filter(receipt -> receipt.confirmations() >= requiredConfirmations(receipt, maturities))
                         .sorted(CHAIN_ORDER)
                         .toList();
-        List<WalletReceipt> fresh = ledger.ask(
-                books -> deep.stream().filter(receipt -> isNew(books, receipt)).toList());
-        if (!fresh.isEmpty() || nextMatchable().isPresent()) {
+        List<WalletReceipt> newReceipts = ledger.query(accounting -> finalReceipts.stream()
+                .filter(receipt -> isNew(accounting, receipt))
+                .toList());
+        if (!newReceipts.isEmpty() || nextMatchable().isPresent()) {
             // A wallet that is still scanning may lack an earlier receipt.
             if (context.lag().isPresent() || !sends.find().isEmpty()) {
                 return;
             }
-            shareMatchable();
+            distributeMatchable();
         }
-        for (WalletReceipt receipt : fresh) {
-            if (!isInPoolsChain(receipt, required(receipt, maturities))) {
+        for (WalletReceipt receipt : newReceipts) {
+            if (!isInPoolsChain(receipt, requiredConfirmations(receipt, maturities))) {
                 return;
             }
             journal(receipt);
-            shareMatchable();
+            distributeMatchable();
         }
         if (isRescan) {
             nextRescanNs = now + RESCAN_INTERVAL.toNanos();
@@ -85,22 +87,22 @@ final class UpstreamReceipts {
     }
 
     /** Distributes the unassigned receipts that now match work, for example after an assignment or a write-off. */
-    private void shareMatchable() {
+    private void distributeMatchable() {
         for (Optional<WalletReceipt> next = nextMatchable(); next.isPresent(); next = nextMatchable()) {
             journal(next.get());
         }
     }
 
     private Optional<WalletReceipt> nextMatchable() {
-        return ledger.ask(books -> books.earnings().nextMatchable());
+        return ledger.query(accounting -> accounting.earnings().nextMatchable());
     }
 
     private void journal(WalletReceipt receipt) {
-        ledger.keep(ReceiptRecord.of(context.clock().epochMillis(), receipt), "receipt " + receipt.txid());
+        ledger.writeDurably(ReceiptRecord.of(context.clock().epochMillis(), receipt), "receipt " + receipt.txid());
         log(receipt);
     }
 
-    private int required(WalletReceipt receipt, Map<String, Integer> maturities) {
+    private int requiredConfirmations(WalletReceipt receipt, Map<String, Integer> maturities) {
         int maturity = receipt.coinbase() ? maturities.getOrDefault(receipt.address(), 0) : 0;
         return Math.max(maturity, context.policy().confirmations());
     }
@@ -108,9 +110,9 @@ final class UpstreamReceipts {
     /**
      * Whether a receipt has yet to be recorded. What the pool's own coinbase pays is recorded with its block instead.
      */
-    private static boolean isNew(Accounting books, WalletReceipt receipt) {
-        boolean isOwnCoinbase = receipt.coinbase() && books.blocks().find(receipt.block()) != null;
-        return !isOwnCoinbase && books.earnings().find(receipt.txid(), receipt.address()) == null;
+    private static boolean isNew(Accounting accounting, WalletReceipt receipt) {
+        boolean isOwnCoinbase = receipt.coinbase() && accounting.blocks().find(receipt.block()) != null;
+        return !isOwnCoinbase && accounting.earnings().find(receipt.txid(), receipt.address()) == null;
     }
 
     /**
@@ -127,13 +129,14 @@ final class UpstreamReceipts {
 
     private void log(WalletReceipt receipt) {
         Hash256 txid = receipt.txid();
-        Earnings.Receipt booked = ledger.ask(books -> books.earnings().find(txid, receipt.address()));
+        Earnings.Receipt recorded =
+                ledger.query(accounting -> accounting.earnings().find(txid, receipt.address()));
         ledger.log(txid).log(
                 "Upstream payment {} of {} base units to {} {}",
                 txid,
                 receipt.amount(),
                 receipt.address(),
-                booked != null && booked.sharedAt() != 0
+                recorded != null && recorded.sharedAt() != 0
                         ? "was shared among the miners"
                         : "cannot be matched to work yet and went to pool:unassigned; see `ledger earnings`");
     }

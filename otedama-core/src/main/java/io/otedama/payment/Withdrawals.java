@@ -48,7 +48,8 @@ final class Withdrawals {
         Predicate<WalletSend> isOlderThanDebts = ledger.isOlderThanDebts();
         for (WalletSend send : sends) {
             if (!noted.contains(noteId(send.txid())) && !isOlderThanDebts.test(send)) {
-                ledger.ignored(noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
+                ledger.recordIgnored(
+                        noteId(send.txid()), "transaction " + send.txid() + " paid no miner when it was made");
             }
         }
     }

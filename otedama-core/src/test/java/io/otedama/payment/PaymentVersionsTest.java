@@ -147,7 +147,7 @@ class PaymentVersionsTest {
     void aPaymentThatWaitsForLongIsRaisedWithinItsBound() throws Exception {
         rig.owe(1, 50_000);
         rig.dueRound();
-        rig.clock.advance(PaymentVersions.FIRST_RAISE.minusSeconds(1));
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE.minusSeconds(1));
         rig.round();
         assertThat(open().get(0).transactions()).hasSize(1);
         for (int day = 0; day < 10; day++) {
@@ -164,7 +164,7 @@ class PaymentVersionsTest {
         rig.wallet.replaces = false;
         rig.owe(1, 50_000);
         rig.dueRound();
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         PayoutStatus status = rig.round();
         assertThat(status.state()).isEqualTo(State.IDLE);
         assertThat(status.reason()).contains("cannot be bumped: txn-mempool-conflict");
@@ -222,7 +222,7 @@ class PaymentVersionsTest {
         rig.owe(1, 50_000);
         rig.dueRound();
         rig.wallet.raisesWithCoin = true;
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         return rig.wallet.spendable();
     }
 
@@ -231,7 +231,7 @@ class PaymentVersionsTest {
     void aDearerVersionThatWasNeverSentIsSentLater() throws Exception {
         rig.owe(1, 50_000);
         rig.dueRound();
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         long before = rig.wallet.calls();
         rig.wallet.before = call -> {
             // The wallet calls so far are lock, state, list sends, bump and list sends; the next is the broadcast.

@@ -97,7 +97,7 @@ class PayoutHealthTest {
     void aPaymentThatDoesNotGetIntoABlock() {
         rig.dueRound();
         rig.wallet.replaces = false;
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         assertSays("not confirming", "payout raise");
     }
 
@@ -153,7 +153,7 @@ class PayoutHealthTest {
     void theReasonForAFailedFeeBumpStaysInTheStatus() {
         rig.dueRound();
         rig.wallet.replaces = false;
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         rig.round();
         rig.clock.advance(Duration.ofSeconds(30));
 

@@ -77,7 +77,7 @@ final class PayoutRig implements AutoCloseable {
     PayoutRun run;
 
     PayoutRig(PaymentPolicy policy) {
-        this(policy, PaymentLedger.WAIT_MS);
+        this(policy, PaymentLedger.TIMEOUT_MS);
     }
 
     private int coin;

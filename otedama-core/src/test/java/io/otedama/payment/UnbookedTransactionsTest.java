@@ -425,7 +425,7 @@ class UnbookedTransactionsTest {
         rig.run.start();
         assertThat(book().state()).isEqualTo(State.IDLE);
         rig.run.close();
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         assertThat(rig.round().reason()).contains("also pays addresses");
         assertThat(rig.wallet.transactions()).extracting(FakeTransaction::txid).containsExactly(sent);
         settle(1);

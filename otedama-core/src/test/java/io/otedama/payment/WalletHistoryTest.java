@@ -163,7 +163,7 @@ class WalletHistoryTest {
         rig.dueRound();
         AtomicInteger read = new AtomicInteger();
         rig.wallet.onRead = read::incrementAndGet;
-        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        rig.clock.advance(PaymentVersions.FIRST_BUMP_AGE);
         rig.round();
         assertThat(rig.<Integer>ask(
                         books -> books.payments().open().get(0).transactions().size()))

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  * Journals what a wallet transaction paid beyond the ledger's balances, before that transaction is recorded as a
  * payment. The ledger then offsets credits that the transaction may already have paid. Confined to the payment thread.
  */
-final class ExcessBooking {
+final class OverpaymentRecorder {
     private final PaymentContext context;
     private final PaymentLedger ledger;
 
-    ExcessBooking(PaymentContext context) {
+    OverpaymentRecorder(PaymentContext context) {
         this.context = context;
         this.ledger = context.ledger();
     }
@@ -34,7 +34,7 @@ final class ExcessBooking {
         if (send.height() > 0) {
             return send.height() - 1;
         }
-        Set<String> addresses = ledger.ask(books -> books.earnings().accounts().stream()
+        Set<String> addresses = ledger.query(accounting -> accounting.earnings().accounts().stream()
                 .map(EarningsAccount::address)
                 .collect(Collectors.toSet()));
         return addresses.isEmpty()
@@ -72,12 +72,12 @@ final class ExcessBooking {
         if (amounts.isEmpty()) {
             return;
         }
-        if (!ledger.ask(Accounting::tracksRestores)) {
+        if (!ledger.query(Accounting::tracksRestores)) {
             throw new PoolException("transaction " + send.txid() + " paid more than this ledger owed, which a journal"
                     + " in the format of an older version cannot record. Start the pool once with this version (payouts"
                     + " stay on hold; in a cluster, upgrade every node first), then book it");
         }
-        ledger.keep(
+        ledger.writeDurably(
                 OverpaymentRecord.of(context.clock().epochMillis(), send.txid(), timing, amounts),
                 "the payees of transaction " + send.txid());
     }

@@ -1,7 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.payment.PaymentLedger.Kept;
+import io.otedama.payment.PaymentLedger.WriteResult;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.TxOutPoint;
@@ -15,11 +15,11 @@ import java.util.Set;
  * if the transaction is certainly not journaled. If the outcome of the write is unknown, they stay locked until the
  * ledger shows whether the write succeeded. Confined to the payment thread.
  */
-final class ReservedCoins {
+final class ReservedUtxos {
     private final PaymentContext context;
-    private final Set<TxOutPoint> all = new HashSet<>();
+    private final Set<TxOutPoint> reserved = new HashSet<>();
 
-    ReservedCoins(PaymentContext context) {
+    ReservedUtxos(PaymentContext context) {
         this.context = context;
     }
 
@@ -28,11 +28,11 @@ final class ReservedCoins {
      *
      * @param open the open payments, whose inputs stay locked in any case
      */
-    Reservation of(PreparedTransaction transaction, List<Payment> open) {
+    Reservation reserve(PreparedTransaction transaction, List<Payment> open) {
         Reservation reservation = new Reservation();
-        reservation.coins.addAll(transaction.inputs());
-        reservation.coins.removeAll(PaymentTransactions.inputs(open));
-        all.addAll(reservation.coins);
+        reservation.utxos.addAll(transaction.inputs());
+        reservation.utxos.removeAll(PaymentTransactions.inputs(open));
+        reserved.addAll(reservation.utxos);
         return reservation;
     }
 
@@ -42,16 +42,16 @@ final class ReservedCoins {
      *
      * @throws PoolException if the ledger or the wallet does not respond; the UTXOs stay reserved
      */
-    void freeLeftovers() {
-        if (!all.isEmpty()) {
-            all.removeAll(PaymentTransactions.inputs(context.ledger().open()));
-            free(List.copyOf(all));
+    void unlockLeftovers() {
+        if (!reserved.isEmpty()) {
+            reserved.removeAll(PaymentTransactions.inputs(context.ledger().open()));
+            unlock(List.copyOf(reserved));
         }
     }
 
-    private void free(List<TxOutPoint> coins) {
-        context.wallet().unlock(coins);
-        coins.forEach(all::remove);
+    private void unlock(List<TxOutPoint> utxos) {
+        context.wallet().unlock(utxos);
+        utxos.forEach(reserved::remove);
     }
 
     /**
@@ -59,27 +59,27 @@ final class ReservedCoins {
      * journal.
      */
     final class Reservation implements AutoCloseable {
-        private final List<TxOutPoint> coins = new ArrayList<>();
-        private boolean mayBeKept;
+        private final List<TxOutPoint> utxos = new ArrayList<>();
+        private boolean mayBeJournaled;
 
         int size() {
-            return coins.size();
+            return utxos.size();
         }
 
-        Kept publish(PaymentIntentRecord intent) {
-            mayBeKept = true;
-            Kept kept = context.ledger().publish(intent);
-            mayBeKept = kept != Kept.REFUSED;
-            if (kept == Kept.DURABLE) {
-                coins.forEach(all::remove);
+        WriteResult publish(PaymentIntentRecord intent) {
+            mayBeJournaled = true;
+            WriteResult result = context.ledger().publish(intent);
+            mayBeJournaled = result != WriteResult.REFUSED;
+            if (result == WriteResult.DURABLE) {
+                utxos.forEach(reserved::remove);
             }
-            return kept;
+            return result;
         }
 
         @Override
         public void close() {
-            if (!mayBeKept) {
-                free(coins);
+            if (!mayBeJournaled) {
+                unlock(utxos);
             }
         }
     }
