@@ -33,7 +33,7 @@ final class BatchEntry {
 
     static final int HEADER_BYTES = 25;
     private static final byte FORMAT = 1;
-    private static final long STATEMENT = -1;
+    private static final long ANNOUNCEMENT = -1;
     private static final int LEADERSHIP_OFFSET = 1;
     private static final int FIRST_OFFSET = 9;
     private static final int ARCHIVE_OFFSET = 17;
@@ -46,19 +46,19 @@ final class BatchEntry {
     }
 
     /** Starts a new entry in a buffer of {@link #MAX_BYTES}. */
-    static ByteBuffer begin(long leadership, long first, long archiveBefore) {
-        return begin(LittleEndian.bytes(MAX_BYTES), leadership, first, archiveBefore);
+    static ByteBuffer start(long leadership, long first, long archiveBefore) {
+        return start(LittleEndian.bytes(MAX_BYTES), leadership, first, archiveBefore);
     }
 
-    /** Like {@link #begin(long, long, long)}, but reuses the given buffer. */
-    static ByteBuffer begin(ByteBuffer memory, long leadership, long first, long archiveBefore) {
-        return memory.clear().put(FORMAT).putLong(leadership).putLong(first).putLong(archiveBefore);
+    /** Like {@link #start(long, long, long)}, but reuses the given buffer. */
+    static ByteBuffer start(ByteBuffer buffer, long leadership, long first, long archiveBefore) {
+        return buffer.clear().put(FORMAT).putLong(leadership).putLong(first).putLong(archiveBefore);
     }
 
     /** Encodes the entry with which a node announces the journal format that it can read. */
-    static ByteBuffer statement(String member, int format) {
-        byte[] name = member.getBytes(StandardCharsets.US_ASCII);
-        return begin(LittleEndian.bytes(HEADER_BYTES + name.length), STATEMENT, format, 0)
+    static ByteBuffer announcement(String nodeName, int format) {
+        byte[] name = nodeName.getBytes(StandardCharsets.US_ASCII);
+        return start(LittleEndian.bytes(HEADER_BYTES + name.length), ANNOUNCEMENT, format, 0)
                 .put(name)
                 .flip();
     }
@@ -75,7 +75,7 @@ final class BatchEntry {
     }
 
     /** Returns false if a later version wrote the entry in a format that this one cannot read. */
-    boolean isKnown() {
+    boolean isSupportedFormat() {
         return bytes.get(0) == FORMAT;
     }
 
@@ -95,28 +95,28 @@ final class BatchEntry {
         return bytes.getLong(ARCHIVE_OFFSET);
     }
 
-    boolean isStatement() {
-        return leadership() == STATEMENT;
+    boolean isAnnouncement() {
+        return leadership() == ANNOUNCEMENT;
     }
 
     /** Returns the name of the node that made this announcement. */
-    String member() {
+    String nodeName() {
         return StandardCharsets.US_ASCII
                 .decode(bytes.duplicate().position(HEADER_BYTES))
                 .toString();
     }
 
-    boolean isBegin() {
+    boolean hasNoRecords() {
         return bytes.limit() == HEADER_BYTES;
     }
 
     /** Passes the records from the given sequence onwards to the consumer. */
-    void readFrom(long sequence, Consumer<RecordView> reader) {
+    void readFrom(long sequence, Consumer<RecordView> consumer) {
         RecordView record = new RecordView();
-        for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {
-            record.wrap(bytes, at);
+        for (int offset = HEADER_BYTES; offset < bytes.limit(); offset += record.length()) {
+            record.wrap(bytes, offset);
             if (record.sequence() >= sequence) {
-                reader.accept(record);
+                consumer.accept(record);
             }
         }
     }
@@ -128,8 +128,8 @@ final class BatchEntry {
      * @param last the last sequence of the local journal; 0 for an empty journal, which matches anything
      * @throws JournalException if that record differs or is missing from this entry
      */
-    void requireCommon(ShareJournal journal, long last) {
-        if (last > 0 && !isCommon(journal, last)) {
+    void requireMatchingRecord(ShareJournal journal, long last) {
+        if (last > 0 && !matchesJournal(journal, last)) {
             throw new JournalException(
                     "record " + last
                             + " of this node's journal differs from the cluster's: move the journal away, and run `replica join`");
@@ -141,20 +141,20 @@ final class BatchEntry {
      * sequence: its record differs, or its journal ends earlier. Returns false if either node has already deleted that
      * record.
      */
-    boolean lacks(ShareJournal journal, long sequence) {
+    boolean lacksRecord(ShareJournal journal, long sequence) {
         return sequence >= Math.max(1, journal.firstSequence())
-                && (isBegin() || (find(sequence) != null && !isCommon(journal, sequence)));
+                && (hasNoRecords() || (find(sequence) != null && !matchesJournal(journal, sequence)));
     }
 
-    private boolean isCommon(ShareJournal journal, long sequence) {
+    private boolean matchesJournal(ShareJournal journal, long sequence) {
         RecordView other = find(sequence);
-        try (JournalCursor own = journal.readFrom(sequence)) {
-            return own.next() && other != null && isSame(own.record(), other);
+        try (JournalCursor localCursor = journal.readFrom(sequence)) {
+            return localCursor.next() && other != null && hasSameHeader(localCursor.record(), other);
         }
     }
 
     /** Compares only the record headers, because an archive may have truncated a share's hash. */
-    private static boolean isSame(RecordView one, RecordView other) {
+    private static boolean hasSameHeader(RecordView one, RecordView other) {
         return one.sequence() == other.sequence()
                 && one.type() == other.type()
                 && one.length() == other.length()
@@ -164,8 +164,8 @@ final class BatchEntry {
     /** Returns the record with this sequence, or null if the entry does not contain it. */
     private @Nullable RecordView find(long sequence) {
         RecordView record = new RecordView();
-        for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {
-            if (record.wrap(bytes, at).sequence() == sequence) {
+        for (int offset = HEADER_BYTES; offset < bytes.limit(); offset += record.length()) {
+            if (record.wrap(bytes, offset).sequence() == sequence) {
                 return record;
             }
         }

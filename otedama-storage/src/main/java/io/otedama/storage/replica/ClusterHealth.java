@@ -2,7 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
-import io.otedama.storage.replica.ClusterProblem.Case;
+import io.otedama.storage.replica.ClusterProblem.Occurrence;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import java.util.Comparator;
@@ -32,97 +32,100 @@ final class ClusterHealth {
     /**
      * How long a node may be unresponsive before it counts as down. The leader contacts each follower twice a second.
      */
-    private static final long AWAY_MS = 5_000;
+    private static final long UNREACHABLE_AFTER_MS = 5_000;
 
     /** The maximum age of a report. An older one is assumed to come from a process that has exited. */
-    private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long MAX_REPORT_AGE_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A node is behind if it lags by more than this many entries, or by more than {@link #BEHIND_NS}. */
-    private static final long BEHIND_ENTRIES = 1_000;
+    /** A node is behind if it lags by more than this many entries, or by more than {@link #MAX_LAG_NS}. */
+    private static final long MAX_LAG_ENTRIES = 1_000;
 
-    private static final long BEHIND_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_LAG_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The number of checks without a leader before this is logged. A normal election takes a few checks and is not a
      * problem.
      */
-    private static final int LOOKS_TO_ELECT = 5;
+    private static final int ELECTION_GRACE_CHECKS = 5;
 
     private final String self;
     private volatile Map<String, String> settings = Map.of();
-    private volatile @Nullable Case unfit;
-    private final Map<String, Heard> heard = new ConcurrentHashMap<>();
+    private volatile @Nullable Occurrence cannotLeadProblem;
+    private final Map<String, ReceivedReport> reports = new ConcurrentHashMap<>();
     private volatile boolean isBehind;
-    private long goal = -1;
-    private long goalNs;
-    private Map<String, Case> logged = Map.of();
-    private int looksWithoutPool;
+    private long catchUpIndex = -1;
+    private long catchUpSinceNs;
+    private Map<String, Occurrence> loggedProblems = Map.of();
+    private int checksWithoutLeader;
 
     /** The nodes that were unresponsive at this node's last check as leader; null if it was not the leader. */
-    private @Nullable List<String> silentWhileLeading;
+    private @Nullable List<String> unresponsiveWhileLeading;
 
     /**
      * The latest report received from another node.
      *
      * @param lag how many entries the follower was behind the leader at that time
      */
-    private record Heard(ReplicaReport report, long lag, long atNs) {}
+    private record ReceivedReport(ReplicaReport report, long lag, long receivedAtNs) {}
 
     /**
      * The observed state of one cluster node.
      *
-     * @param trouble null if it has no problem
+     * @param problem null if it has no problem
      */
-    private record Seen(
+    private record NodeState(
             Member member,
             Role role,
             long lag,
             long silentMs,
-            @Nullable Case trouble) {}
+            @Nullable Occurrence problem) {}
 
     ClusterHealth(String self) {
         this.self = self;
     }
 
     /** Implements {@link Replica#compareSettings}. */
-    void compareSettings(Map<String, String> same) {
-        settings = Map.copyOf(same);
+    void compareSettings(Map<String, String> settings) {
+        this.settings = Map.copyOf(settings);
     }
 
     /** Implements {@link Replica#cannotLead}. */
-    void cannotLead(String why) {
-        unfit = why.isEmpty() ? null : ClusterProblem.CANNOT_LEAD.with(why);
+    void cannotLead(String reason) {
+        cannotLeadProblem = reason.isEmpty() ? null : ClusterProblem.CANNOT_LEAD.withDetail(reason);
     }
 
     /**
      * Returns this node's status report.
      *
-     * @param own the problem with this node's journal, or null if there is none
+     * @param localProblem the problem with this node's journal, or null if there is none
      */
-    ReplicaReport report(long applied, @Nullable Case own) {
-        Case trouble =
-                own == null && isBehind ? ClusterProblem.BEHIND.with(self + " is catching up with the leader") : own;
-        return new ReplicaReport(self, applied, trouble == null ? unfit : trouble, settings);
+    ReplicaReport report(long applied, @Nullable Occurrence localProblem) {
+        Occurrence problem = localProblem == null && isBehind
+                ? ClusterProblem.BEHIND.withDetail(self + " is catching up with the leader")
+                : localProblem;
+        return new ReplicaReport(self, applied, problem == null ? cannotLeadProblem : problem, settings);
     }
 
-    void hearFollower(ReplicaReport follower, long applied) {
-        heard.put(follower.name(), new Heard(follower, Math.max(0, applied - follower.applied()), System.nanoTime()));
+    void onFollowerReport(ReplicaReport follower, long applied) {
+        reports.put(
+                follower.name(),
+                new ReceivedReport(follower, Math.max(0, applied - follower.applied()), System.nanoTime()));
     }
 
-    synchronized void hearLeader(ReplicaReport leader, long applied) {
+    synchronized void onLeaderReport(ReplicaReport leader, long applied) {
         long now = System.nanoTime();
         long lag = Math.max(0, leader.applied() - applied);
-        heard.put(leader.name(), new Heard(leader, lag, now));
-        if (applied >= goal) {
-            goal = leader.applied();
-            goalNs = now;
+        reports.put(leader.name(), new ReceivedReport(leader, lag, now));
+        if (applied >= catchUpIndex) {
+            catchUpIndex = leader.applied();
+            catchUpSinceNs = now;
         }
-        isBehind = lag > BEHIND_ENTRIES || now - goalNs > BEHIND_NS;
+        isBehind = lag > MAX_LAG_ENTRIES || now - catchUpSinceNs > MAX_LAG_NS;
     }
 
-    private @Nullable Heard heard(String member) {
-        Heard last = heard.get(member);
-        return last == null || System.nanoTime() - last.atNs > REPORT_NS ? null : last;
+    private @Nullable ReceivedReport recentReport(String member) {
+        ReceivedReport last = reports.get(member);
+        return last == null || System.nanoTime() - last.receivedAtNs > MAX_REPORT_AGE_NS ? null : last;
     }
 
     /**
@@ -148,93 +151,96 @@ final class ClusterHealth {
     /**
      * Returns the health of the cluster as this node sees it.
      *
-     * @param own the problem with this node's journal, or null if there is none
+     * @param localProblem the problem with this node's journal, or null if there is none
      */
-    ComponentHealth of(Division group, @Nullable Case own) {
+    ComponentHealth health(Division group, @Nullable Occurrence localProblem) {
         DivisionInfo info = group.getInfo();
         String leader = String.valueOf(info.getLeaderId());
         ComponentHealth health;
         if (info.isLeader()) {
-            health = ofLeader(members(group, own));
+            health = leaderHealth(nodeStates(group, localProblem));
         } else {
-            Case trouble = troubleOfFollower(group, own);
-            Heard last = heard(leader);
-            health = (trouble == null ? ComponentHealth.up(NAME, leader + " leads") : trouble.of(NAME))
+            Occurrence problem = followerProblem(group, localProblem);
+            ReceivedReport last = recentReport(leader);
+            health = (problem == null ? ComponentHealth.up(NAME, leader + " leads") : problem.toHealth(NAME))
                     .with("lagEntries", last == null ? 0 : last.lag);
         }
         return health.with("leader", leader).with("applied", info.getLastAppliedIndex());
     }
 
-    private @Nullable Case troubleOfFollower(Division group, @Nullable Case own) {
+    private @Nullable Occurrence followerProblem(Division group, @Nullable Occurrence localProblem) {
         Member leader = leader(group);
-        if (own != null) {
-            return own;
+        if (localProblem != null) {
+            return localProblem;
         }
         if (leader == null) {
-            return ClusterProblem.NO_LEADER.with(
+            return ClusterProblem.NO_LEADER.withDetail(
                     "no leader is elected: a quorum (a majority of the voting nodes) must be reachable");
         }
         if (leader.isWitness()) {
-            return ClusterProblem.WITNESS_LEADS.with(
+            return ClusterProblem.WITNESS_LEADS.withDetail(
                     "the witness " + leader.name() + " is the leader until a full node has the latest records");
         }
-        Heard last = heard(leader.name());
-        return last == null ? unfit : troubleOf(report(0, null), last.report);
+        ReceivedReport last = recentReport(leader.name());
+        return last == null ? cannotLeadProblem : problemOf(report(0, null), last.report);
     }
 
-    private static @Nullable Case troubleOf(ReplicaReport follower, ReplicaReport leader) {
-        return follower.trouble() == null ? follower.differenceTo(leader) : follower.trouble();
+    private static @Nullable Occurrence problemOf(ReplicaReport follower, ReplicaReport leader) {
+        return follower.problem() == null ? follower.settingsMismatch(leader) : follower.problem();
     }
 
     /**
      * Returns the leader's health, which is at worst DEGRADED, because the pool keeps running despite problems on other
      * nodes.
      */
-    private static ComponentHealth ofLeader(List<Seen> members) {
-        List<Case> troubles = members.stream()
-                .map(Seen::trouble)
+    private static ComponentHealth leaderHealth(List<NodeState> nodes) {
+        List<Occurrence> problems = nodes.stream()
+                .map(NodeState::problem)
                 .filter(Objects::nonNull)
-                .sorted(Comparator.comparing(Case::trouble))
+                .sorted(Comparator.comparing(Occurrence::problem))
                 .toList();
-        ComponentHealth health = troubles.isEmpty()
+        ComponentHealth health = problems.isEmpty()
                 ? ComponentHealth.up(NAME, "leads")
-                : troubles.get(0).of(NAME, Status.DEGRADED);
-        for (Seen one : members) {
-            String name = one.member.name();
-            health = health.with((one.trouble == null ? ComponentHealth.up(name, word(one.role)) : one.trouble.of(name))
-                    .with("role", word(one.role))
-                    .with("kind", word(one.member.kind()))
-                    .with("lagEntries", one.lag)
-                    .with("silentSeconds", TimeUnit.MILLISECONDS.toSeconds(one.silentMs)));
+                : problems.get(0).toHealth(NAME, Status.DEGRADED);
+        for (NodeState node : nodes) {
+            String name = node.member.name();
+            health = health.with((node.problem == null
+                            ? ComponentHealth.up(name, lowerCaseName(node.role))
+                            : node.problem.toHealth(name))
+                    .with("role", lowerCaseName(node.role))
+                    .with("kind", lowerCaseName(node.member.kind()))
+                    .with("lagEntries", node.lag)
+                    .with("silentSeconds", TimeUnit.MILLISECONDS.toSeconds(node.silentMs)));
         }
-        return health.with("members", members.size()).with("membersUp", members.size() - troubles.size());
+        return health.with("members", nodes.size()).with("membersUp", nodes.size() - problems.size());
     }
 
-    private static String word(Enum<?> name) {
+    private static String lowerCaseName(Enum<?> name) {
         return name.name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the state of all nodes as the leader sees them, sorted by name. */
-    private List<Seen> members(Division group, @Nullable Case own) {
-        Map<String, Long> silences = new HashMap<>();
+    private List<NodeState> nodeStates(Division group, @Nullable Occurrence localProblem) {
+        Map<String, Long> silentMsByNode = new HashMap<>();
         group.getInfo()
                 .getRoleInfoProto()
                 .getLeaderInfo()
                 .getFollowerInfoList()
-                .forEach(one -> silences.put(one.getId().getId().toStringUtf8(), one.getLastRpcElapsedTimeMs()));
+                .forEach(node ->
+                        silentMsByNode.put(node.getId().getId().toStringUtf8(), node.getLastRpcElapsedTimeMs()));
         Map<String, Long> commits = new HashMap<>();
         group.getCommitInfos()
-                .forEach(one -> commits.put(one.getServer().getId().toStringUtf8(), one.getCommitIndex()));
+                .forEach(node -> commits.put(node.getServer().getId().toStringUtf8(), node.getCommitIndex()));
         long applied = group.getInfo().getLastAppliedIndex();
         return RaftPeers.current(group.getRaftConf()).stream()
                 .map(RaftPeers::toMember)
                 .sorted(Comparator.comparing(Member::name))
-                .map(one -> one.name().equals(self)
-                        ? new Seen(one, Role.LEADS, 0, 0, own)
-                        : other(
-                                one,
-                                silences.getOrDefault(one.name(), 0L),
-                                Math.max(0, applied - commits.getOrDefault(one.name(), 0L))))
+                .map(node -> node.name().equals(self)
+                        ? new NodeState(node, Role.LEADS, 0, 0, localProblem)
+                        : followerState(
+                                node,
+                                silentMsByNode.getOrDefault(node.name(), 0L),
+                                Math.max(0, applied - commits.getOrDefault(node.name(), 0L))))
                 .toList();
     }
 
@@ -244,69 +250,74 @@ final class ClusterHealth {
      * @param lag the lag according to the last commit index that Ratis received, which is outdated for a restored node;
      *     used only if there is no recent report
      */
-    private Seen other(Member member, long silentMs, long lag) {
-        if (silentMs > AWAY_MS) {
-            String who = member.name() + "@" + member.address();
-            return new Seen(member, Role.AWAY, lag, silentMs, ClusterProblem.AWAY.with(who + " does not respond"));
+    private NodeState followerState(Member member, long silentMs, long lag) {
+        if (silentMs > UNREACHABLE_AFTER_MS) {
+            String nameAndAddress = member.name() + "@" + member.address();
+            return new NodeState(
+                    member,
+                    Role.AWAY,
+                    lag,
+                    silentMs,
+                    ClusterProblem.AWAY.withDetail(nameAndAddress + " does not respond"));
         }
-        Heard last = heard(member.name());
+        ReceivedReport last = recentReport(member.name());
         return last == null
-                ? new Seen(member, Role.FOLLOWS, lag, silentMs, null)
-                : new Seen(member, Role.FOLLOWS, last.lag, silentMs, troubleOf(last.report, report(0, null)));
+                ? new NodeState(member, Role.FOLLOWS, lag, silentMs, null)
+                : new NodeState(member, Role.FOLLOWS, last.lag, silentMs, problemOf(last.report, report(0, null)));
     }
 
     /** Logs the problems that have appeared or been resolved since the last check. */
-    synchronized void look(Division group, @Nullable Case own) {
-        Map<String, Case> troubles = new TreeMap<>();
+    synchronized void logChanges(Division group, @Nullable Occurrence localProblem) {
+        Map<String, Occurrence> problems = new TreeMap<>();
         Role role = role(group);
-        looksWithoutPool = role == Role.WAITS ? looksWithoutPool + 1 : 0;
+        checksWithoutLeader = role == Role.WAITS ? checksWithoutLeader + 1 : 0;
         if (role == Role.LEADS) {
-            if (silentWhileLeading == null) {
-                logged = Map.of(); // A leader sees different problems than a follower.
+            if (unresponsiveWhileLeading == null) {
+                loggedProblems = Map.of(); // A leader sees different problems than a follower.
             }
-            List<Seen> members = members(group, own);
-            members.stream()
-                    .filter(one -> one.trouble != null)
-                    .forEach(one -> troubles.put(one.member.name(), one.trouble));
-            silentWhileLeading = members.stream()
-                    .filter(one -> one.silentMs >= RaftSettings.MIN_ELECTION_TIMEOUT_MS)
-                    .map(one -> one.member.name())
+            List<NodeState> nodes = nodeStates(group, localProblem);
+            nodes.stream()
+                    .filter(node -> node.problem != null)
+                    .forEach(node -> problems.put(node.member.name(), node.problem));
+            unresponsiveWhileLeading = nodes.stream()
+                    .filter(node -> node.silentMs >= RaftSettings.MIN_ELECTION_TIMEOUT_MS)
+                    .map(node -> node.member.name())
                     .toList();
         } else {
-            endLeadership();
-            if (role == Role.WAITS && looksWithoutPool < LOOKS_TO_ELECT) {
+            logLeadershipLost();
+            if (role == Role.WAITS && checksWithoutLeader < ELECTION_GRACE_CHECKS) {
                 return;
             }
-            Case trouble = troubleOfFollower(group, own);
-            if (trouble != null) {
-                troubles.put(self, trouble);
-            } else if (heard(String.valueOf(group.getInfo().getLeaderId())) == null) {
+            Occurrence problem = followerProblem(group, localProblem);
+            if (problem != null) {
+                problems.put(self, problem);
+            } else if (recentReport(String.valueOf(group.getInfo().getLeaderId())) == null) {
                 return; // A problem does not count as resolved until the current leader has sent a report.
             }
         }
-        troubles.forEach((member, trouble) -> {
-            if (!trouble.equals(logged.get(member))) {
-                LOG.warn("Cluster node {}: {}", member, trouble.sentence());
+        problems.forEach((member, problem) -> {
+            if (!problem.equals(loggedProblems.get(member))) {
+                LOG.warn("Cluster node {}: {}", member, problem.message());
             }
         });
-        logged.keySet().stream()
-                .filter(member -> !troubles.containsKey(member))
+        loggedProblems.keySet().stream()
+                .filter(member -> !problems.containsKey(member))
                 .forEach(member -> LOG.info("Cluster node {}: the problem is resolved", member));
-        logged = troubles;
+        loggedProblems = problems;
     }
 
-    private void endLeadership() {
-        List<String> silent = silentWhileLeading;
-        if (silent != null) {
-            LOG.warn("Cluster node {} is no longer the leader: {}", self, why(silent));
-            silentWhileLeading = null;
-            logged = Map.of();
+    private void logLeadershipLost() {
+        List<String> unresponsive = unresponsiveWhileLeading;
+        if (unresponsive != null) {
+            LOG.warn("Cluster node {} is no longer the leader: {}", self, stepDownReason(unresponsive));
+            unresponsiveWhileLeading = null;
+            loggedProblems = Map.of();
         }
     }
 
-    private static String why(List<String> silent) {
-        return silent.isEmpty()
+    private static String stepDownReason(List<String> unresponsive) {
+        return unresponsive.isEmpty()
                 ? "a new leader election has started"
-                : String.join(" and ", silent) + (silent.size() == 1 ? " does" : " do") + " not respond";
+                : String.join(" and ", unresponsive) + (unresponsive.size() == 1 ? " does" : " do") + " not respond";
     }
 }

@@ -67,23 +67,23 @@ enum ClusterProblem {
      *
      * @param detail a description that must stay the same while the problem lasts, because each new one is logged
      */
-    Case with(String detail) {
-        return new Case(this, detail);
+    Occurrence withDetail(String detail) {
+        return new Occurrence(this, detail);
     }
 
     /** A current occurrence of a problem, with its details. */
-    record Case(ClusterProblem trouble, String detail) {
-        ComponentHealth of(String component) {
-            return of(component, trouble.status);
+    record Occurrence(ClusterProblem problem, String detail) {
+        ComponentHealth toHealth(String component) {
+            return toHealth(component, problem.status);
         }
 
-        ComponentHealth of(String component, Status status) {
-            return ComponentHealth.of(component, status, detail).because(trouble.cause, trouble.remedy);
+        ComponentHealth toHealth(String component, Status status) {
+            return ComponentHealth.of(component, status, detail).because(problem.cause, problem.remedy);
         }
 
         /** Returns the detail followed by the remedy. */
-        String sentence() {
-            return detail + ". " + trouble.remedy;
+        String message() {
+            return detail + ". " + problem.remedy;
         }
     }
 }

@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
 final class CommittedEntryWriter {
     private static final Logger LOG = LoggerFactory.getLogger(CommittedEntryWriter.class);
     private static final long RETRY_MS = 500;
-    private static final String UPDATE = ": upgrade this node to the version of the others";
+    private static final String UPGRADE_HINT = ": upgrade this node to the version of the others";
 
     private final @Nullable ShareJournal journal;
     private final ReplicaFormats formats;
     private long leadership;
-    private long archived;
-    private volatile String unknown = "";
-    private volatile String trouble = "";
+    private long archivedBefore;
+    private volatile String unsupportedFormat = "";
+    private volatile String writeFailure = "";
     private volatile boolean closed;
 
     /**
@@ -42,8 +42,8 @@ final class CommittedEntryWriter {
     }
 
     /** Allows only the given leadership to write from now on. */
-    void lead(long next) {
-        leadership = next;
+    void setLeadership(long leadership) {
+        this.leadership = leadership;
     }
 
     /**
@@ -54,17 +54,17 @@ final class CommittedEntryWriter {
      *     created the entry
      */
     boolean apply(BatchEntry entry) {
-        if (!entry.isKnown()) {
-            throw unknown("another cluster node writes a format that this version does not support");
+        if (!entry.isSupportedFormat()) {
+            throw unsupportedFormat("another cluster node writes a format that this version does not support");
         }
-        if (entry.isStatement()) {
+        if (entry.isAnnouncement()) {
             if (journal != null) {
-                formats.say(entry.member(), (int) entry.first());
+                formats.recordFormat(entry.nodeName(), (int) entry.first());
             }
             return true;
         }
-        if (entry.isBegin()) {
-            lead(entry.leadership());
+        if (entry.hasNoRecords()) {
+            setLeadership(entry.leadership());
             return true;
         }
         if (entry.leadership() != leadership) {
@@ -75,43 +75,43 @@ final class CommittedEntryWriter {
     }
 
     /** Describes the data from other nodes that this version cannot read; empty if there is none. Thread-safe. */
-    String unknown() {
-        return formats.written() > formats.own()
-                ? "the cluster's journal contains a format that this version does not support" + UPDATE
-                : unknown;
+    String unsupportedFormat() {
+        return formats.writtenFormat() > formats.localFormat()
+                ? "the cluster's journal contains a format that this version does not support" + UPGRADE_HINT
+                : unsupportedFormat;
     }
 
     /**
      * Records an unsupported format and returns the exception that stops this node, which must not store data that it
      * cannot read.
      */
-    private IllegalStateException unknown(String what) {
-        unknown = what + UPDATE;
-        return new IllegalStateException(unknown);
+    private IllegalStateException unsupportedFormat(String description) {
+        unsupportedFormat = description + UPGRADE_HINT;
+        return new IllegalStateException(unsupportedFormat);
     }
 
     /** Returns why this node cannot write records, or an empty string if it can. Thread-safe. */
-    String trouble() {
-        return trouble;
+    String writeFailure() {
+        return writeFailure;
     }
 
     /**
      * Checks that this version supports a record's type and format. Called for every record of an entry before any of
      * them is appended.
      */
-    private void requireKnown(RecordView record) {
+    private void requireSupported(RecordView record) {
         try {
             if (record.type() != RecordType.BOOT) {
                 return;
             }
-            if (record.format() <= formats.own()) {
-                formats.write(record.format());
+            if (record.format() <= formats.localFormat()) {
+                formats.recordWritten(record.format());
                 return;
             }
         } catch (IllegalArgumentException e) {
             LOG.debug("Cannot decode data written by a later version", e);
         }
-        throw unknown("from record " + record.sequence()
+        throw unsupportedFormat("from record " + record.sequence()
                 + " on, the leader writes a format that this version does not support");
     }
 
@@ -129,22 +129,22 @@ final class CommittedEntryWriter {
             throw new IllegalStateException("the journal of this cluster node lacks records " + (last + 1) + " to "
                     + (entry.first() - 1) + ": empty it, and run `replica join`");
         }
-        entry.readFrom(last + 1, this::requireKnown);
+        entry.readFrom(last + 1, this::requireSupported);
         while (true) {
             try {
                 entry.readFrom(journal.durableSequence() + 1, journal::append);
                 journal.flush();
-                trouble = "";
-                if (entry.archiveBefore() > archived) {
-                    archived = entry.archiveBefore();
-                    journal.archiveBefore(archived);
+                writeFailure = "";
+                if (entry.archiveBefore() > archivedBefore) {
+                    archivedBefore = entry.archiveBefore();
+                    journal.archiveBefore(archivedBefore);
                 }
                 return;
             } catch (JournalException e) {
-                if (trouble.isEmpty()) {
+                if (writeFailure.isEmpty()) {
                     LOG.error("Cannot write replicated records to this node's journal; retrying until it succeeds", e);
                 }
-                trouble = String.valueOf(e.getMessage());
+                writeFailure = String.valueOf(e.getMessage());
                 if (closed || !Threads.sleep(RETRY_MS)) {
                     throw e;
                 }

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  *   response  0 1: as follows, 0: there is no such file | 1 …
  *   FILES      names, one a line
  *   SIZE       8
- *   BYTES      of the file from the position on, up to {@link #MOST_BYTES}
+ *   BYTES      of the file from the position on, up to {@link #MAX_READ_BYTES}
  *   RECORDS    {@link AppliedMark} 24 | {@link BatchEntry} with the records from that sequence on; without any at the end
  *   NOTE       nothing more; the name is the note
  *   REPORT     the {@link ReplicaReport} of the responding node, from byte 0 on; the name is the requester's
  * </pre>
  */
 record JournalRequest(Kind kind, long position, String name) {
-    static final int MOST_BYTES = 1 << 20;
+    static final int MAX_READ_BYTES = 1 << 20;
     private static final int HEADER_BYTES = 9;
 
     enum Kind {
@@ -58,11 +58,11 @@ record JournalRequest(Kind kind, long position, String name) {
     }
 
     static JournalRequest read(ByteBuffer bytes) {
-        ByteBuffer question = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
-        Kind kind = Kind.of(question.get());
-        long position = question.getLong();
+        ByteBuffer request = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
+        Kind kind = Kind.of(request.get());
+        long position = request.getLong();
         return new JournalRequest(
-                kind, position, StandardCharsets.UTF_8.decode(question).toString());
+                kind, position, StandardCharsets.UTF_8.decode(request).toString());
     }
 
     ByteBuffer toBytes() {
@@ -80,28 +80,28 @@ record JournalRequest(Kind kind, long position, String name) {
      * @param journal the local journal; null on a witness, which has none
      * @param applied a mark that the journal had reached before this call; the returned records may be newer
      */
-    ByteBuffer answer(@Nullable FileJournal journal, AppliedMark applied) throws IOException {
+    ByteBuffer respond(@Nullable FileJournal journal, AppliedMark applied) throws IOException {
         if (journal == null && (kind != Kind.RECORDS || position < Long.MAX_VALUE)) {
             throw new IOException("a witness has no journal");
         }
-        ByteBuffer answer =
+        ByteBuffer response =
                 LittleEndian.bytes(1 + AppliedMark.BYTES + BatchEntry.MAX_BYTES).put((byte) 1);
         try {
             if (journal == null || kind == Kind.RECORDS) {
-                applied.write(answer);
-                answer.put(records(journal, applied.leadership()));
+                applied.write(response);
+                response.put(records(journal, applied.leadership()));
             } else {
-                putFiles(journal.disk(), answer);
+                putFiles(journal.disk(), response);
             }
-            return answer.flip();
+            return response.flip();
         } catch (NoSuchFileException e) {
-            return answer.clear().put((byte) 0).flip();
+            return response.clear().put((byte) 0).flip();
         }
     }
 
-    private void putFiles(JournalDisk disk, ByteBuffer answer) throws IOException {
+    private void putFiles(JournalDisk disk, ByteBuffer response) throws IOException {
         if (kind == Kind.FILES) {
-            answer.put(String.join("\n", disk.list()).getBytes(StandardCharsets.UTF_8));
+            response.put(String.join("\n", disk.list()).getBytes(StandardCharsets.UTF_8));
             return;
         }
         if (!disk.list().contains(name)) {
@@ -109,15 +109,15 @@ record JournalRequest(Kind kind, long position, String name) {
         }
         try (JournalFile file = disk.open(name, false)) {
             if (kind == Kind.SIZE) {
-                answer.putLong(file.size());
+                response.putLong(file.size());
             } else {
-                int unused = file.read(answer.limit(answer.position() + MOST_BYTES), position);
+                int unused = file.read(response.limit(response.position() + MAX_READ_BYTES), position);
             }
         }
     }
 
     private ByteBuffer records(@Nullable FileJournal journal, long leadership) {
-        ByteBuffer entry = BatchEntry.begin(leadership, position, 0);
+        ByteBuffer entry = BatchEntry.start(leadership, position, 0);
         if (journal != null && position <= journal.durableSequence()) {
             try (JournalCursor records = journal.readFrom(position)) {
                 boolean hasRoom = true;

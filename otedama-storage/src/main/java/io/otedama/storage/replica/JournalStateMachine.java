@@ -38,24 +38,24 @@ import org.slf4j.LoggerFactory;
  */
 final class JournalStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(JournalStateMachine.class);
-    private static final long FORCE_MS = 1_000;
-    private static final long CLOSE_MS = 10_000;
+    private static final long FORCE_INTERVAL_MS = 1_000;
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     /**
      * How long after a copy the leader may take to repeat its snapshot request. A leader that is waiting for a copy
      * repeats it twice a second.
      */
-    private static final long ASKED_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long INSTALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ReplicaConfig config;
     private final @Nullable FileJournal journal;
-    private final CommittedEntryWriter entries;
+    private final CommittedEntryWriter entryWriter;
     private final ReplicaFormats formats;
 
     private final Path markFile;
-    private final Leadership leadership;
+    private final LeadershipListener leadershipListener;
     private final ClusterHealth health;
-    private final ScheduledExecutorService forces = Threads.scheduler("otedama-replica-force");
+    private final ScheduledExecutorService forceScheduler = Threads.scheduler("otedama-replica-force");
     private volatile AppliedMark applied;
     private volatile AppliedMark forced;
     private volatile AppliedMark copied = AppliedMark.NONE;
@@ -63,18 +63,18 @@ final class JournalStateMachine extends BaseStateMachine {
     /** The completion time of a journal copy that Ratis has not installed yet; null if there is none. */
     private volatile @Nullable Long copiedAtNs;
 
-    private boolean isForceLate;
+    private boolean forceFailing;
     private volatile String failure = "";
-    private volatile ClusterProblem.@Nullable Case copying;
+    private volatile ClusterProblem.@Nullable Occurrence copyProblem;
 
     /** Notified when this node has become the leader and applied all earlier entries, and when it loses leadership. */
-    interface Leadership {
-        default void begins() {}
+    interface LeadershipListener {
+        default void onLeadershipAcquired() {}
 
-        default void ends() {}
+        default void onLeadershipLost() {}
 
         /** Handles a note from a former leader. The future completes when the note is in the journal. */
-        default CompletableFuture<?> note(String text) {
+        default CompletableFuture<?> onNote(String text) {
             return CompletableFuture.failedFuture(new JournalException("no pool is running on this node"));
         }
     }
@@ -88,38 +88,38 @@ final class JournalStateMachine extends BaseStateMachine {
             @Nullable FileJournal journal,
             Path markFile,
             ReplicaFormats formats,
-            Leadership leadership,
+            LeadershipListener leadershipListener,
             ClusterHealth health)
             throws IOException {
         this.config = config;
         this.journal = journal;
         this.markFile = markFile;
         this.formats = formats;
-        this.leadership = leadership;
+        this.leadershipListener = leadershipListener;
         this.health = health;
         this.forced = AppliedMark.read(markFile);
         this.applied = forced;
-        this.entries = new CommittedEntryWriter(journal, forced.leadership(), formats);
+        this.entryWriter = new CommittedEntryWriter(journal, forced.leadership(), formats);
     }
 
     /** Returns whether writes to this node's journal are failing. */
-    boolean isStuck() {
-        return !entries.trouble().isEmpty();
+    boolean isWriteFailing() {
+        return !entryWriter.writeFailure().isEmpty();
     }
 
     /** Returns why this node's journal is out of sync with the cluster, or null if it is in sync or about to be. */
-    ClusterProblem.@Nullable Case trouble() {
-        String disk = entries.trouble();
-        return disk.isEmpty() ? copying : ClusterProblem.DISK.with(disk);
+    ClusterProblem.@Nullable Occurrence problem() {
+        String writeFailure = entryWriter.writeFailure();
+        return writeFailure.isEmpty() ? copyProblem : ClusterProblem.DISK.withDetail(writeFailure);
     }
 
     ReplicaReport report() {
-        return health.report(applied.index(), trouble());
+        return health.report(applied.index(), problem());
     }
 
     /** Describes the data from other nodes that this version cannot read; empty if there is none. */
-    String unknown() {
-        return entries.unknown();
+    String unsupportedFormat() {
+        return entryWriter.unsupportedFormat();
     }
 
     /**
@@ -129,7 +129,7 @@ final class JournalStateMachine extends BaseStateMachine {
      */
     String failure() {
         Long since = copiedAtNs;
-        return since != null && System.nanoTime() - since > ASKED_AGAIN_NS
+        return since != null && System.nanoTime() - since > INSTALL_TIMEOUT_NS
                 ? "this node has copied the journal, but the leader has not resumed replicating to it"
                 : failure;
     }
@@ -139,7 +139,8 @@ final class JournalStateMachine extends BaseStateMachine {
         super.initialize(server, group, storage);
         setLastAppliedTermIndex(TermIndex.valueOf(forced.term(), forced.index()));
         getLifeCycle().startAndTransition(() -> {});
-        var unused = forces.scheduleWithFixedDelay(this::force, FORCE_MS, FORCE_MS, TimeUnit.MILLISECONDS);
+        var unused = forceScheduler.scheduleWithFixedDelay(
+                this::force, FORCE_INTERVAL_MS, FORCE_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -147,13 +148,15 @@ final class JournalStateMachine extends BaseStateMachine {
         LogEntryProto log = transaction.getLogEntry();
         BatchEntry entry =
                 new BatchEntry(log.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-        boolean counts = entries.apply(entry);
-        applied = new AppliedMark(log.getTerm(), log.getIndex(), entries.leadership());
-        copying = null; // Also clears the problem if a leader with a longer log has made the copy unnecessary.
+        boolean accepted = entryWriter.apply(entry);
+        applied = new AppliedMark(log.getTerm(), log.getIndex(), entryWriter.leadership());
+        copyProblem = null; // Also clears the problem if a leader with a longer log has made the copy unnecessary.
         updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
-        return counts
+        return accepted
                 ? CompletableFuture.completedFuture(
-                        entry.isStatement() ? Message.valueOf(String.valueOf(formats.written())) : Message.EMPTY)
+                        entry.isAnnouncement()
+                                ? Message.valueOf(String.valueOf(formats.writtenFormat()))
+                                : Message.EMPTY)
                 : CompletableFuture.failedFuture(new JournalException("a newer leader has taken over"));
     }
 
@@ -170,12 +173,12 @@ final class JournalStateMachine extends BaseStateMachine {
         }
         try {
             force(mark);
-            isForceLate = false;
+            forceFailing = false;
         } catch (IOException | RuntimeException e) {
-            if (!isForceLate) {
+            if (!forceFailing) {
                 LOG.warn("Failed to sync applied Raft entries to disk; retrying until it succeeds: {}", e.getMessage());
             }
-            isForceLate = true;
+            forceFailing = true;
         }
     }
 
@@ -203,23 +206,23 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     @Override
-    public CompletableFuture<Message> queryStale(Message question, long minIndex) {
-        return query(question);
+    public CompletableFuture<Message> queryStale(Message message, long minIndex) {
+        return query(message);
     }
 
     @Override
-    public CompletableFuture<Message> query(Message question) {
+    public CompletableFuture<Message> query(Message message) {
         try {
-            JournalRequest asked = JournalRequest.read(question.getContent().asReadOnlyByteBuffer());
-            return switch (asked.kind()) {
-                case NOTE -> leadership.note(asked.name()).thenApply(kept -> Message.EMPTY);
+            JournalRequest request = JournalRequest.read(message.getContent().asReadOnlyByteBuffer());
+            return switch (request.kind()) {
+                case NOTE -> leadershipListener.onNote(request.name()).thenApply(ignored -> Message.EMPTY);
                 case REPORT -> {
-                    health.hearFollower(ReplicaReport.parse(asked.name()), applied.index());
+                    health.onFollowerReport(ReplicaReport.parse(request.name()), applied.index());
                     yield CompletableFuture.completedFuture(Message.valueOf(report().toText()));
                 }
                 default ->
                     CompletableFuture.completedFuture(
-                            Message.valueOf(UnsafeByteOperations.unsafeWrap(asked.answer(journal, applied))));
+                            Message.valueOf(UnsafeByteOperations.unsafeWrap(request.respond(journal, applied))));
             };
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
@@ -231,21 +234,21 @@ final class JournalStateMachine extends BaseStateMachine {
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex first) {
         RaftPeer leader =
                 ProtoUtils.toRaftPeer(role.getFollowerInfo().getLeaderInfo().getId());
-        return CompletableFuture.supplyAsync(() -> catchUpWith(leader), forces);
+        return CompletableFuture.supplyAsync(() -> catchUpWith(leader), forceScheduler);
     }
 
     private TermIndex catchUpWith(RaftPeer leader) {
-        if (copying == null) {
-            copying = ClusterProblem.BEHIND.with(config.self() + " is copying the records that it lacks");
+        if (copyProblem == null) {
+            copyProblem = ClusterProblem.BEHIND.withDetail(config.self() + " is copying the records that it lacks");
         }
         try {
             copied = copyFrom(leader);
             copiedAtNs = System.nanoTime();
-            copying = null;
+            copyProblem = null;
             return TermIndex.valueOf(copied.term(), copied.index());
         } catch (IOException | RuntimeException e) {
-            copying = ClusterProblem.NOT_COPIED.with(
-                    "the journal of " + leader.getId() + " cannot be copied: " + ReplicaClient.reason(e));
+            copyProblem = ClusterProblem.NOT_COPIED.withDetail(
+                    "the journal of " + leader.getId() + " cannot be copied: " + ReplicaClient.rootMessage(e));
             throw new JournalException("journal copy failed: " + e.getMessage(), e);
         }
     }
@@ -258,13 +261,14 @@ final class JournalStateMachine extends BaseStateMachine {
         try (ReplicaClient client = new ReplicaClient(config, List.of(other), null)) {
             while (true) {
                 long last = journal == null ? Long.MAX_VALUE : journal.durableSequence();
-                ReplicaClient.Records theirs = client.records(other.getId().toString(), Math.max(1, last));
+                ReplicaClient.Records fetched =
+                        client.fetchRecords(other.getId().toString(), Math.max(1, last));
                 if (journal != null) {
-                    theirs.entry().requireCommon(journal, last);
-                    entries.write(theirs.entry());
+                    fetched.entry().requireMatchingRecord(journal, last);
+                    entryWriter.write(fetched.entry());
                 }
                 if (journal == null || journal.durableSequence() == last) {
-                    return theirs.mark();
+                    return fetched.mark();
                 }
             }
         }
@@ -276,29 +280,34 @@ final class JournalStateMachine extends BaseStateMachine {
      *
      * @throws IOException if no other node provides the records
      */
-    void completeJournal() throws IOException {
-        long had = AppliedMark.lastRecord(markFile);
-        if (journal == null || journal.durableSequence() >= had) {
+    void fetchMissingRecords() throws IOException {
+        long previousLastSequence = AppliedMark.lastRecord(markFile);
+        if (journal == null || journal.durableSequence() >= previousLastSequence) {
             return;
         }
         LOG.warn(
                 "The journal ends at record {} but previously reached {}; copying the rest from another"
                         + " cluster node",
                 journal.durableSequence(),
-                had);
+                previousLastSequence);
         for (RaftPeer other : RaftPeers.configured(config)) {
             try {
-                if (journal.durableSequence() < had && !other.getId().toString().equals(config.self())) {
+                if (journal.durableSequence() < previousLastSequence
+                        && !other.getId().toString().equals(config.self())) {
                     var unused = copyFrom(other);
                 }
             } catch (IOException | RuntimeException e) {
-                LOG.info("Cannot copy the journal from cluster node {}: {}", other.getId(), ReplicaClient.reason(e));
+                LOG.info(
+                        "Cannot copy the journal from cluster node {}: {}",
+                        other.getId(),
+                        ReplicaClient.rootMessage(e));
             }
         }
-        if (journal.durableSequence() < had) {
-            throw new IOException("its journal lacks records " + (journal.durableSequence() + 1) + " to " + had
-                    + ", and no other cluster node provides them. Start another node first. If none has them,"
-                    + " delete the folder replica, and run `replica found`");
+        if (journal.durableSequence() < previousLastSequence) {
+            throw new IOException(
+                    "its journal lacks records " + (journal.durableSequence() + 1) + " to " + previousLastSequence
+                            + ", and no other cluster node provides them. Start another node first. If none has them,"
+                            + " delete the folder replica, and run `replica found`");
         }
     }
 
@@ -314,7 +323,7 @@ final class JournalStateMachine extends BaseStateMachine {
     public synchronized void reinitialize() throws IOException {
         applied = copied;
         force(copied);
-        entries.lead(copied.leadership());
+        entryWriter.setLeadership(copied.leadership());
         setLastAppliedTermIndex(TermIndex.valueOf(copied.term(), copied.index()));
         getLifeCycle().startAndTransition(() -> {});
     }
@@ -326,12 +335,12 @@ final class JournalStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderReady() {
-        leadership.begins();
+        leadershipListener.onLeadershipAcquired();
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
-        leadership.ends();
+        leadershipListener.onLeadershipLost();
     }
 
     /**
@@ -339,13 +348,13 @@ final class JournalStateMachine extends BaseStateMachine {
      * machine. Thread-safe.
      */
     void stopWaiting() {
-        entries.close();
+        entryWriter.close();
     }
 
     @Override
     public void close() {
         stopWaiting();
-        Threads.end(forces, CLOSE_MS);
+        Threads.end(forceScheduler, CLOSE_TIMEOUT_MS);
         force();
     }
 }

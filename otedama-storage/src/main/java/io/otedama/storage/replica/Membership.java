@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-    private static final long PAUSE_MS = 500;
-    private static final long AGREE_NS = 15_000_000_000L;
+    private static final long RETRY_DELAY_MS = 500;
+    private static final long CHANGE_TIMEOUT_NS = 15_000_000_000L;
 
     private final ReplicaConfig config;
 
@@ -69,13 +69,13 @@ public final class Membership {
      */
     public List<MemberState> members() {
         try (ReplicaClient client = new ReplicaClient(config, RaftPeers.configured(config), null)) {
-            Map<RaftPeerId, Optional<GroupInfoReply>> answers = new LinkedHashMap<>();
-            RaftPeers.configured(config).forEach(peer -> answers.put(peer.getId(), ask(client, peer)));
+            Map<RaftPeerId, Optional<GroupInfoReply>> responses = new LinkedHashMap<>();
+            RaftPeers.configured(config).forEach(peer -> responses.put(peer.getId(), queryNode(client, peer)));
             List<MemberState> members = new ArrayList<>();
-            for (RaftPeer peer : peersOf(newest(answers.values()))) {
-                members.add(stateOf(peer, answers.computeIfAbsent(peer.getId(), further -> ask(client, peer))));
+            for (RaftPeer peer : peersOf(mostRecent(responses.values()))) {
+                members.add(stateOf(peer, responses.computeIfAbsent(peer.getId(), id -> queryNode(client, peer))));
             }
-            members.sort(Comparator.comparing(one -> one.member().name()));
+            members.sort(Comparator.comparing(node -> node.member().name()));
             return members;
         } catch (IOException e) {
             throw new PoolException("the cluster cannot be queried: " + e.getMessage(), e);
@@ -83,7 +83,7 @@ public final class Membership {
     }
 
     /** Queries a node's view of the cluster. Returns empty if the node does not respond. */
-    private static Optional<GroupInfoReply> ask(ReplicaClient client, RaftPeer peer) {
+    private static Optional<GroupInfoReply> queryNode(ReplicaClient client, RaftPeer peer) {
         try {
             return Optional.of(client.info(peer));
         } catch (IOException e) {
@@ -96,11 +96,11 @@ public final class Membership {
      * Returns the response with the most recent membership: the leader's, or else that of the node with the highest
      * applied index. That may be a witness, since membership changes are in the Raft log and not in the journal.
      */
-    GroupInfoReply newest(Collection<Optional<GroupInfoReply>> answers) {
-        return answers.stream()
+    GroupInfoReply mostRecent(Collection<Optional<GroupInfoReply>> responses) {
+        return responses.stream()
                 .flatMap(Optional::stream)
-                .filter(answer -> !peersOf(answer).isEmpty())
-                .max(Comparator.comparing((GroupInfoReply answer) -> roleOf(answer) == Role.LEADS)
+                .filter(response -> !peersOf(response).isEmpty())
+                .max(Comparator.comparing((GroupInfoReply response) -> roleOf(response) == Role.LEADS)
                         .thenComparingLong(Membership::appliedOf))
                 .orElseThrow(() -> new PoolException("no cluster node responds; tried "
                         + config.members().stream()
@@ -111,8 +111,8 @@ public final class Membership {
     /**
      * Returns the nodes listed in a response. During a membership change, these are the nodes of the old configuration.
      */
-    private static List<RaftPeer> peersOf(GroupInfoReply answer) {
-        return answer.getConf().stream()
+    private static List<RaftPeer> peersOf(GroupInfoReply response) {
+        return response.getConf().stream()
                 .flatMap(conf -> conf.getOldPeersCount() > 0
                         ? Stream.of(conf.getOldPeersList(), conf.getOldListenersList())
                         : Stream.of(conf.getPeersList(), conf.getListenersList()))
@@ -121,21 +121,21 @@ public final class Membership {
                 .toList();
     }
 
-    private static Role roleOf(GroupInfoReply answer) {
-        if (answer.getRoleInfoProto().getRole() == RaftPeerRole.LEADER) {
+    private static Role roleOf(GroupInfoReply response) {
+        if (response.getRoleInfoProto().getRole() == RaftPeerRole.LEADER) {
             return Role.LEADS;
         }
-        boolean hasLeader = answer.getRoleInfoProto().hasFollowerInfo()
-                && answer.getRoleInfoProto().getFollowerInfo().getLeaderInfo().hasId();
+        boolean hasLeader = response.getRoleInfoProto().hasFollowerInfo()
+                && response.getRoleInfoProto().getFollowerInfo().getLeaderInfo().hasId();
         return hasLeader ? Role.FOLLOWS : Role.WAITS;
     }
 
-    private static long appliedOf(GroupInfoReply answer) {
-        return answer.getLogInfoProto().getApplied().getIndex();
+    private static long appliedOf(GroupInfoReply response) {
+        return response.getLogInfoProto().getApplied().getIndex();
     }
 
-    private static MemberState stateOf(RaftPeer peer, Optional<GroupInfoReply> answer) {
-        return answer.map(its -> new MemberState(RaftPeers.toMember(peer), roleOf(its), appliedOf(its)))
+    private static MemberState stateOf(RaftPeer peer, Optional<GroupInfoReply> response) {
+        return response.map(its -> new MemberState(RaftPeers.toMember(peer), roleOf(its), appliedOf(its)))
                 .orElseGet(() -> new MemberState(RaftPeers.toMember(peer), Role.AWAY, -1));
     }
 
@@ -147,13 +147,13 @@ public final class Membership {
      */
     public void remove(String name) {
         List<MemberState> members = members();
-        boolean othersVote = members.stream()
+        boolean hasOtherVoter = members.stream()
                 .map(MemberState::member)
-                .anyMatch(one -> one.kind() == Kind.MACHINE && !one.name().equals(name));
-        if (find(members, name).kind() == Kind.MACHINE && !othersVote) {
+                .anyMatch(node -> node.kind() == Kind.MACHINE && !node.name().equals(name));
+        if (find(members, name).kind() == Kind.MACHINE && !hasOtherVoter) {
             throw new PoolException("'" + name + "' is the last voting node: stop it, and delete its directory");
         }
-        untilAgreed("remove '" + name + "'", members, name, null);
+        changeWithRetry("remove '" + name + "'", members, name, null);
     }
 
     /**
@@ -166,14 +166,14 @@ public final class Membership {
         List<MemberState> members = members();
         Member member = find(members, name);
         if (member.kind() == Kind.OBSERVER) {
-            untilAgreed("promote '" + name + "'", members, name, member.as(Kind.MACHINE));
+            changeWithRetry("promote '" + name + "'", members, name, member.as(Kind.MACHINE));
         }
     }
 
     private static Member find(List<MemberState> members, String name) {
         return members.stream()
                 .map(MemberState::member)
-                .filter(one -> one.name().equals(name))
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new PoolException("there is no cluster node '" + name + "': " + names(members)));
     }
@@ -181,21 +181,22 @@ public final class Membership {
     /**
      * Retries a membership change until it is committed or times out.
      *
-     * @param known the current nodes, passed in because querying them again is slow if one is unreachable
-     * @param with the node that replaces the old one; null to remove it
+     * @param currentNodes the current nodes, passed in because querying them again is slow if one is unreachable
+     * @param replacement the node that replaces the old one; null to remove it
      */
-    private void untilAgreed(String what, List<MemberState> known, String former, @Nullable Member with) {
+    private void changeWithRetry(
+            String action, List<MemberState> currentNodes, String oldName, @Nullable Member replacement) {
         long start = System.nanoTime();
-        List<MemberState> members = known;
-        while (with == null
-                ? names(members).contains(former)
-                : members.stream().noneMatch(one -> one.member().equals(with))) {
+        List<MemberState> members = currentNodes;
+        while (replacement == null
+                ? names(members).contains(oldName)
+                : members.stream().noneMatch(node -> node.member().equals(replacement))) {
             try {
-                change(members, former, with);
+                changeMembership(members, oldName, replacement);
                 return;
             } catch (IOException e) {
-                if (System.nanoTime() - start > AGREE_NS || !Threads.sleep(PAUSE_MS)) {
-                    throw new PoolException("the cluster did not agree to " + what + ": " + e.getMessage(), e);
+                if (System.nanoTime() - start > CHANGE_TIMEOUT_NS || !Threads.sleep(RETRY_DELAY_MS)) {
+                    throw new PoolException("the cluster did not agree to " + action + ": " + e.getMessage(), e);
                 }
             }
             members = members();
@@ -203,23 +204,24 @@ public final class Membership {
     }
 
     private static List<String> names(List<MemberState> members) {
-        return members.stream().map(one -> one.member().name()).toList();
+        return members.stream().map(node -> node.member().name()).toList();
     }
 
-    private void change(List<MemberState> members, String without, @Nullable Member with) throws IOException {
+    private void changeMembership(List<MemberState> members, String removedName, @Nullable Member replacement)
+            throws IOException {
         List<RaftPeer> before = peers(members);
         String leader = members.stream()
-                .filter(one -> one.role() == Role.LEADS)
-                .map(one -> one.member().name())
+                .filter(node -> node.role() == Role.LEADS)
+                .map(node -> node.member().name())
                 .findFirst()
                 .orElseThrow(() -> new IOException("the cluster has no leader"));
         List<RaftPeer> after = new ArrayList<>(before);
-        after.removeIf(peer -> peer.getId().toString().equals(without));
-        if (with != null) {
-            after.add(RaftPeers.toPeer(with));
+        after.removeIf(peer -> peer.getId().toString().equals(removedName));
+        if (replacement != null) {
+            after.add(RaftPeers.toPeer(replacement));
         }
         try (ReplicaClient client = new ReplicaClient(config, before, leader)) {
-            client.change(before, after);
+            client.changeMembership(before, after);
         }
     }
 
@@ -230,7 +232,7 @@ public final class Membership {
      * @throws PoolException if interrupted
      */
     void removeSelf() {
-        untilDone(() -> {
+        retryUntilDone(() -> {
             if (names(members()).contains(config.self())) {
                 remove(config.self());
             }
@@ -238,10 +240,10 @@ public final class Membership {
     }
 
     /** Returns whether a leader confirms that this node is not in the cluster; false if no leader responds. */
-    boolean isWithoutSelf() {
+    boolean isSelfRemoved() {
         try {
             List<MemberState> members = members();
-            return members.stream().anyMatch(one -> one.role() == Role.LEADS)
+            return members.stream().anyMatch(node -> node.role() == Role.LEADS)
                     && !names(members).contains(config.self());
         } catch (PoolException e) {
             return false;
@@ -255,15 +257,16 @@ public final class Membership {
     void copyJournal(Path directory, LongConsumer progress) {
         List<MemberState> members = members();
         String source = members.stream()
-                .filter(one -> !one.member().isWitness() && !one.member().name().equals(config.self()))
-                .filter(one -> one.role() != Role.AWAY)
-                .max(Comparator.comparing(one -> one.role() == Role.FOLLOWS))
-                .map(one -> one.member().name())
+                .filter(node ->
+                        !node.member().isWitness() && !node.member().name().equals(config.self()))
+                .filter(node -> node.role() != Role.AWAY)
+                .max(Comparator.comparing(node -> node.role() == Role.FOLLOWS))
+                .map(node -> node.member().name())
                 .orElseThrow(() -> new PoolException("no cluster node that has the journal responds"));
         LOG.info("Copying the journal of {} to {}", source, directory);
         try (ReplicaClient client = new ReplicaClient(config, peers(members), null)) {
             JournalCopy copy = new JournalCopy(
-                    new RemoteJournal(source, question -> client.ask(source, question)), new NioDisk(directory), null);
+                    new RemoteJournal(source, request -> client.send(source, request)), new NioDisk(directory), null);
             copy.copyClosed(progress);
             copy.copyForReplica(progress);
         } catch (IOException e) {
@@ -273,7 +276,7 @@ public final class Membership {
     }
 
     private static List<RaftPeer> peers(List<MemberState> members) {
-        return members.stream().map(one -> RaftPeers.toPeer(one.member())).toList();
+        return members.stream().map(node -> RaftPeers.toPeer(node.member())).toList();
     }
 
     /**
@@ -283,10 +286,10 @@ public final class Membership {
      * @throws PoolException if interrupted
      */
     void addSelf() {
-        untilDone(() -> {
+        retryUntilDone(() -> {
             List<MemberState> members = members();
             if (!names(members).contains(config.self())) {
-                change(members, "", config.own());
+                changeMembership(members, "", config.localNode());
             }
         });
     }
@@ -296,20 +299,20 @@ public final class Membership {
     }
 
     /** Retries a step until it succeeds, since some or all of the other nodes may be unreachable. */
-    private static void untilDone(Step step) {
-        String last = "";
+    private static void retryUntilDone(Step step) {
+        String lastReason = "";
         while (true) {
             try {
                 step.run();
                 return;
             } catch (IOException | PoolException e) {
-                String why = String.valueOf(e.getMessage());
-                if (!why.equals(last)) {
-                    LOG.info("This node has not joined the cluster yet; retrying: {}", why);
-                    last = why;
+                String reason = String.valueOf(e.getMessage());
+                if (!reason.equals(lastReason)) {
+                    LOG.info("This node has not joined the cluster yet; retrying: {}", reason);
+                    lastReason = reason;
                 }
             }
-            if (!Threads.sleep(PAUSE_MS)) {
+            if (!Threads.sleep(RETRY_DELAY_MS)) {
                 throw new PoolException("interrupted before this node had joined the cluster");
             }
         }

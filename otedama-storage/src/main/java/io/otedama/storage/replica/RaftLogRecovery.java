@@ -90,8 +90,8 @@ final class RaftLogRecovery {
 
     /** Tries every offset, because the length of the broken entry cannot be trusted. */
     private static boolean hasEntryAfter(byte[] segment, int broken) {
-        for (int at = broken + 1; at < segment.length; at++) {
-            if (endOfEntry(segment, at) != NO_ENTRY) {
+        for (int offset = broken + 1; offset < segment.length; offset++) {
+            if (endOfEntry(segment, offset) != NO_ENTRY) {
                 return true;
             }
         }
@@ -113,16 +113,16 @@ final class RaftLogRecovery {
         if (length == 0 || message + length + Integer.BYTES > segment.length || segment[message] != TERM_TAG) {
             return NO_ENTRY;
         }
-        int checksumAt = message + (int) length;
+        int checksumOffset = message + (int) length;
         CRC32C checksum = new CRC32C();
-        checksum.update(segment, start, checksumAt - start);
-        boolean isIntact = (int) checksum.getValue() == ByteBuffer.wrap(segment).getInt(checksumAt);
-        return isIntact ? checksumAt + Integer.BYTES : NO_ENTRY;
+        checksum.update(segment, start, checksumOffset - start);
+        boolean isIntact = (int) checksum.getValue() == ByteBuffer.wrap(segment).getInt(checksumOffset);
+        return isIntact ? checksumOffset + Integer.BYTES : NO_ENTRY;
     }
 
     private static boolean isZeroFrom(byte[] segment, int from) {
-        for (int at = from; at < segment.length; at++) {
-            if (segment[at] != 0) {
+        for (int offset = from; offset < segment.length; offset++) {
+            if (segment[offset] != 0) {
                 return false;
             }
         }

@@ -48,8 +48,8 @@ final class RaftSettings {
     static RaftProperties forServer(ReplicaConfig config) {
         RaftProperties properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, new RaftTransport());
-        GrpcConfigKeys.Server.setHost(properties, config.own().host());
-        GrpcConfigKeys.Server.setPort(properties, config.own().port());
+        GrpcConfigKeys.Server.setHost(properties, config.localNode().host());
+        GrpcConfigKeys.Server.setPort(properties, config.localNode().port());
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(config.directory().toFile()));
         setTimeouts(properties);

@@ -37,10 +37,10 @@ final class RaftTransport implements RpcType {
          * The number of identical responses required before the appender is restarted. A single response may be out of
          * date.
          */
-        private static final int SAME_ANSWERS = 3;
+        private static final int REQUIRED_RESPONSES = 3;
 
-        private final AtomicInteger answers = new AtomicInteger();
-        private volatile long wanted = -1;
+        private final AtomicInteger identicalResponses = new AtomicInteger();
+        private volatile long lastReplyNextIndex = -1;
 
         Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
@@ -48,13 +48,13 @@ final class RaftTransport implements RpcType {
 
         @Override
         protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-            if (replyNextIndex != wanted) {
-                wanted = replyNextIndex;
-                answers.set(0);
+            if (replyNextIndex != lastReplyNextIndex) {
+                lastReplyNextIndex = replyNextIndex;
+                identicalResponses.set(0);
             }
-            boolean hasLost = replyNextIndex <= getFollower().getMatchIndex()
+            boolean hasLostEntries = replyNextIndex <= getFollower().getMatchIndex()
                     && !getLeaderState().isFollowerBootstrapping(getFollower());
-            if (hasLost && answers.incrementAndGet() == SAME_ANSWERS && isRunning()) {
+            if (hasLostEntries && identicalResponses.incrementAndGet() == REQUIRED_RESPONSES && isRunning()) {
                 getLeaderState().restart(this); // The new appender has no record of the follower's progress.
             }
             return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);

@@ -11,31 +11,31 @@ import java.util.List;
 
 /** A read-only view of another cluster node's journal directory. */
 final class RemoteJournal implements JournalDisk {
-    private final String member;
-    private final Answers answers;
+    private final String nodeName;
+    private final Transport transport;
 
-    RemoteJournal(String member, Answers answers) {
-        this.member = member;
-        this.answers = answers;
+    RemoteJournal(String nodeName, Transport transport) {
+        this.nodeName = nodeName;
+        this.transport = transport;
     }
 
     /** Sends a request to the remote node and returns its response. */
-    interface Answers {
-        ByteBuffer answer(JournalRequest question) throws IOException;
+    interface Transport {
+        ByteBuffer send(JournalRequest request) throws IOException;
     }
 
-    private ByteBuffer ask(Kind kind, long position, String name) throws IOException {
-        ByteBuffer answer = answers.answer(new JournalRequest(kind, position, name));
-        if (answer.get() == 0) {
+    private ByteBuffer request(Kind kind, long position, String name) throws IOException {
+        ByteBuffer response = transport.send(new JournalRequest(kind, position, name));
+        if (response.get() == 0) {
             throw new NoSuchFileException(describe(name));
         }
-        return answer;
+        return response;
     }
 
     @Override
     public List<String> list() throws IOException {
         return StandardCharsets.UTF_8
-                .decode(ask(Kind.FILES, 0, ""))
+                .decode(request(Kind.FILES, 0, ""))
                 .toString()
                 .lines()
                 .toList();
@@ -43,7 +43,7 @@ final class RemoteJournal implements JournalDisk {
 
     @Override
     public JournalFile open(String name, boolean writable) throws IOException {
-        long size = ask(Kind.SIZE, 0, name).getLong();
+        long size = request(Kind.SIZE, 0, name).getLong();
         return new RemoteFile(this, name, size);
     }
 
@@ -51,14 +51,14 @@ final class RemoteJournal implements JournalDisk {
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
             int before = target.remaining();
-            long at = position;
+            long offset = position;
             while (target.hasRemaining()) {
-                ByteBuffer bytes = journal.ask(Kind.BYTES, at, name);
+                ByteBuffer bytes = journal.request(Kind.BYTES, offset, name);
                 if (!bytes.hasRemaining()) {
                     break;
                 }
                 bytes.limit(Math.min(bytes.limit(), bytes.position() + target.remaining()));
-                at += bytes.remaining();
+                offset += bytes.remaining();
                 target.put(bytes);
             }
             return before - target.remaining();
@@ -93,7 +93,7 @@ final class RemoteJournal implements JournalDisk {
 
     @Override
     public String describe(String name) {
-        return "of cluster node " + member + (name.isEmpty() ? "" : "/" + name);
+        return "of cluster node " + nodeName + (name.isEmpty() ? "" : "/" + name);
     }
 
     private static UnsupportedOperationException readOnly() {

@@ -37,18 +37,18 @@ import org.jspecify.annotations.Nullable;
  * was wiped. {@link Membership} lists and removes nodes.
  */
 public final class Replica implements AutoCloseable {
-    private static final long PAUSE_MS = 100;
-    private static final String OTHER_LEADS = "this node has lost the Raft leadership";
+    private static final long RETRY_DELAY_MS = 100;
+    private static final String LEADERSHIP_LOST = "this node has lost the Raft leadership";
 
     private final FileJournal journal;
     private final ReplicaServer server;
     private final CompletableFuture<PoolException> ended;
-    private volatile @Nullable ReplicatedJournal leading; // Written only while holding this object's lock.
+    private volatile @Nullable ReplicatedJournal leaderJournal; // Written only while holding this object's lock.
 
     private boolean closed;
 
     /** @param bootFormat the newest BOOT record format that this version can read */
-    Replica(ReplicaConfig config, FileJournal journal, ReplicaServer.Start start, int bootFormat) {
+    Replica(ReplicaConfig config, FileJournal journal, ReplicaServer.StartMode start, int bootFormat) {
         this.journal = journal;
         this.server = new ReplicaServer(config, journal, new LeadershipEvents(), start, bootFormat);
         this.ended = server.ended();
@@ -69,7 +69,7 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException if this node already belongs to a cluster, or its port is in use
      */
     public static Replica found(ReplicaConfig config, FileJournal journal) {
-        return new Replica(config, journal, ReplicaServer.Start.FOUND, BootRecord.newestFormat());
+        return new Replica(config, journal, ReplicaServer.StartMode.FOUND, BootRecord.newestFormat());
     }
 
     /**
@@ -92,7 +92,7 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException if this node already belongs to the cluster, or the cluster does not accept it
      */
     public static Replica join(ReplicaConfig config, FileJournal journal) {
-        return new Replica(config, journal, ReplicaServer.Start.JOIN, BootRecord.newestFormat());
+        return new Replica(config, journal, ReplicaServer.StartMode.JOIN, BootRecord.newestFormat());
     }
 
     /**
@@ -103,7 +103,7 @@ public final class Replica implements AutoCloseable {
      *     that lacks acknowledged shares
      */
     public static Replica start(ReplicaConfig config, FileJournal journal) {
-        return new Replica(config, journal, ReplicaServer.Start.GO_ON, BootRecord.newestFormat());
+        return new Replica(config, journal, ReplicaServer.StartMode.GO_ON, BootRecord.newestFormat());
     }
 
     /**
@@ -117,7 +117,7 @@ public final class Replica implements AutoCloseable {
     public ReplicatedJournal awaitLeadership() throws InterruptedException {
         while (true) {
             synchronized (this) {
-                while (!closed && !server.leads()) {
+                while (!closed && !server.isLeaderReady()) {
                     if (ended.isDone()) {
                         throw ended.join();
                     }
@@ -128,27 +128,27 @@ public final class Replica implements AutoCloseable {
                 }
             }
             try {
-                ReplicatedJournal begun = new ReplicatedJournal(
-                        journal, server::agree, ThreadLocalRandom.current().nextLong(), server.bootFormat());
+                ReplicatedJournal newJournal = new ReplicatedJournal(
+                        journal, server::commit, ThreadLocalRandom.current().nextLong(), server.bootFormat());
                 synchronized (this) {
-                    leading = begun;
+                    leaderJournal = newJournal;
                 }
-                if (!server.leads()) { // Leadership was lost before the new journal could be notified.
-                    endLeadership(OTHER_LEADS);
+                if (!server.isLeaderReady()) { // Leadership was lost before the new journal could be notified.
+                    endLeadership(LEADERSHIP_LOST);
                 }
-                return begun;
+                return newJournal;
             } catch (JournalException e) {
                 synchronized (this) {
-                    wait(PAUSE_MS); // Another node is, or will soon be, the leader.
+                    wait(RETRY_DELAY_MS); // Another node is, or will soon be, the leader.
                 }
             }
         }
     }
 
-    private synchronized void endLeadership(String why) {
-        if (leading != null) {
-            leading.end(why);
-            leading = null;
+    private synchronized void endLeadership(String reason) {
+        if (leaderJournal != null) {
+            leaderJournal.end(reason);
+            leaderJournal = null;
         }
         notifyAll();
     }
@@ -172,16 +172,16 @@ public final class Replica implements AutoCloseable {
      *     nodes has is not compared
      */
     public void compareSettings(Map<String, String> settings) {
-        server.group().compareSettings(settings);
+        server.clusterHealth().compareSettings(settings);
     }
 
     /**
      * Reports in the log, in the health status and to the leader that a pool failed to start on this node.
      *
-     * @param why the reason, without secrets; empty to clear the problem once a pool has started
+     * @param reason the reason, without secrets; empty to clear the problem once a pool has started
      */
-    public void cannotLead(String why) {
-        server.group().cannotLead(why);
+    public void cannotLead(String reason) {
+        server.clusterHealth().cannotLead(reason);
     }
 
     /**
@@ -210,25 +210,25 @@ public final class Replica implements AutoCloseable {
         server.close();
     }
 
-    private final class LeadershipEvents implements JournalStateMachine.Leadership {
+    private final class LeadershipEvents implements JournalStateMachine.LeadershipListener {
         @Override
-        public void begins() {
+        public void onLeadershipAcquired() {
             synchronized (Replica.this) {
                 Replica.this.notifyAll();
             }
         }
 
         @Override
-        public void ends() {
-            endLeadership(OTHER_LEADS);
+        public void onLeadershipLost() {
+            endLeadership(LEADERSHIP_LOST);
         }
 
         @Override
-        public CompletableFuture<?> note(String text) {
-            ReplicatedJournal now = leading;
-            return now == null
+        public CompletableFuture<?> onNote(String text) {
+            ReplicatedJournal current = leaderJournal;
+            return current == null
                     ? CompletableFuture.failedFuture(new JournalException("this node is not the leader"))
-                    : now.readNote(text);
+                    : current.readNote(text);
         }
     }
 }

@@ -28,10 +28,10 @@ final class ReplicaClient implements AutoCloseable {
     private final RaftClient client;
 
     /** @param leader the node to which writes and membership changes are sent; null if none are needed */
-    ReplicaClient(ReplicaConfig config, Collection<RaftPeer> members, @Nullable String leader) {
+    ReplicaClient(ReplicaConfig config, Collection<RaftPeer> nodes, @Nullable String leader) {
         this.group = RaftGroupId.valueOf(config.group());
         RaftClient.Builder builder = RaftClient.newBuilder()
-                .setRaftGroup(RaftGroup.valueOf(group, members))
+                .setRaftGroup(RaftGroup.valueOf(group, nodes))
                 .setProperties(RaftSettings.forClient())
                 .setParameters(RaftSettings.tls(config))
                 .setRetryPolicy(RetryPolicies.noRetry());
@@ -42,12 +42,12 @@ final class ReplicaClient implements AutoCloseable {
     }
 
     /** Sends a request to a node and returns the response in the layout that {@link JournalRequest} describes. */
-    ByteBuffer ask(String member, JournalRequest question) throws IOException {
+    ByteBuffer send(String node, JournalRequest request) throws IOException {
         RaftClientReply reply = client.io()
                 .sendStaleRead(
-                        Message.valueOf(UnsafeByteOperations.unsafeWrap(question.toBytes())),
+                        Message.valueOf(UnsafeByteOperations.unsafeWrap(request.toBytes())),
                         0,
-                        RaftPeerId.valueOf(member));
+                        RaftPeerId.valueOf(node));
         return reply.getMessage().getContent().asReadOnlyByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
     }
 
@@ -59,28 +59,28 @@ final class ReplicaClient implements AutoCloseable {
     record Records(AppliedMark mark, BatchEntry entry) {}
 
     /** Fetches as many records from the given sequence onwards as fit in one response. */
-    Records records(String member, long first) throws IOException {
-        ByteBuffer answer = ask(member, new JournalRequest(JournalRequest.Kind.RECORDS, first, ""))
+    Records fetchRecords(String node, long first) throws IOException {
+        ByteBuffer response = send(node, new JournalRequest(JournalRequest.Kind.RECORDS, first, ""))
                 .position(1);
-        return new Records(AppliedMark.read(answer), new BatchEntry(answer));
+        return new Records(AppliedMark.read(response), new BatchEntry(response));
     }
 
     /** Sends this node's report to another node and returns that node's report. */
-    ReplicaReport exchange(String member, ReplicaReport own) throws IOException {
-        ByteBuffer answer = ask(member, new JournalRequest(JournalRequest.Kind.REPORT, 0, own.toText()));
-        return ReplicaReport.parse(StandardCharsets.UTF_8.decode(answer).toString());
+    ReplicaReport exchangeReports(String node, ReplicaReport localReport) throws IOException {
+        ByteBuffer response = send(node, new JournalRequest(JournalRequest.Kind.REPORT, 0, localReport.toText()));
+        return ReplicaReport.parse(StandardCharsets.UTF_8.decode(response).toString());
     }
 
     /**
      * Announces this node's supported format to all nodes through the Raft log.
      *
-     * @param statement an entry created by {@link BatchEntry#statement}
+     * @param announcement an entry created by {@link BatchEntry#announcement}
      * @return the newest BOOT record format in the journal, as far as the leader knows; 0 if the leader's version does
      *     not report it
      */
-    int say(ByteBuffer statement) throws IOException {
+    int announce(ByteBuffer announcement) throws IOException {
         try {
-            RaftClientReply reply = client.io().send(Message.valueOf(UnsafeByteOperations.unsafeWrap(statement)));
+            RaftClientReply reply = client.io().send(Message.valueOf(UnsafeByteOperations.unsafeWrap(announcement)));
             return reply.isSuccess()
                     ? Integer.parseInt(reply.getMessage().getContent().toStringUtf8())
                     : 0;
@@ -90,10 +90,10 @@ final class ReplicaClient implements AutoCloseable {
     }
 
     /** Returns a node's view of the cluster. */
-    GroupInfoReply info(RaftPeer member) throws IOException {
-        client.getClientRpc().addRaftPeers(List.of(member));
+    GroupInfoReply info(RaftPeer node) throws IOException {
+        client.getClientRpc().addRaftPeers(List.of(node));
         try {
-            return client.getGroupManagementApi(member.getId()).info(group);
+            return client.getGroupManagementApi(node.getId()).info(group);
         } catch (StatusRuntimeException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -103,19 +103,19 @@ final class ReplicaClient implements AutoCloseable {
      * Changes the membership and returns once the change is committed. Fails if the current membership differs from
      * {@code before}.
      */
-    void change(List<RaftPeer> before, List<RaftPeer> after) throws IOException {
+    void changeMembership(List<RaftPeer> before, List<RaftPeer> after) throws IOException {
         var unused = client.admin()
                 .setConfiguration(SetConfigurationRequest.Arguments.newBuilder()
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                        .setServersInCurrentConf(of(RaftPeerRole.FOLLOWER, before))
-                        .setListenersInCurrentConf(of(RaftPeerRole.LISTENER, before))
-                        .setServersInNewConf(of(RaftPeerRole.FOLLOWER, after))
-                        .setListenersInNewConf(of(RaftPeerRole.LISTENER, after))
+                        .setServersInCurrentConf(withRole(RaftPeerRole.FOLLOWER, before))
+                        .setListenersInCurrentConf(withRole(RaftPeerRole.LISTENER, before))
+                        .setServersInNewConf(withRole(RaftPeerRole.FOLLOWER, after))
+                        .setListenersInNewConf(withRole(RaftPeerRole.LISTENER, after))
                         .build());
     }
 
     /** Returns the message of the root cause, without the exceptions in which Ratis wraps it. */
-    static String reason(Exception failure) {
+    static String rootMessage(Exception failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
@@ -123,8 +123,8 @@ final class ReplicaClient implements AutoCloseable {
         return String.valueOf(root.getMessage());
     }
 
-    private static List<RaftPeer> of(RaftPeerRole role, List<RaftPeer> members) {
-        return members.stream().filter(one -> one.getStartupRole() == role).toList();
+    private static List<RaftPeer> withRole(RaftPeerRole role, List<RaftPeer> nodes) {
+        return nodes.stream().filter(peer -> peer.getStartupRole() == role).toList();
     }
 
     @Override

@@ -63,8 +63,8 @@ public record ReplicaConfig(
         }
 
         /** Returns a copy of this node with a different kind. */
-        public Member as(Kind other) {
-            return new Member(name, host, port, other);
+        public Member as(Kind kind) {
+            return new Member(name, host, port, kind);
         }
     }
 
@@ -81,13 +81,16 @@ public record ReplicaConfig(
                     "replica member",
                     "'" + name + "' is not a valid name",
                     "Use up to 32 letters, digits, _ and -.");
-            boolean isPort = HostPorts.isPort(member.port());
+            boolean isValidPort = HostPorts.isPort(member.port());
             checks.require(
-                    isPort, "replica member " + name, "port " + member.port() + " is out of range", "Use 1 to 65535.");
-            boolean isNew = names.add(name);
-            isNew &= addresses.add(member.address());
+                    isValidPort,
+                    "replica member " + name,
+                    "port " + member.port() + " is out of range",
+                    "Use 1 to 65535.");
+            boolean isUnique = names.add(name);
+            isUnique &= addresses.add(member.address());
             checks.require(
-                    isNew, "replica member " + name, "is listed twice", "Give each node a unique name and address.");
+                    isUnique, "replica member " + name, "is listed twice", "Give each node a unique name and address.");
         }
         checks.require(
                         names.contains(self),
@@ -97,7 +100,7 @@ public record ReplicaConfig(
                 .throwIfAny();
     }
 
-    Member own() {
+    Member localNode() {
         return members.stream()
                 .filter(member -> member.name().equals(self))
                 .findFirst()

@@ -4,7 +4,7 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.WholeFile;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.NioDisk;
-import io.otedama.storage.replica.ReplicaServer.Start;
+import io.otedama.storage.replica.ReplicaServer.StartMode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,12 +24,12 @@ final class ReplicaDirectory {
     }
 
     /** Returns the file that stores the {@link AppliedMark}. */
-    Path mark() {
+    Path markFile() {
         return config.directory().resolve("applied");
     }
 
     /** Returns the file that stores the {@link ReplicaFormats}. */
-    Path formats() {
+    Path formatsFile() {
         return config.directory().resolve("formats");
     }
 
@@ -37,38 +37,38 @@ final class ReplicaDirectory {
      * Returns the marker file that exists during a join and after a removal. While it exists, this node's Raft log is
      * invalid.
      */
-    private Path joins() {
+    private Path joinMarker() {
         return config.directory().resolve("joins");
     }
 
-    private Path log() {
+    private Path logDirectory() {
         return config.directory().resolve(config.group().toString());
     }
 
     /** Returns the directory in which Ratis keeps its log segments and its last vote. */
-    Path segments() {
-        return log().resolve("current");
+    Path segmentDirectory() {
+        return logDirectory().resolve("current");
     }
 
     /** Returns whether this node has joined the cluster and has the state that it needs to resume. */
     boolean isMember() {
-        return Files.exists(log()) && !Files.exists(joins());
+        return Files.exists(logDirectory()) && !Files.exists(joinMarker());
     }
 
     /** Marks this node as no longer in the cluster, so that it must join again. */
-    void leave() throws IOException {
-        WholeFile.write(joins(), new byte[0]);
+    void markJoinRequired() throws IOException {
+        WholeFile.write(joinMarker(), new byte[0]);
     }
 
     /** Deletes the Raft log and the applied mark before a join. The journal is kept. */
-    void beginJoin() throws IOException {
-        leave();
-        FileUtils.deleteFully(log());
-        Files.deleteIfExists(mark());
+    void startJoin() throws IOException {
+        markJoinRequired();
+        FileUtils.deleteFully(logDirectory());
+        Files.deleteIfExists(markFile());
     }
 
-    void endJoin() throws IOException {
-        Files.delete(joins());
+    void finishJoin() throws IOException {
+        Files.delete(joinMarker());
     }
 
     /**
@@ -78,36 +78,36 @@ final class ReplicaDirectory {
      */
     void copyJournal(Path directory, LongConsumer progress) {
         try {
-            boolean isOurs =
-                    Files.exists(joins()) || new NioDisk(directory).list().isEmpty();
-            if (isMember() || !isOurs) {
+            boolean isEmptyOrPartialCopy =
+                    Files.exists(joinMarker()) || new NioDisk(directory).list().isEmpty();
+            if (isMember() || !isEmptyOrPartialCopy) {
                 throw new PoolException(directory + " has a journal already: move it away to let this node join");
             }
             WholeFile.makeDirectory(config.directory());
-            leave();
+            markJoinRequired();
         } catch (IOException e) {
             throw new PoolException("cannot copy to " + directory + ": " + e.getMessage(), e);
         }
         new Membership(config).copyJournal(directory, progress);
     }
 
-    void requireBegin(@Nullable FileJournal journal, Start start) {
-        if (config.own().isWitness() != (journal == null)) {
+    void validateStart(@Nullable FileJournal journal, StartMode start) {
+        if (config.localNode().isWitness() != (journal == null)) {
             throw new PoolException("cluster node " + config.self()
                     + (journal == null ? " is not a witness: it needs a journal" : " is a witness: it runs no pool"));
         }
-        if (start == Start.FOUND && config.own().kind() == ReplicaConfig.Kind.OBSERVER) {
+        if (start == StartMode.FOUND && config.localNode().kind() == ReplicaConfig.Kind.OBSERVER) {
             throw new PoolException("cluster node " + config.self() + " founds the cluster, so it must be a voter");
         }
-        if (start == Start.GO_ON && !isMember()) {
+        if (start == StartMode.GO_ON && !isMember()) {
             throw new PoolException(config.directory()
                     + " has no state of this cluster: run `replica join`, or `replica found` to start a new cluster");
         }
-        if (start != Start.GO_ON && isMember()) {
+        if (start != StartMode.GO_ON && isMember()) {
             throw new PoolException(config.directory() + " already belongs to a cluster node: start that node instead");
         }
-        boolean isCopied = Files.exists(joins());
-        if (start == Start.JOIN && !isCopied && journal != null && journal.durableSequence() > 0) {
+        boolean isCopied = Files.exists(joinMarker());
+        if (start == StartMode.JOIN && !isCopied && journal != null && journal.durableSequence() > 0) {
             throw new PoolException("the journal " + journal.disk().describe("")
                     + " has records of its own: move it away to let this node join");
         }
@@ -116,7 +116,7 @@ final class ReplicaDirectory {
     /** Returns whether the last vote is on disk. Ratis leaves that file empty if the disk is full when it writes it. */
     boolean hasVote() throws IOException {
         Properties vote = new Properties();
-        try (InputStream file = Files.newInputStream(segments().resolve("raft-meta"))) {
+        try (InputStream file = Files.newInputStream(segmentDirectory().resolve("raft-meta"))) {
             vote.load(file);
         } catch (NoSuchFileException e) {
             return false;

@@ -26,60 +26,60 @@ final class ReplicaFormats {
      * The format assumed for a node that has never announced one. The first version that supported replication could
      * read it.
      */
-    private static final int UNSAID = 3;
+    private static final int DEFAULT_FORMAT = 3;
 
     /** The key for the newest format in the journal. It is not a valid node name. */
-    private static final String WRITTEN = "*";
+    private static final String WRITTEN_KEY = "*";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFormats.class);
 
     private final Path file;
     private final String self;
-    private final int own;
+    private final int localFormat;
     private final ConcurrentMap<String, Integer> formats = new ConcurrentHashMap<>();
 
     /**
      * @param file the file that persists the formats
-     * @param own the newest format that this node can read
+     * @param localFormat the newest format that this node can read
      * @throws PoolException if the file is unreadable
      */
-    ReplicaFormats(Path file, String self, int own) {
+    ReplicaFormats(Path file, String self, int localFormat) {
         this.file = file;
         this.self = self;
-        this.own = own;
-        Properties known = new Properties();
+        this.localFormat = localFormat;
+        Properties stored = new Properties();
         try {
             if (Files.exists(file)) {
-                known.load(
+                stored.load(
                         new StringReader(new String(BoundedFile.read(file, BoundedFile.MIB), StandardCharsets.UTF_8)));
             }
-            known.stringPropertyNames().forEach(name -> formats.put(name, Integer.parseInt(known.getProperty(name))));
+            stored.stringPropertyNames().forEach(name -> formats.put(name, Integer.parseInt(stored.getProperty(name))));
         } catch (IOException | NumberFormatException e) {
             throw new PoolException(file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     /** Returns the newest format that this node can read. */
-    int own() {
-        return own;
+    int localFormat() {
+        return localFormat;
     }
 
     /** Returns the newest format that this node has seen in the journal, or 0 if it has seen none. */
-    int written() {
-        return formats.getOrDefault(WRITTEN, 0);
+    int writtenFormat() {
+        return formats.getOrDefault(WRITTEN_KEY, 0);
     }
 
     /** Records that the journal contains a record of this format. */
-    void write(int format) {
-        if (format > written()) {
-            say(WRITTEN, format);
+    void recordWritten(int format) {
+        if (format > writtenFormat()) {
+            recordFormat(WRITTEN_KEY, format);
         }
     }
 
     /** Records and persists the newest format that a node can read. */
-    synchronized void say(String name, int format) {
-        Integer before = formats.put(name, format);
-        if (before != null && before == format) {
+    synchronized void recordFormat(String name, int format) {
+        Integer previous = formats.put(name, format);
+        if (previous != null && previous == format) {
             return;
         }
         StringBuilder text = new StringBuilder();
@@ -102,11 +102,11 @@ final class ReplicaFormats {
      * The result is never older than a format already in the journal, since a node that cannot read that format cannot
      * replicate anyway.
      */
-    int common(Collection<String> machines) {
-        int least = machines.stream()
-                .filter(machine -> !machine.equals(self))
-                .mapToInt(machine -> formats.getOrDefault(machine, UNSAID))
-                .reduce(own, Math::min);
-        return Math.max(least, written());
+    int commonFormat(Collection<String> nodes) {
+        int min = nodes.stream()
+                .filter(node -> !node.equals(self))
+                .mapToInt(node -> formats.getOrDefault(node, DEFAULT_FORMAT))
+                .reduce(localFormat, Math::min);
+        return Math.max(min, writtenFormat());
     }
 }

@@ -15,42 +15,43 @@ import org.jspecify.annotations.Nullable;
  * as {@link Properties} text, and unknown keys from later versions are ignored.
  *
  * @param applied index of the last applied Raft entry
- * @param trouble the node's problem, null if it has none
+ * @param problem the node's problem, null if it has none
  * @param settings the settings that must match on all nodes; empty on a witness
  */
-record ReplicaReport(String name, long applied, ClusterProblem.@Nullable Case trouble, Map<String, String> settings) {
-    private static final String SETTING = "setting.";
+record ReplicaReport(
+        String name, long applied, ClusterProblem.@Nullable Occurrence problem, Map<String, String> settings) {
+    private static final String SETTING_PREFIX = "setting.";
     private static final String UNSET = "not set";
 
     static ReplicaReport parse(String text) throws IOException {
-        Properties said = new Properties();
-        said.load(new StringReader(text));
+        Properties properties = new Properties();
+        properties.load(new StringReader(text));
         Map<String, String> settings = new HashMap<>();
-        said.stringPropertyNames().stream()
-                .filter(key -> key.startsWith(SETTING))
-                .forEach(key -> settings.put(key.substring(SETTING.length()), said.getProperty(key)));
+        properties.stringPropertyNames().stream()
+                .filter(key -> key.startsWith(SETTING_PREFIX))
+                .forEach(key -> settings.put(key.substring(SETTING_PREFIX.length()), properties.getProperty(key)));
         return new ReplicaReport(
-                said.getProperty("name", ""),
-                Long.parseLong(said.getProperty("applied", "-1")),
+                properties.getProperty("name", ""),
+                Long.parseLong(properties.getProperty("applied", "-1")),
                 Arrays.stream(ClusterProblem.values())
-                        .filter(known -> known.name().equals(said.getProperty("trouble")))
-                        .map(known -> known.with(said.getProperty("detail", "")))
+                        .filter(candidate -> candidate.name().equals(properties.getProperty("trouble")))
+                        .map(candidate -> candidate.withDetail(properties.getProperty("detail", "")))
                         .findFirst()
                         .orElse(null),
                 settings);
     }
 
     String toText() throws IOException {
-        Properties said = new Properties();
-        said.setProperty("name", name);
-        said.setProperty("applied", Long.toString(applied));
-        if (trouble != null) {
-            said.setProperty("trouble", trouble.trouble().name());
-            said.setProperty("detail", trouble.detail());
+        Properties properties = new Properties();
+        properties.setProperty("name", name);
+        properties.setProperty("applied", Long.toString(applied));
+        if (problem != null) {
+            properties.setProperty("trouble", problem.problem().name());
+            properties.setProperty("detail", problem.detail());
         }
-        settings.forEach((key, value) -> said.setProperty(SETTING + key, value));
+        settings.forEach((key, value) -> properties.setProperty(SETTING_PREFIX + key, value));
         StringWriter text = new StringWriter();
-        said.store(text, null);
+        properties.store(text, null);
         return text.toString();
     }
 
@@ -58,14 +59,14 @@ record ReplicaReport(String name, long applied, ClusterProblem.@Nullable Case tr
      * Returns a problem that lists the settings in which this node differs from the leader, or null if there are none.
      * Keys that only one of them has are ignored.
      */
-    ClusterProblem.@Nullable Case differenceTo(ReplicaReport leader) {
+    ClusterProblem.@Nullable Occurrence settingsMismatch(ReplicaReport leader) {
         String differences = settings.keySet().stream()
                 .sorted()
                 .filter(key -> leader.settings.containsKey(key) && !setting(key).equals(leader.setting(key)))
                 .map(key -> key + " is " + setting(key) + " on " + name + " and " + leader.setting(key) + " on "
                         + leader.name)
                 .collect(Collectors.joining("; "));
-        return differences.isEmpty() ? null : ClusterProblem.OTHER_SETTINGS.with(differences);
+        return differences.isEmpty() ? null : ClusterProblem.OTHER_SETTINGS.withDetail(differences);
     }
 
     private String setting(String key) {

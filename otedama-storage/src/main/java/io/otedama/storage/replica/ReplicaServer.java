@@ -8,7 +8,7 @@ import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.replica.ClusterProblem.Case;
+import io.otedama.storage.replica.ClusterProblem.Occurrence;
 import io.otedama.storage.replica.Membership.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -48,47 +48,47 @@ final class ReplicaServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
 
     /** The commit timeout. A leader without a quorum steps down long before it expires. */
-    private static final long AGREE_S = 60;
+    private static final long COMMIT_TIMEOUT_SECONDS = 60;
 
-    private static final long HAND_OVER_MS = 3_000;
-    private static final long LOOK_MS = 1_000;
+    private static final long TRANSFER_TIMEOUT_MS = 3_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
 
     /**
      * The number of checks between reconnection attempts. A newly started node needs several seconds to accept a
      * connection.
      */
-    private static final int LOOKS_TO_CONNECT = 3;
+    private static final int CHECKS_PER_RECONNECT = 3;
 
-    private static final long CLOSE_MS = 10_000;
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     /** The free space required to restart the Raft server, whose log grows in 16 MB steps. */
-    private static final long ROOM_BYTES = 32 << 20;
+    private static final long MIN_FREE_BYTES = 32 << 20;
 
     private final ReplicaConfig config;
-    private final ReplicaDirectory files;
+    private final ReplicaDirectory directory;
     private final ClusterHealth health;
     private final @Nullable FileJournal journal;
-    private final JournalStateMachine.Leadership leadership;
+    private final JournalStateMachine.LeadershipListener leadershipListener;
     private final RaftGroupId group;
-    private final ClientId client = ClientId.randomId();
-    private final AtomicLong calls = new AtomicLong();
-    private final ScheduledExecutorService watch = Threads.scheduler("otedama-replica-watch");
-    private volatile Life life;
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+    private final ScheduledExecutorService watchdog = Threads.scheduler("otedama-replica-watch");
+    private volatile ServerInstance instance;
     private final ReplicaFormats formats;
     private final LeaderReport report;
     private volatile boolean closed;
 
     /** Completes with the reason when this node permanently stops replicating. */
-    private final CompletableFuture<Case> end = new CompletableFuture<>();
+    private final CompletableFuture<Occurrence> stopReason = new CompletableFuture<>();
 
-    private int nextToLead;
-    private int looksWithoutLeader;
+    private int nextTransferIndex;
+    private int checksWithoutLeader;
 
     /** One Ratis server instance and its state machine; replaced after a failure. */
-    private record Life(RaftServer server, JournalStateMachine machine) {}
+    private record ServerInstance(RaftServer server, JournalStateMachine stateMachine) {}
 
     /** How a cluster node starts. */
-    enum Start {
+    enum StartMode {
         /** Bootstraps a new cluster. */
         FOUND,
         /** Resumes as a node that is already in the cluster. */
@@ -105,76 +105,77 @@ final class ReplicaServer implements AutoCloseable {
     ReplicaServer(
             ReplicaConfig config,
             @Nullable FileJournal journal,
-            JournalStateMachine.Leadership leadership,
-            Start start,
+            JournalStateMachine.LeadershipListener leadershipListener,
+            StartMode start,
             int bootFormat) {
         this.config = config;
         this.journal = journal;
-        this.leadership = leadership;
+        this.leadershipListener = leadershipListener;
         this.group = RaftGroupId.valueOf(config.group());
-        this.files = new ReplicaDirectory(config);
+        this.directory = new ReplicaDirectory(config);
         this.health = new ClusterHealth(config.self());
-        this.formats = new ReplicaFormats(files.formats(), config.self(), bootFormat);
-        files.requireBegin(journal, start);
+        this.formats = new ReplicaFormats(directory.formatsFile(), config.self(), bootFormat);
+        directory.validateStart(journal, start);
         report = new LeaderReport(config, formats, journal, this);
         try {
             requireFreePort(); // Fails early, before a join removes this node from the cluster.
             WholeFile.makeDirectory(config.directory());
-            this.life = switch (start) {
-                case FOUND -> begin(start);
-                case GO_ON -> goOn();
+            this.instance = switch (start) {
+                case FOUND -> startInstance(start);
+                case GO_ON -> resume();
                 case JOIN -> join();
             };
         } catch (IOException e) {
-            watch.shutdownNow();
+            watchdog.shutdownNow();
             throw new PoolException("cluster node " + config.self() + " failed to start: " + e.getMessage(), e);
         }
-        var unused = watch.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        var unused = watchdog.scheduleWithFixedDelay(
+                this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
         report.start();
     }
 
     /** Returns this node's current status report. */
     ReplicaReport report() {
-        return life.machine().report();
+        return instance.stateMachine().report();
     }
 
     /** Permanently stops replication on this node, asynchronously. */
-    void endSoon(Case why) {
-        watch.execute(() -> followNoMore(why));
+    void stopReplicatingAsync(Occurrence reason) {
+        watchdog.execute(() -> stopReplicating(reason));
     }
 
-    private Life begin(Start start) throws IOException {
-        JournalStateMachine machine =
-                new JournalStateMachine(config, journal, files.mark(), formats, leadership, health);
-        machine.completeJournal();
+    private ServerInstance startInstance(StartMode start) throws IOException {
+        JournalStateMachine stateMachine =
+                new JournalStateMachine(config, journal, directory.markFile(), formats, leadershipListener, health);
+        stateMachine.fetchMissingRecords();
         requireFreePort();
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self()))
-                .setGroup(RaftGroup.valueOf(group, start == Start.JOIN ? List.of() : RaftPeers.configured(config)))
-                .setStateMachine(machine)
-                .setOption(start == Start.GO_ON ? StartupOption.RECOVER : StartupOption.FORMAT)
+                .setGroup(RaftGroup.valueOf(group, start == StartMode.JOIN ? List.of() : RaftPeers.configured(config)))
+                .setStateMachine(stateMachine)
+                .setOption(start == StartMode.GO_ON ? StartupOption.RECOVER : StartupOption.FORMAT)
                 .setProperties(RaftSettings.forServer(config))
                 .setParameters(RaftSettings.tls(config))
                 .build();
         server.start();
-        return new Life(server, machine);
+        return new ServerInstance(server, stateMachine);
     }
 
     /** Checks the port in advance, because Ratis exits the process if it cannot bind. */
     private void requireFreePort() throws IOException {
-        ReplicaConfig.Member own = config.own();
+        ReplicaConfig.Member localNode = config.localNode();
         try {
-            HostPorts.requireFree(new InetSocketAddress(own.host(), own.port()));
+            HostPorts.requireFree(new InetSocketAddress(localNode.host(), localNode.port()));
         } catch (IOException e) {
             String remedy = "; stop the program that uses it, or configure a free port on an address of this host";
-            throw new IOException(own.address() + " cannot be bound: " + e.getMessage() + remedy, e);
+            throw new IOException(localNode.address() + " cannot be bound: " + e.getMessage() + remedy, e);
         }
     }
 
-    private Life goOn() throws IOException {
-        if (files.hasVote()) {
-            RaftLogRecovery.recover(files.segments());
-            return begin(Start.GO_ON);
+    private ServerInstance resume() throws IOException {
+        if (directory.hasVote()) {
+            RaftLogRecovery.recover(directory.segmentDirectory());
+            return startInstance(StartMode.GO_ON);
         }
         LOG.warn("Cluster node {} has lost its Raft log or vote and is rejoining the cluster", config.self());
         return join();
@@ -184,40 +185,40 @@ final class ReplicaServer implements AutoCloseable {
      * Joins the cluster with an empty Raft state. The node is removed first, so that the others do not rely on data
      * from its previous disk. It starts without peers, and so does not vote until the cluster has accepted it.
      */
-    private Life join() throws IOException {
+    private ServerInstance join() throws IOException {
         Membership membership = new Membership(config);
         membership.removeSelf();
-        files.beginJoin();
-        Life joining = begin(Start.JOIN);
+        directory.startJoin();
+        ServerInstance joining = startInstance(StartMode.JOIN);
         try {
             membership.addSelf();
         } catch (PoolException e) {
-            end(joining);
+            stopInstance(joining);
             throw e;
         }
-        files.endJoin();
-        if (config.own().kind()
+        directory.finishJoin();
+        if (config.localNode().kind()
                 == ReplicaConfig.Kind
                         .OBSERVER) { // Restarts the server, which started as a voter and would otherwise request votes.
-            end(joining);
-            return begin(Start.GO_ON);
+            stopInstance(joining);
+            return startInstance(StartMode.GO_ON);
         }
         return joining;
     }
 
-    private void look() {
+    private void check() {
         try {
-            if (end.isDone()) {
+            if (stopReason.isDone()) {
                 return;
             }
             String failure = failure();
-            String unknown = life.machine().unknown();
-            if (!unknown.isEmpty()) {
-                followNoMore(ClusterProblem.OLDER.with(unknown));
+            String unsupportedFormat = instance.stateMachine().unsupportedFormat();
+            if (!unsupportedFormat.isEmpty()) {
+                stopReplicating(ClusterProblem.OLDER.withDetail(unsupportedFormat));
             } else if (!failure.isEmpty()) {
-                renew(failure);
+                restart(failure);
             } else {
-                lookAtGroup();
+                checkCluster();
             }
         } catch (IOException | RuntimeException e) {
             LOG.warn(
@@ -231,29 +232,29 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     private List<RaftPeer> members() throws IOException {
-        return RaftPeers.current(life.server().getDivision(group).getRaftConf());
+        return RaftPeers.current(instance.server().getDivision(group).getRaftConf());
     }
 
     private boolean isListed() throws IOException {
         return members().stream()
-                .anyMatch(peer -> peer.getId().equals(life.server().getId()));
+                .anyMatch(peer -> peer.getId().equals(instance.server().getId()));
     }
 
     /** Queries the other nodes and, if they have removed this node, stops replicating and returns true. */
-    private boolean isRemoved() throws IOException {
-        if (!new Membership(config).isWithoutSelf()) {
+    private boolean stopIfRemoved() throws IOException {
+        if (!new Membership(config).isSelfRemoved()) {
             return false;
         }
-        files.leave();
-        followNoMore(ClusterProblem.REMOVED.with("node " + config.self() + " was removed from the cluster"));
+        directory.markJoinRequired();
+        stopReplicating(ClusterProblem.REMOVED.withDetail("node " + config.self() + " was removed from the cluster"));
         return true;
     }
 
-    private void followNoMore(Case why) {
-        LOG.error("Cluster node {} has stopped replicating: {}", config.self(), why.sentence());
-        end.complete(why);
-        SafeClose.close(() -> end(life));
-        leadership.ends();
+    private void stopReplicating(Occurrence reason) {
+        LOG.error("Cluster node {} has stopped replicating: {}", config.self(), reason.message());
+        stopReason.complete(reason);
+        SafeClose.close(() -> stopInstance(instance));
+        leadershipListener.onLeadershipLost();
     }
 
     /**
@@ -261,15 +262,15 @@ final class ReplicaServer implements AutoCloseable {
      * the process.
      */
     CompletableFuture<PoolException> ended() {
-        return end.thenApply(why -> why.trouble() == ClusterProblem.REMOVED
-                ? new MemberRemovedException(why.sentence())
-                : new PoolException(why.sentence()));
+        return stopReason.thenApply(reason -> reason.problem() == ClusterProblem.REMOVED
+                ? new MemberRemovedException(reason.message())
+                : new PoolException(reason.message()));
     }
 
     /** Returns the newest BOOT record format that all nodes can read. */
     int bootFormat() {
         try {
-            return formats.common(members().stream()
+            return formats.commonFormat(members().stream()
                     .map(RaftPeers::toMember)
                     .filter(member -> !member.isWitness())
                     .map(ReplicaConfig.Member::name)
@@ -279,48 +280,48 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    private void lookAtGroup() throws IOException {
-        health.look(division(), life.machine().trouble());
-        if (life.machine().isStuck() && info().isLeader()) {
-            handOver();
+    private void checkCluster() throws IOException {
+        health.logChanges(division(), instance.stateMachine().problem());
+        if (instance.stateMachine().isWriteFailing() && info().isLeader()) {
+            transferLeadership();
         }
-        looksWithoutLeader = info().getLeaderId() == null ? looksWithoutLeader + 1 : 0;
+        checksWithoutLeader = info().getLeaderId() == null ? checksWithoutLeader + 1 : 0;
         // An earlier check may have missed the removal because there was no leader then.
-        if (looksWithoutLeader > 0 && !isListed() && isRemoved()) {
+        if (checksWithoutLeader > 0 && !isListed() && stopIfRemoved()) {
             return;
         }
-        if (looksWithoutLeader % LOOKS_TO_CONNECT == 1) {
-            connectAnew();
+        if (checksWithoutLeader % CHECKS_PER_RECONNECT == 1) {
+            reconnect();
         }
     }
 
     /** Returns why the Ratis server has failed, or an empty string if it has not. */
     private String failure() {
-        String failure = life.machine().failure();
+        String failure = instance.stateMachine().failure();
         return failure.isEmpty() && !isAlive() ? "the Raft server has stopped" : failure;
     }
 
     private boolean isAlive() {
         try {
-            return !life.server().getLifeCycleState().isClosingOrClosed() && info().isAlive();
+            return !instance.server().getLifeCycleState().isClosingOrClosed() && info().isAlive();
         } catch (PoolException e) {
             return false;
         }
     }
 
-    private void renew(String why) throws IOException {
-        if (Files.getFileStore(config.directory()).getUsableSpace() < ROOM_BYTES) {
+    private void restart(String reason) throws IOException {
+        if (Files.getFileStore(config.directory()).getUsableSpace() < MIN_FREE_BYTES) {
             return;
         }
-        LOG.warn("Restarting cluster node {}: {}", config.self(), why);
-        end(life);
-        leadership.ends();
-        if (isRemoved()) {
+        LOG.warn("Restarting cluster node {}: {}", config.self(), reason);
+        stopInstance(instance);
+        leadershipListener.onLeadershipLost();
+        if (stopIfRemoved()) {
             return;
         }
         synchronized (this) {
             if (!closed) {
-                life = goOn();
+                instance = resume();
             }
         }
     }
@@ -329,17 +330,17 @@ final class ReplicaServer implements AutoCloseable {
      * Resets the connections to the other nodes. Otherwise a connection to a node that was unreachable is retried only
      * after up to two minutes, and elections fail until then.
      */
-    private void connectAnew() throws IOException {
-        for (RaftPeer other : others()) {
-            life.server()
+    private void reconnect() throws IOException {
+        for (RaftPeer other : otherPeers()) {
+            instance.server()
                     .getServerRpc()
                     .handleException(other.getId(), new IOException("the cluster has no leader"), true);
         }
     }
 
-    private List<RaftPeer> others() throws IOException {
+    private List<RaftPeer> otherPeers() throws IOException {
         return members().stream()
-                .filter(peer -> !peer.getId().equals(life.server().getId()))
+                .filter(peer -> !peer.getId().equals(instance.server().getId()))
                 .toList();
     }
 
@@ -347,27 +348,32 @@ final class ReplicaServer implements AutoCloseable {
      * Transfers leadership to the other full nodes in turn, since this node does not know which of them have free disk
      * space.
      */
-    private void handOver() throws IOException {
-        List<RaftPeer> machines = others().stream()
+    private void transferLeadership() throws IOException {
+        List<RaftPeer> fullNodes = otherPeers().stream()
                 .filter(peer -> RaftPeers.toMember(peer).kind() == ReplicaConfig.Kind.MACHINE)
                 .toList();
-        if (machines.isEmpty()) {
+        if (fullNodes.isEmpty()) {
             return;
         }
-        RaftPeer next = machines.get(nextToLead++ % machines.size());
+        RaftPeer next = fullNodes.get(nextTransferIndex++ % fullNodes.size());
         LOG.warn("The journal of {} is not writable; transferring leadership to {}", config.self(), next.getId());
-        var unused = life.server()
+        var unused = instance.server()
                 .transferLeadership(new TransferLeadershipRequest(
-                        client, life.server().getId(), group, calls.incrementAndGet(), next.getId(), HAND_OVER_MS));
+                        clientId,
+                        instance.server().getId(),
+                        group,
+                        callIds.incrementAndGet(),
+                        next.getId(),
+                        TRANSFER_TIMEOUT_MS));
     }
 
-    private static void end(Life life) throws IOException {
-        life.machine().stopWaiting();
-        life.server().close();
+    private static void stopInstance(ServerInstance instance) throws IOException {
+        instance.stateMachine().stopWaiting();
+        instance.server().close();
     }
 
     /** Returns whether this node is the leader and has applied all previously committed entries. */
-    boolean leads() {
+    boolean isLeaderReady() {
         try {
             return info().isLeaderReady();
         } catch (PoolException e) {
@@ -381,7 +387,7 @@ final class ReplicaServer implements AutoCloseable {
 
     RaftServer.Division division() {
         try {
-            return life.server().getDivision(group);
+            return instance.server().getDivision(group);
         } catch (IOException e) {
             throw new PoolException("the cluster node is no longer running: " + e.getMessage(), e);
         }
@@ -392,18 +398,19 @@ final class ReplicaServer implements AutoCloseable {
      *
      * @throws JournalException if the commit failed or its outcome is unknown
      */
-    void agree(ByteBuffer entry) {
-        RaftServer server = life.server();
+    void commit(ByteBuffer entry) {
+        RaftServer server = instance.server();
         RaftClientRequest request = RaftClientRequest.newBuilder()
-                .setClientId(client)
+                .setClientId(clientId)
                 .setServerId(server.getId())
                 .setGroupId(group)
-                .setCallId(calls.incrementAndGet())
+                .setCallId(callIds.incrementAndGet())
                 .setMessage(Message.valueOf(ByteString.copyFrom(entry)))
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            RaftClientReply reply = server.submitClientRequestAsync(request).get(AGREE_S, TimeUnit.SECONDS);
+            RaftClientReply reply =
+                    server.submitClientRequestAsync(request).get(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (!reply.isSuccess()) {
                 throw new JournalException("the cluster did not commit the entry: " + reply.getException());
             }
@@ -416,13 +423,13 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     /** Returns the cluster health tracker, which holds the reports exchanged with the other nodes. */
-    ClusterHealth group() {
+    ClusterHealth clusterHealth() {
         return health;
     }
 
     /** Returns this node's role, which is never {@link Role#AWAY}. */
     Role role() {
-        return end.isDone() || !isAlive() ? Role.WAITS : ClusterHealth.role(division());
+        return stopReason.isDone() || !isAlive() ? Role.WAITS : ClusterHealth.role(division());
     }
 
     /**
@@ -430,13 +437,13 @@ final class ReplicaServer implements AutoCloseable {
      * for each node.
      */
     ComponentHealth health() {
-        if (end.isDone()) {
-            return end.join().of(ClusterHealth.NAME);
+        if (stopReason.isDone()) {
+            return stopReason.join().toHealth(ClusterHealth.NAME);
         }
         String failure = failure();
         return failure.isEmpty()
-                ? health.of(division(), life.machine().trouble())
-                : ClusterProblem.FAILED.with(failure).of(ClusterHealth.NAME);
+                ? health.health(division(), instance.stateMachine().problem())
+                : ClusterProblem.FAILED.withDetail(failure).toHealth(ClusterHealth.NAME);
     }
 
     /** Stops the Raft server. The journal stays open. */
@@ -447,10 +454,10 @@ final class ReplicaServer implements AutoCloseable {
         }
         closed = true;
         report.close();
-        Threads.end(watch, CLOSE_MS);
+        Threads.end(watchdog, CLOSE_TIMEOUT_MS);
         try {
             synchronized (this) {
-                end(life);
+                stopInstance(instance);
             }
         } catch (IOException e) {
             throw new PoolException("the cluster node could not be closed: " + e.getMessage(), e);

@@ -25,26 +25,26 @@ public final class ReplicatedJournal implements ShareJournal {
     private static final int MAX_ENTRIES = 64;
 
     private final ShareJournal local;
-    private final Members members;
+    private final Committer committer;
     private final long leadership;
     private final int bootFormat;
-    private final List<ByteBuffer> full = new ArrayList<>();
+    private final List<ByteBuffer> fullEntries = new ArrayList<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private ByteBuffer entry;
     private long appended;
     private volatile long durable;
-    private volatile long archive;
-    private volatile Function<String, CompletableFuture<?>> notes =
+    private volatile long archiveBeforeSequence;
+    private volatile Function<String, CompletableFuture<?>> noteHandler =
             note -> CompletableFuture.failedFuture(new JournalException("the pool has not started"));
 
     /** Commits an entry through Raft. */
-    interface Members {
+    interface Committer {
         /**
          * Returns once a quorum has the entry on disk and this node has applied it.
          *
          * @throws JournalException if the commit failed or its outcome is unknown
          */
-        void agree(ByteBuffer entry);
+        void commit(ByteBuffer entry);
     }
 
     /**
@@ -55,15 +55,15 @@ public final class ReplicatedJournal implements ShareJournal {
      * @param bootFormat the newest BOOT record format that all nodes can read
      * @throws JournalException if this node is not the leader
      */
-    ReplicatedJournal(ShareJournal local, Members members, long leadership, int bootFormat) {
+    ReplicatedJournal(ShareJournal local, Committer committer, long leadership, int bootFormat) {
         this.local = local;
-        this.members = members;
+        this.committer = committer;
         this.leadership = leadership;
         this.bootFormat = bootFormat;
-        members.agree(BatchEntry.begin(leadership, 0, 0).flip());
+        committer.commit(BatchEntry.start(leadership, 0, 0).flip());
         this.durable = local.durableSequence();
         this.appended = durable;
-        this.entry = BatchEntry.begin(leadership, appended + 1, archive);
+        this.entry = BatchEntry.start(leadership, appended + 1, archiveBeforeSequence);
     }
 
     /** Returns a future that completes with the reason as soon as the pool that uses this journal must close. */
@@ -79,15 +79,15 @@ public final class ReplicatedJournal implements ShareJournal {
      *     than once
      */
     public void onNote(Function<String, CompletableFuture<?>> reader) {
-        notes = reader;
+        noteHandler = reader;
     }
 
     CompletableFuture<?> readNote(String text) {
-        return notes.apply(text);
+        return noteHandler.apply(text);
     }
 
-    void end(String why) {
-        ended.complete(why);
+    void end(String reason) {
+        ended.complete(reason);
     }
 
     @Override
@@ -101,11 +101,11 @@ public final class ReplicatedJournal implements ShareJournal {
         record.requireLength();
         long sequence = appended + 1;
         if (!BatchEntry.add(entry, record, sequence)) {
-            if (full.size() + 1 == MAX_ENTRIES) {
+            if (fullEntries.size() + 1 == MAX_ENTRIES) {
                 throw new JournalException("a batch holds at most " + MAX_ENTRIES + " MB; flush first");
             }
-            full.add(entry.flip());
-            entry = BatchEntry.begin(leadership, sequence, archive);
+            fullEntries.add(entry.flip());
+            entry = BatchEntry.start(leadership, sequence, archiveBeforeSequence);
             BatchEntry.add(entry, record, sequence);
         }
         appended = sequence;
@@ -114,11 +114,11 @@ public final class ReplicatedJournal implements ShareJournal {
 
     private void requireLeadership() {
         if (ended.isDone()) {
-            throw new JournalEndedException(noLonger());
+            throw new JournalEndedException(notLeaderMessage());
         }
     }
 
-    private String noLonger() {
+    private String notLeaderMessage() {
         return "this node is no longer the leader: " + ended.join();
     }
 
@@ -129,19 +129,19 @@ public final class ReplicatedJournal implements ShareJournal {
             return;
         }
         requireLeadership();
-        full.add(entry.flip());
+        fullEntries.add(entry.flip());
         try {
-            for (ByteBuffer one : full) {
-                members.agree(one);
+            for (ByteBuffer fullEntry : fullEntries) {
+                committer.commit(fullEntry);
                 durable = local.durableSequence();
             }
         } catch (JournalException e) {
             end("it is unknown whether the other cluster nodes have the last batch: " + e.getMessage());
-            throw new JournalEndedException(noLonger());
+            throw new JournalEndedException(notLeaderMessage());
         } finally {
-            full.clear();
+            fullEntries.clear();
             appended = durable;
-            entry = BatchEntry.begin(entry, leadership, durable + 1, archive);
+            entry = BatchEntry.start(entry, leadership, durable + 1, archiveBeforeSequence);
         }
     }
 
@@ -178,7 +178,7 @@ public final class ReplicatedJournal implements ShareJournal {
     /** Passes the sequence on to every node with one of the next batches. */
     @Override
     public void archiveBefore(long sequence) {
-        archive = sequence;
+        archiveBeforeSequence = sequence;
     }
 
     @Override
@@ -194,7 +194,7 @@ public final class ReplicatedJournal implements ShareJournal {
     @Override
     public ComponentHealth health() {
         return ended.isDone()
-                ? ComponentHealth.down("journal", noLonger())
+                ? ComponentHealth.down("journal", notLeaderMessage())
                         .because(
                                 "this node is no longer the leader",
                                 "Check with `replica status` that another node is the leader, and see the log for why this"

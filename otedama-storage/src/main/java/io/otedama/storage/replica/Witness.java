@@ -13,19 +13,19 @@ import java.util.concurrent.CompletableFuture;
 public final class Witness implements AutoCloseable {
     private final ReplicaServer server;
 
-    Witness(ReplicaConfig config, ReplicaServer.Start start) {
+    Witness(ReplicaConfig config, ReplicaServer.StartMode start) {
         server = new ReplicaServer(
-                config, null, new JournalStateMachine.Leadership() {}, start, BootRecord.newestFormat());
+                config, null, new JournalStateMachine.LeadershipListener() {}, start, BootRecord.newestFormat());
     }
 
     /** Adds this witness to a running cluster, like {@link Replica#join}. */
     public static Witness join(ReplicaConfig config) {
-        return new Witness(config, ReplicaServer.Start.JOIN);
+        return new Witness(config, ReplicaServer.StartMode.JOIN);
     }
 
     /** Restarts a witness that is already in the cluster, like {@link Replica#start}. */
     public static Witness start(ReplicaConfig config) {
-        return new Witness(config, ReplicaServer.Start.GO_ON);
+        return new Witness(config, ReplicaServer.StartMode.GO_ON);
     }
 
     /**

@@ -63,9 +63,9 @@ class MembershipTest {
     }
 
     private void assertBelieved(GroupInfoReply believed, GroupInfoReply other) {
-        assertThat(membership.newest(List.of(Optional.of(believed), Optional.empty(), Optional.of(other))))
+        assertThat(membership.mostRecent(List.of(Optional.of(believed), Optional.empty(), Optional.of(other))))
                 .isSameAs(believed);
-        assertThat(membership.newest(List.of(Optional.of(other), Optional.of(believed))))
+        assertThat(membership.mostRecent(List.of(Optional.of(other), Optional.of(believed))))
                 .isSameAs(believed);
     }
 

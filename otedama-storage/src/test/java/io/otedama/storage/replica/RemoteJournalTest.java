@@ -49,7 +49,7 @@ class RemoteJournalTest {
             old.archiveBefore(RECORDS / 2);
             await().until(() -> old.disk().list().stream().anyMatch(name -> name.endsWith(".archive")));
 
-            RemoteJournal remote = new RemoteJournal("a", question -> question.answer(old, AppliedMark.NONE));
+            RemoteJournal remote = new RemoteJournal("a", question -> question.respond(old, AppliedMark.NONE));
             NioDisk place = new NioDisk(directory.resolve("new"));
             new JournalCopy(remote, place, null).copyAll(sequence -> {});
             assertThat(place.list()).anyMatch(name -> name.endsWith(".archive"));
@@ -70,10 +70,10 @@ class RemoteJournalTest {
     @Test
     void onlyFilesOfTheJournalAreGiven() {
         try (FileJournal journal = FileJournal.open(directory.resolve("a"), JournalConfig.defaults())) {
-            RemoteJournal remote = new RemoteJournal("a", question -> question.answer(journal, AppliedMark.NONE));
+            RemoteJournal remote = new RemoteJournal("a", question -> question.respond(journal, AppliedMark.NONE));
             assertThatThrownBy(() -> remote.open("../b", false)).isInstanceOf(NoSuchFileException.class);
 
-            assertThatThrownBy(() -> new JournalRequest(Kind.FILES, 0, "").answer(null, AppliedMark.NONE))
+            assertThatThrownBy(() -> new JournalRequest(Kind.FILES, 0, "").respond(null, AppliedMark.NONE))
                     .hasMessageContaining("a witness has no journal");
         }
     }

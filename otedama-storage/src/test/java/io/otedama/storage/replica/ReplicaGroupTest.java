@@ -141,7 +141,7 @@ class ReplicaGroupTest {
         }
         // Recreates the state of the disk before the first periodic fsync.
         Directories.delete(directory.resolve("a").resolve("journal"));
-        Files.delete(new ReplicaDirectory(config).mark());
+        Files.delete(new ReplicaDirectory(config).markFile());
 
         try (FileJournal journal = journal("a");
                 Replica node = Replica.start(config, journal)) {
@@ -154,7 +154,7 @@ class ReplicaGroupTest {
     void aPortThatIsTakenIsSaidAndLeavesNothingBehind() throws Exception {
         ReplicaConfig config = config("a", 1);
         FileJournal journal = journal("a");
-        try (ServerSocket other = new ServerSocket(config.own().port(), 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket other = new ServerSocket(config.localNode().port(), 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> Replica.found(config, journal))
                     .isInstanceOf(PoolException.class)
                     .hasMessageContaining("127.0.0.1:" + other.getLocalPort() + " cannot be bound");

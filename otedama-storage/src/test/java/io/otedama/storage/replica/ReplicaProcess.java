@@ -86,10 +86,10 @@ final class ReplicaProcess {
                 arguments[1],
                 Arrays.stream(arguments).skip(3).map(ReplicaProcess::member).toList());
         String how = arguments[2];
-        ReplicaServer.Start start = how.equals("found")
-                ? ReplicaServer.Start.FOUND
-                : how.equals("join") ? ReplicaServer.Start.JOIN : ReplicaServer.Start.GO_ON;
-        if (config.own().isWitness()) {
+        ReplicaServer.StartMode start = how.equals("found")
+                ? ReplicaServer.StartMode.FOUND
+                : how.equals("join") ? ReplicaServer.StartMode.JOIN : ReplicaServer.StartMode.GO_ON;
+        if (config.localNode().isWitness()) {
             Witness witness = new Witness(config, start);
             System.out.println(RUNS);
             new CountDownLatch(1).await();

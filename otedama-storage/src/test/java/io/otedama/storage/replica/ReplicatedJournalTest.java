@@ -132,15 +132,17 @@ class ReplicatedJournalTest extends ShareJournalContract {
         journal.flush();
         BatchEntry theirs = new BatchEntry(agreed.get(agreed.size() - 1));
         ShareJournal own = new InMemoryJournal();
-        theirs.requireCommon(own, 0);
+        theirs.requireMatchingRecord(own, 0);
         own.append(record(50, 1));
         own.flush();
-        theirs.requireCommon(own, 1);
+        theirs.requireMatchingRecord(own, 1);
         own.append(record(70, 2));
         own.append(record(70, 3));
         own.flush();
-        assertThatThrownBy(() -> theirs.requireCommon(own, 2)).hasMessageContaining("differs from the cluster's");
-        assertThatThrownBy(() -> theirs.requireCommon(own, 3)).hasMessageContaining("differs from the cluster's");
+        assertThatThrownBy(() -> theirs.requireMatchingRecord(own, 2))
+                .hasMessageContaining("differs from the cluster's");
+        assertThatThrownBy(() -> theirs.requireMatchingRecord(own, 3))
+                .hasMessageContaining("differs from the cluster's");
     }
 
     private void boot(int format) {
@@ -154,7 +156,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     void aMachineThatDoesNotKnowARecordKeepsNothingOfIt() {
         boot(FORMAT);
         assertThatThrownBy(() -> boot(FORMAT + 1)).hasMessageContaining("upgrade this node");
-        assertThat(writer.unknown()).startsWith("from record 2 on");
+        assertThat(writer.unsupportedFormat()).startsWith("from record 2 on");
         assertThat(local.durableSequence()).isEqualTo(1);
     }
 
@@ -163,18 +165,18 @@ class ReplicatedJournalTest extends ShareJournalContract {
         List<String> all = List.of("a", "b", "c");
         Path file = directory.resolve("formats");
         ReplicaFormats next = new ReplicaFormats(file, "a", FORMAT + 1);
-        assertThat(next.common(List.of("a"))).isEqualTo(FORMAT + 1);
-        assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
+        assertThat(next.commonFormat(List.of("a"))).isEqualTo(FORMAT + 1);
+        assertThat(next.commonFormat(all)).as("one has never said it").isEqualTo(3);
         CommittedEntryWriter hears = new CommittedEntryWriter(local, 0, next);
         for (String name : List.of("b", "c")) {
-            assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
-            assertThat(hears.apply(new BatchEntry(BatchEntry.statement(name, FORMAT + 1))))
+            assertThat(next.commonFormat(all)).as("one has never said it").isEqualTo(3);
+            assertThat(hears.apply(new BatchEntry(BatchEntry.announcement(name, FORMAT + 1))))
                     .isTrue();
         }
-        assertThat(next.common(all)).isEqualTo(FORMAT + 1);
+        assertThat(next.commonFormat(all)).isEqualTo(FORMAT + 1);
         ReplicaFormats later = new ReplicaFormats(file, "a", FORMAT + 2);
-        assertThat(later.common(all)).as("as they have said last").isEqualTo(FORMAT + 1);
-        later.write(FORMAT + 2);
-        assertThat(later.common(all)).as("what is written stays in force").isEqualTo(FORMAT + 2);
+        assertThat(later.commonFormat(all)).as("as they have said last").isEqualTo(FORMAT + 1);
+        later.recordWritten(FORMAT + 2);
+        assertThat(later.commonFormat(all)).as("what is written stays in force").isEqualTo(FORMAT + 2);
     }
 }

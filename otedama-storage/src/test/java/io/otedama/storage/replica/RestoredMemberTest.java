@@ -11,10 +11,10 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
-import io.otedama.storage.replica.JournalStateMachine.Leadership;
+import io.otedama.storage.replica.JournalStateMachine.LeadershipListener;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Member;
-import io.otedama.storage.replica.ReplicaServer.Start;
+import io.otedama.storage.replica.ReplicaServer.StartMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ class RestoredMemberTest {
         System.setProperty(RaftSettings.SEGMENT_SIZE_PROPERTY, "16KB");
         group = new ProcessGroup(directory, List.of("a", "b"), "w");
         ReplicaConfig all = group.config("a");
-        List<Member> alone = List.of(all.own());
+        List<Member> alone = List.of(all.localNode());
         machines.put("a", Replica.found(ReplicaProcess.config(group.of("a"), "a", alone), open("a")));
         pool = machines.get("a").awaitLeadership();
         write(1);
@@ -208,7 +208,11 @@ class RestoredMemberTest {
     private ReplicaServer restartAsServer(String name) {
         stop(name);
         return new ReplicaServer(
-                group.config(name), open(name), new Leadership() {}, Start.GO_ON, BootRecord.newestFormat());
+                group.config(name),
+                open(name),
+                new LeadershipListener() {},
+                StartMode.GO_ON,
+                BootRecord.newestFormat());
     }
 
     private static RaftRpcRequestProto.Builder fromLeader(Division member) {

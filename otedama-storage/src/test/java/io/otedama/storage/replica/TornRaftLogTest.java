@@ -64,7 +64,7 @@ class TornRaftLogTest {
         int last = lastOf(entryOffsets(log));
         Files.write(segment, withZeros(log, nextPage(last), log.length));
         Directories.delete(directory.resolve("a/journal"));
-        Files.deleteIfExists(new ReplicaDirectory(config).mark());
+        Files.deleteIfExists(new ReplicaDirectory(config).markFile());
 
         try (FileJournal journal = journal("a");
                 Replica node = Replica.start(config, journal)) {
