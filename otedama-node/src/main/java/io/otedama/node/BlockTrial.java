@@ -23,7 +23,7 @@ import java.util.List;
 @SuppressWarnings("removal")
 public record BlockTrial(Outcome outcome, String said) {
     /** A pay-to-pubkey-hash script, which every chain supports, for a key that nobody holds. */
-    private static final byte[] ANYBODY = Hex.decode("76a914" + "00".repeat(20) + "88ac");
+    private static final byte[] DUMMY_PAYOUT_SCRIPT = Hex.decode("76a914" + "00".repeat(20) + "88ac");
 
     public enum Outcome {
         TAKEN,
@@ -39,12 +39,13 @@ public record BlockTrial(Outcome outcome, String said) {
     /** Proposes a block built from the template. A time-out does not count as a rejection. */
     public static BlockTrial of(CoinRpc rpc, BlockTemplate template) {
         try {
-            String word = rpc.proposeBlock(BlockProposal.of(template, ANYBODY, CoinbaseSplit.POOL_ONLY));
-            if (word.isEmpty()) {
+            String rejectReason =
+                    rpc.proposeBlock(BlockProposal.of(template, DUMMY_PAYOUT_SCRIPT, CoinbaseSplit.POOL_ONLY));
+            if (rejectReason.isEmpty()) {
                 return new BlockTrial(Outcome.TAKEN, "");
             }
-            boolean moved = word.startsWith("inconclusive") || word.startsWith("duplicate");
-            return new BlockTrial(moved ? Outcome.OPEN : Outcome.REFUSED, word);
+            boolean inconclusive = rejectReason.startsWith("inconclusive") || rejectReason.startsWith("duplicate");
+            return new BlockTrial(inconclusive ? Outcome.OPEN : Outcome.REFUSED, rejectReason);
         } catch (IllegalArgumentException e) {
             return new BlockTrial(Outcome.REFUSED, String.valueOf(e.getMessage()));
         } catch (RpcException e) {
@@ -59,9 +60,9 @@ public record BlockTrial(Outcome outcome, String said) {
      * Like {@link #of(CoinRpc, BlockTemplate)}, and also considers unknown version bits: daemons check the chain ID in
      * the version only together with the proof of work, so a proposal cannot confirm it.
      */
-    public static BlockTrial of(CoinRpc rpc, NodeTemplate answer) {
-        BlockTrial trial = of(rpc, answer.template());
-        if (trial.outcome != Outcome.TAKEN || answer.unknownBits() == 0) {
+    public static BlockTrial of(CoinRpc rpc, NodeTemplate nodeTemplate) {
+        BlockTrial trial = of(rpc, nodeTemplate.template());
+        if (trial.outcome != Outcome.TAKEN || nodeTemplate.unknownBits() == 0) {
             return trial;
         }
         return new BlockTrial(
@@ -71,8 +72,8 @@ public record BlockTrial(Outcome outcome, String said) {
     }
 
     /** Describes the result for the operator, without the daemon's name; empty if there is no problem. */
-    public String about(NodeTemplate tried) {
-        List<String> parts = unknownParts(tried);
+    public String about(NodeTemplate nodeTemplate) {
+        List<String> parts = unknownParts(nodeTemplate);
         String unknown = parts.isEmpty()
                 ? ""
                 : "its template has fields that this pool does not support: " + String.join(", ", parts);
@@ -85,10 +86,11 @@ public record BlockTrial(Outcome outcome, String said) {
     }
 
     /** Lists the parts of a template that the pool does not understand and only the daemon can validate. */
-    static List<String> unknownParts(NodeTemplate answer) {
-        List<String> parts = new ArrayList<>(answer.unknownFields());
-        if (answer.unknownBits() != 0) {
-            parts.add("version bits " + Hex.encode8(answer.unknownBits()) + ", which the pool and its miners change");
+    static List<String> unknownParts(NodeTemplate nodeTemplate) {
+        List<String> parts = new ArrayList<>(nodeTemplate.unknownFields());
+        if (nodeTemplate.unknownBits() != 0) {
+            parts.add("version bits " + Hex.encode8(nodeTemplate.unknownBits())
+                    + ", which the pool and its miners change");
         }
         return parts;
     }

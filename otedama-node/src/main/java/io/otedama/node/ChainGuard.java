@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * determines the chain, which never changes afterwards. Thread-safe.
  */
 final class ChainGuard {
-    private final @Nullable Network forced;
+    private final @Nullable Network requiredNetwork;
     private final @Nullable String algorithm;
     private volatile @Nullable Network network;
     private volatile String outage = "";
@@ -27,14 +27,14 @@ final class ChainGuard {
      * @param forced the chain that the application requires, or null to detect any known chain
      * @param algorithm the proof-of-work algorithm, used if the chain supports it; null for the chain's default
      */
-    ChainGuard(@Nullable Network forced, @Nullable String algorithm) {
+    ChainGuard(@Nullable Network requiredNetwork, @Nullable String algorithm) {
         this.algorithm = algorithm;
-        this.forced = forced == null ? null : ChainSearch.minedWith(forced, algorithm);
+        this.requiredNetwork = requiredNetwork == null ? null : ChainSearch.minedWith(requiredNetwork, algorithm);
     }
 
     /** Returns the chain, or null until a node has identified it. */
     @Nullable
-    Network known() {
+    Network identifiedNetwork() {
         return network;
     }
 
@@ -55,40 +55,40 @@ final class ChainGuard {
      */
     @Nullable
     Network identify(List<CoinDaemon> daemons, boolean tolerant) {
-        List<ConfigProblem> strangers = new ArrayList<>();
-        List<ConfigProblem> refusals = new ArrayList<>();
+        List<ConfigProblem> wrongChainProblems = new ArrayList<>();
+        List<ConfigProblem> authProblems = new ArrayList<>();
         List<ConfigProblem> undecided = new ArrayList<>();
         List<String> outages = new ArrayList<>();
-        boolean soon = network != null;
+        boolean readySoon = network != null;
         for (CoinDaemon daemon : daemons) {
             String key = "node " + daemon.name();
             try {
                 Mismatch mismatch = daemon.mismatchUrgently();
                 if (mismatch != null) {
-                    strangers.add(new ConfigProblem(key, mismatch.problem(), mismatch.remedy()));
+                    wrongChainProblems.add(new ConfigProblem(key, mismatch.problem(), mismatch.remedy()));
                 }
             } catch (UnauthorizedException e) {
-                refusals.add(new ConfigProblem(
+                authProblems.add(new ConfigProblem(
                         key, "the node rejects the RPC user and password or cookie (HTTP 401)", e.remedy()));
                 outages.add(e.getMessage());
             } catch (UndecidedChainException e) {
                 undecided.add(new ConfigProblem(key, String.valueOf(e.getMessage()), e.remedy()));
             } catch (NodeException e) {
                 outages.add(e.getMessage());
-                soon |= e.isTransient();
+                readySoon |= e.isTransient();
             }
         }
         // Otherwise another node has identified the chain, and DaemonWatch verifies this one against it.
         if (network == null) {
-            strangers.addAll(undecided);
+            wrongChainProblems.addAll(undecided);
         }
-        if (!strangers.isEmpty() || refusals.size() == daemons.size()) {
-            strangers.addAll(refusals);
-            throw new ConfigurationException(strangers);
+        if (!wrongChainProblems.isEmpty() || authProblems.size() == daemons.size()) {
+            wrongChainProblems.addAll(authProblems);
+            throw new ConfigurationException(wrongChainProblems);
         }
-        if (network == null && !(soon && tolerant)) {
+        if (network == null && !(readySoon && tolerant)) {
             outage = "cannot identify the chain on any node: " + String.join("; ", outages);
-            throw soon ? new NotReadyException(outage) : new NodeException(outage);
+            throw readySoon ? new NotReadyException(outage) : new NodeException(outage);
         }
         return network;
     }
@@ -106,16 +106,16 @@ final class ChainGuard {
      */
     @Nullable
     Mismatch mismatch(Hash256 genesis, @Nullable CoinRpc rpc) {
-        Network mined = expected();
+        Network expected = expected();
         Optional<Network> found;
         if (rpc != null) {
-            found = new ChainSearch(rpc).find(genesis, mined);
-        } else if (mined != null && mined.genesis().equals(genesis)) {
-            found = Optional.of(mined);
+            found = new ChainSearch(rpc).find(genesis, expected);
+        } else if (expected != null && expected.genesis().equals(genesis)) {
+            found = Optional.of(expected);
         } else {
             found = Network.ofGenesis(genesis);
         }
-        if (mined == null && found.isEmpty()) {
+        if (expected == null && found.isEmpty()) {
             return new Mismatch(
                     "its chain is unknown (genesis block " + genesis + UnknownChain.difference(genesis) + ")",
                     rpc == null
@@ -126,27 +126,27 @@ final class ChainGuard {
         return mismatch == null || rpc == null || found.isPresent()
                 ? mismatch
                 : new Mismatch(
-                        mismatch.problem(), UnknownChain.left(rpc, genesis).orElse(mismatch.remedy()));
+                        mismatch.problem(), UnknownChain.knownFork(rpc, genesis).orElse(mismatch.remedy()));
     }
 
     private @Nullable Network expected() {
-        return network != null ? network : forced;
+        return network != null ? network : requiredNetwork;
     }
 
     /** Compares a daemon's chain with the pool's. The first valid daemon determines the chain. */
     private synchronized @Nullable Mismatch compare(Hash256 genesis, Optional<Network> found) {
-        Network mined = expected();
-        if (mined == null) {
+        Network expected = expected();
+        if (expected == null) {
             network = ChainSearch.minedWith(found.orElseThrow(), algorithm);
             return null;
         }
-        if (!found.map(Network::name).equals(Optional.of(mined.name()))) {
+        if (!found.map(Network::name).equals(Optional.of(expected.name()))) {
             String other = found.map(Network::name).orElse("an unknown chain");
             return new Mismatch(
-                    "it is on " + other + " (genesis block " + genesis + "), but the pool mines " + mined.name(),
+                    "it is on " + other + " (genesis block " + genesis + "), but the pool mines " + expected.name(),
                     "All nodes must be on the same chain");
         }
-        network = mined;
+        network = expected;
         return null;
     }
 }

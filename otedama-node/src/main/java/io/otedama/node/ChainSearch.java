@@ -39,24 +39,24 @@ public final class ChainSearch {
      * @throws NodeException if the daemon does not respond
      */
     public Optional<Network> find(Hash256 genesis, @Nullable Network expected) {
-        if (expected != null && expected.genesis().equals(genesis) && isOwn(expected)) {
+        if (expected != null && expected.genesis().equals(genesis) && isApplicationDefined(expected)) {
             return Optional.of(expected);
         }
-        List<Network> possible = new ArrayList<>();
+        List<Network> candidates = new ArrayList<>();
         if (expected != null && expected.genesis().equals(genesis)) {
-            possible.add(expected);
+            candidates.add(expected);
         }
         Network.known().stream()
                 .filter(n -> n.genesis().equals(genesis))
                 .filter(n -> expected == null || !n.name().equals(expected.name()))
-                .forEach(possible::add);
+                .forEach(candidates::add);
         if (expected == null
-                && possible.stream().map(Network::isRegtest).distinct().count() > 1) {
+                && candidates.stream().map(Network::isRegtest).distinct().count() > 1) {
             boolean regtest = rpc.chainName().equals("regtest");
-            possible.removeIf(network -> network.isRegtest() != regtest);
+            candidates.removeIf(network -> network.isRegtest() != regtest);
         }
-        boolean told = possible.size() < 2; // The genesis hash alone is conclusive.
-        for (Network network : List.copyOf(possible)) {
+        boolean genesisIsUnique = candidates.size() < 2; // The genesis hash alone is conclusive.
+        for (Network network : List.copyOf(candidates)) {
             Landmark landmark = network.rules().landmark();
             if (landmark != null) {
                 Optional<Hash256> block = rpc.blockAt(landmark.height());
@@ -64,12 +64,14 @@ public final class ChainSearch {
                     return Optional.of(network);
                 }
                 if (block.isPresent()) {
-                    possible.remove(network);
+                    candidates.remove(network);
                 }
             }
         }
-        Optional<Network> found = told ? possible.stream().findFirst() : byAddress(possible, expected);
-        return found.or(() -> possible.stream().filter(n -> n.equals(expected)).findFirst());
+        Optional<Network> found =
+                genesisIsUnique ? candidates.stream().findFirst() : findByAddressFormat(candidates, expected);
+        return found.or(
+                () -> candidates.stream().filter(n -> n.equals(expected)).findFirst());
     }
 
     /**
@@ -84,24 +86,24 @@ public final class ChainSearch {
      * Returns whether the application defined this network itself. Only its genesis hash identifies it, since it may be
      * a known chain under another name.
      */
-    private static boolean isOwn(Network network) {
+    private static boolean isApplicationDefined(Network network) {
         return network.rules().landmark() == null
                 && Network.named(network.name()).isEmpty();
     }
 
     /** Returns the first candidate whose address format the daemon accepts, or empty if it accepts none. */
-    private Optional<Network> byAddress(List<Network> possible, @Nullable Network expected) {
-        for (Network network : possible) {
+    private Optional<Network> findByAddressFormat(List<Network> candidates, @Nullable Network expected) {
+        for (Network network : candidates) {
             try {
-                if (rpc.isAddress(sample(network))) {
+                if (rpc.isAddress(sampleAddress(network))) {
                     return Optional.of(network);
                 }
             } catch (ForbiddenException | RpcException e) {
-                if (e instanceof RpcException answer && answer.code() != RpcException.UNKNOWN_METHOD) {
+                if (e instanceof RpcException rpcError && rpcError.code() != RpcException.UNKNOWN_METHOD) {
                     throw e;
                 }
                 if (expected == null) {
-                    throw new UndecidedChainException(possible, e);
+                    throw new UndecidedChainException(candidates, e);
                 }
                 return Optional.empty();
             }
@@ -110,11 +112,11 @@ public final class ChainSearch {
     }
 
     /** Returns a sample address in the format that is specific to the network. */
-    private static String sample(Network network) {
+    private static String sampleAddress(Network network) {
         // Pay-to-pubkey-hash, or its SegWit form (P2WPKH).
         byte[] script = Hex.decode(network.bech32Prefix().isEmpty() ? "76a914" + KEY_HASH + "88ac" : "0014" + KEY_HASH);
-        String cash = network.rules().cashaddrPrefix();
+        String cashaddrPrefix = network.rules().cashaddrPrefix();
         String text = Address.ofScript(script, network).orElseThrow().toString();
-        return cash.isEmpty() ? text : cash + ':' + text;
+        return cashaddrPrefix.isEmpty() ? text : cashaddrPrefix + ':' + text;
     }
 }

@@ -37,24 +37,25 @@ final class CoinDaemon implements AutoCloseable {
      * Whether the daemon was on the pool's chain when last checked. An outage does not clear this, so that submitting a
      * found block to a known daemon never waits for a check.
      */
-    private volatile boolean ours;
+    private volatile boolean onPoolChain;
 
     /** Whether no call has failed since the chain was verified; after a failure, another daemon may be at the address. */
     private volatile boolean verified;
 
     /** Whether the full chain identification has been done, beyond comparing the genesis hash. */
-    private volatile boolean settled;
+    private volatile boolean fullyIdentified;
 
-    private final long pieceNs; // the duration of one long poll call
-    private final long rememberNs; // how long a failure is reported; longer than the delay until the next attempt
+    private final long longPollCallNs; // the duration of one long poll call
+    private final long
+            failureRetentionNs; // how long a failure is reported; longer than the delay until the next attempt
 
     /**
      * Until this time, a long poll that was cancelled by this pool or by the node's previous client may still be
      * running on the node.
      */
-    private volatile long waitBusyUntilNs;
+    private volatile long longPollBusyUntilNs;
 
-    private volatile boolean cannotWait;
+    private volatile boolean longPollUnsupported;
     private volatile Probe probe = Probe.NONE;
     private volatile boolean failing;
     private volatile String failure = "";
@@ -70,9 +71,9 @@ final class CoinDaemon implements AutoCloseable {
         this.longPollRpc = new CoinRpc(longPollClient);
         this.guard = guard;
         this.backoff = backoff;
-        this.pieceNs = timing.longPoll().toNanos();
-        this.rememberNs = 2 * timing.returnAfter().toNanos();
-        this.waitBusyUntilNs = System.nanoTime() + pieceNs;
+        this.longPollCallNs = timing.longPoll().toNanos();
+        this.failureRetentionNs = 2 * timing.returnAfter().toNanos();
+        this.longPollBusyUntilNs = System.nanoTime() + longPollCallNs;
     }
 
     /** Returns {@code host:port}. */
@@ -96,8 +97,8 @@ final class CoinDaemon implements AutoCloseable {
      */
     void verify() {
         try {
-            recognise(rpc.genesis(), verified && settled ? null : rpc);
-            settled = true;
+            checkChain(rpc.genesis(), verified && fullyIdentified ? null : rpc);
+            fullyIdentified = true;
         } catch (NodeException e) {
             verified = false;
             throw e;
@@ -108,13 +109,13 @@ final class CoinDaemon implements AutoCloseable {
      * Makes the next verification a full one: a node that is still syncing may not yet have the block that
      * distinguishes its chain from another.
      */
-    void verifyWhollyAgain() {
-        settled = false;
+    void requireFullVerification() {
+        fullyIdentified = false;
     }
 
-    private void recognise(Hash256 genesis, @Nullable CoinRpc more) {
-        ChainGuard.Mismatch mismatch = guard.mismatch(genesis, more);
-        ours = mismatch == null;
+    private void checkChain(Hash256 genesis, @Nullable CoinRpc identificationRpc) {
+        ChainGuard.Mismatch mismatch = guard.mismatch(genesis, identificationRpc);
+        onPoolChain = mismatch == null;
         if (mismatch != null) {
             throw new NodeException(
                     name() + " is not used: " + mismatch.problem(), "Configure a daemon of the pool's chain", null);
@@ -129,7 +130,7 @@ final class CoinDaemon implements AutoCloseable {
      * @throws CircuitOpenException if the call was skipped because the node has been unresponsive
      * @throws NodeException if the node is unreachable or on another chain
      */
-    <T> T ask(Function<CoinRpc, T> call) {
+    <T> T call(Function<CoinRpc, T> call) {
         if (!verified) {
             verify();
         }
@@ -144,13 +145,13 @@ final class CoinDaemon implements AutoCloseable {
      * @throws NodeException if the node does not respond or is on another chain
      */
     <T> T submit(Function<CoinRpc, T> call) {
-        if (!ours) {
-            recognise(rpc.genesisUrgently(), null);
+        if (!onPoolChain) {
+            checkChain(rpc.genesisUrgently(), null);
         }
         return verifiedCall(call);
     }
 
-    /** Like {@link #ask}, for a block that is being submitted; bypasses the circuit breaker. */
+    /** Like {@link #call}, for a block that is being submitted; bypasses the circuit breaker. */
     Optional<HeaderState> headerUrgently(Hash256 hash) {
         return verifiedCall(urgent -> urgent.headerUrgently(hash));
     }
@@ -172,23 +173,23 @@ final class CoinDaemon implements AutoCloseable {
      * block. At most one such call is in progress.
      */
     LongPollTarget longPoll(Hash256 tip) {
-        return new LongPollTarget(name(), tip, this::awaitOtherThan, this::giveUpWait);
+        return new LongPollTarget(name(), tip, this::awaitTipChange, this::cancelLongPoll);
     }
 
-    private Hash256 awaitOtherThan(Hash256 known) {
-        if (System.nanoTime() - waitBusyUntilNs < 0) {
+    private Hash256 awaitTipChange(Hash256 knownTip) {
+        if (System.nanoTime() - longPollBusyUntilNs < 0) {
             throw new NodeException(name() + " may still be busy with an earlier long poll");
         }
-        if (cannotWait) {
+        if (longPollUnsupported) {
             throw new NodeException(name() + " does not support long polling for blocks");
         }
         while (true) {
-            long askedNs = System.nanoTime();
-            Hash256 tip = awaitPiece(known);
-            if (!tip.equals(known)) {
+            long startNs = System.nanoTime();
+            Hash256 tip = longPollOnce(knownTip);
+            if (!tip.equals(knownTip)) {
                 return tip;
             }
-            if (System.nanoTime() - askedNs < pieceNs / 2) {
+            if (System.nanoTime() - startNs < longPollCallNs / 2) {
                 throw new NodeException(name() + " ended the long poll without waiting for a new block");
             }
         }
@@ -198,9 +199,9 @@ final class CoinDaemon implements AutoCloseable {
      * Makes one short long poll call and returns whether the tip has changed; false also if the node does not support
      * long polling.
      */
-    boolean sawOtherThan(Hash256 known) {
+    boolean pollTipChange(Hash256 knownTip) {
         try {
-            return !cannotWait && !awaitPiece(known).equals(known);
+            return !longPollUnsupported && !longPollOnce(knownTip).equals(knownTip);
         } catch (ForbiddenException | RpcException e) {
             return false;
         }
@@ -210,20 +211,20 @@ final class CoinDaemon implements AutoCloseable {
      * Makes one long poll call. If the node lacks the method or forbids it, long polling is disabled, because the node
      * logs every attempt.
      */
-    private Hash256 awaitPiece(Hash256 known) {
+    private Hash256 longPollOnce(Hash256 knownTip) {
         try {
-            return longPollRpc.awaitBlock(Duration.ofNanos(pieceNs)).orElse(known);
+            return longPollRpc.awaitBlock(Duration.ofNanos(longPollCallNs)).orElse(knownTip);
         } catch (ForbiddenException e) {
-            cannotWait = true;
+            longPollUnsupported = true;
             throw e;
         } catch (RpcException e) {
-            cannotWait = e.code() == RpcException.UNKNOWN_METHOD;
+            longPollUnsupported = e.code() == RpcException.UNKNOWN_METHOD;
             throw e;
         }
     }
 
-    private void giveUpWait() {
-        waitBusyUntilNs = System.nanoTime() + pieceNs;
+    private void cancelLongPoll() {
+        longPollBusyUntilNs = System.nanoTime() + longPollCallNs;
         longPollClient.cancelAll();
     }
 
@@ -242,33 +243,33 @@ final class CoinDaemon implements AutoCloseable {
         return latencyNs;
     }
 
-    void latencyNs(long measured) {
-        latencyNs = measured;
+    void latencyNs(long latencyNs) {
+        this.latencyNs = latencyNs;
     }
 
     /** Returns why the last template request failed; empty if it succeeded or was long ago. */
     String failure(long nowNs) {
-        return failing && nowNs - failedAtNs < rememberNs ? failure : "";
+        return failing && nowNs - failedAtNs < failureRetentionNs ? failure : "";
     }
 
     Probe probe() {
         return probe;
     }
 
-    void probe(Probe seen) {
-        probe = seen;
+    void probe(Probe probe) {
+        this.probe = probe;
     }
 
     /** Records a failed template request and backs off. Feed thread only. */
-    void failed(long nowNs, String why) {
-        failure = why;
+    void recordFailure(long nowNs, String reason) {
+        failure = reason;
         retryAtNs = nowNs + backoff.failed();
         failedAtNs = nowNs;
         failing = true;
     }
 
     /** Records a successful template request. Feed thread only. */
-    void succeeded() {
+    void recordSuccess() {
         backoff.succeeded();
         failing = false;
     }
@@ -277,17 +278,17 @@ final class CoinDaemon implements AutoCloseable {
      * Clears the failure state of a daemon that is reachable again, since it may have restarted with a different
      * configuration.
      */
-    void cameBack() {
-        cannotWait = false;
+    void onReachableAgain() {
+        longPollUnsupported = false;
         failing = false;
     }
 
-    boolean mayBeAsked(long nowNs) {
+    boolean isReadyForRequest(long nowNs) {
         return !failing || nowNs - retryAtNs >= 0;
     }
 
     /** Returns whether the daemon has been usable, with no failures, for at least the given duration. */
-    boolean isGoodFor(long durationNs, long nowNs) {
+    boolean isHealthyFor(long durationNs, long nowNs) {
         boolean noFailure = failedAtNs == 0 || nowNs - failedAtNs >= durationNs;
         return noFailure && probe.isUsable() && nowNs - probe.goodSinceNs() >= durationNs;
     }

@@ -43,22 +43,23 @@ public final class CoreMergedNode implements MergedNode {
      * The number of blocks for which the creating daemon is remembered. No chain creates this many while a block can
      * still be solved.
      */
-    private static final int REMEMBERED = 4096;
+    private static final int MAX_REMEMBERED_BLOCKS = 4096;
 
     /**
      * A failover daemon fewer than this many blocks behind may still be on a live branch, so its work is better than
      * none.
      */
-    private static final int STAND_IN_BLOCKS = 6;
+    private static final int MAX_FAILOVER_LAG_BLOCKS = 6;
 
-    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(CoreMergedNode.class);
 
     private final DaemonGroup daemons;
     private final ChainView chain;
 
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Map<Hash256, CoinDaemon> makers = Collections.synchronizedMap(RecentMap.byAge(REMEMBERED));
+    private final Map<Hash256, CoinDaemon> creatorByBlock =
+            Collections.synchronizedMap(RecentMap.byAge(MAX_REMEMBERED_BLOCKS));
     private final WorkTip tip;
 
     /** The version of each daemon, since it last failed. */
@@ -82,15 +83,15 @@ public final class CoreMergedNode implements MergedNode {
 
     @Override
     public String concern() {
-        return doubt().map(DaemonAge.Doubt::problem).orElse("");
+        return versionWarning().map(DaemonAge.Doubt::problem).orElse("");
     }
 
     @Override
     public ComponentHealth explain(ComponentHealth health) {
-        return doubt().map(doubt -> doubt.kind().explain(health)).orElse(health);
+        return versionWarning().map(warning -> warning.kind().explain(health)).orElse(health);
     }
 
-    private Optional<DaemonAge.Doubt> doubt() {
+    private Optional<DaemonAge.Doubt> versionWarning() {
         return Optional.ofNullable(ages.get(active)).map(age -> age.at(height - 1, daemons.clock()));
     }
 
@@ -108,13 +109,13 @@ public final class CoreMergedNode implements MergedNode {
     @Override
     public MergedWork work(String address) {
         List<NodeException> outages = new ArrayList<>();
-        List<CoinDaemon> inTurn = new ArrayList<>(daemons.all());
-        Collections.rotate(inTurn, -inTurn.indexOf(active));
-        for (CoinDaemon daemon : inTurn) {
+        List<CoinDaemon> failoverOrder = new ArrayList<>(daemons.all());
+        Collections.rotate(failoverOrder, -failoverOrder.indexOf(active));
+        for (CoinDaemon daemon : failoverOrder) {
             try {
-                MergedWork work = daemon.ask(rpc -> rpc.auxBlock(address));
-                follow(daemon, new WorkTip.Offer(work.height(), work.previousBlock()));
-                makers.put(work.hash(), daemon);
+                MergedWork work = daemon.call(rpc -> rpc.auxBlock(address));
+                updateTip(daemon, new WorkTip.Offer(work.height(), work.previousBlock()));
+                creatorByBlock.put(work.hash(), daemon);
                 active = daemon;
                 height = work.height();
                 ages.computeIfAbsent(daemon, this::ageOf);
@@ -137,14 +138,14 @@ public final class CoreMergedNode implements MergedNode {
      *
      * @throws NodeException if the work is stale
      */
-    private synchronized void follow(CoinDaemon daemon, WorkTip.Offer offered) {
+    private synchronized void updateTip(CoinDaemon daemon, WorkTip.Offer offered) {
         WorkTip.Offer before = tip.offer();
-        boolean standsIn = daemon != tip.source();
-        if (offered.equals(before) || moveTip(daemon, offered, standsIn)) {
+        boolean isFailover = daemon != tip.source();
+        if (offered.equals(before) || moveTip(daemon, offered, isFailover)) {
             return;
         }
-        if (before.height() - offered.height() >= (standsIn ? STAND_IN_BLOCKS : 0)) {
-            throw new NodeException(offered.ignored(daemon, before.height()));
+        if (before.height() - offered.height() >= (isFailover ? MAX_FAILOVER_LAG_BLOCKS : 0)) {
+            throw new NodeException(offered.ignoredMessage(daemon, before.height()));
         }
     }
 
@@ -152,12 +153,12 @@ public final class CoreMergedNode implements MergedNode {
      * Moves the tip unless the offer is stale, and returns whether it did. This requires the block header, because
      * branches cannot be compared without the tip's chain work.
      */
-    private boolean moveTip(CoinDaemon daemon, WorkTip.Offer offered, boolean standsIn) {
+    private boolean moveTip(CoinDaemon daemon, WorkTip.Offer offered, boolean isFailover) {
         try {
-            if (tip.judge(daemon, offered, standsIn) == WorkTip.Verdict.STALE) {
+            if (tip.classify(daemon, offered, isFailover) == WorkTip.Verdict.STALE) {
                 return false;
             }
-            tip.moveTo(daemon, offered, WorkTip.headerBelow(daemon, offered));
+            tip.moveTo(daemon, offered, WorkTip.parentHeader(daemon, offered));
             return true;
         } catch (NodeException e) {
             LOG.debug("{}", e.getMessage()); // Retried with the next work.
@@ -167,7 +168,7 @@ public final class CoreMergedNode implements MergedNode {
 
     private @Nullable DaemonAge ageOf(CoinDaemon daemon) {
         try {
-            return daemon.ask(rpc -> DaemonAge.of(rpc, network()));
+            return daemon.call(rpc -> DaemonAge.of(rpc, network()));
         } catch (NodeException e) {
             return null; // An unknown version is no reason to discard the work.
         }
@@ -175,40 +176,41 @@ public final class CoreMergedNode implements MergedNode {
 
     /** Waits for a new tip, using {@code waitfornewblock} where the daemon has it and also polling once a second. */
     @Override
-    public void awaitChange(Hash256 previousBlock, Duration longest) throws InterruptedException {
+    public void awaitChange(Hash256 previousBlock, Duration timeout) throws InterruptedException {
         CoinDaemon daemon = active;
-        long endNs = System.nanoTime() + longest.toNanos();
-        while (daemon.ask(CoinRpc::bestBlock).equals(previousBlock)) {
-            long askedNs = System.nanoTime();
-            if (askedNs - endNs >= 0) {
-                active = furthest(daemon);
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (daemon.call(CoinRpc::bestBlock).equals(previousBlock)) {
+            long pollStartNs = System.nanoTime();
+            if (pollStartNs - deadlineNs >= 0) {
+                active = daemonWithMostWork(daemon);
                 return;
             }
-            if (daemon.sawOtherThan(previousBlock)) {
+            if (daemon.pollTipChange(previousBlock)) {
                 return;
             }
-            long restNs = POLL.toNanos() - (System.nanoTime() - askedNs);
-            if (closed.await(restNs, TimeUnit.NANOSECONDS)) {
+            long remainingNs = POLL_INTERVAL.toNanos() - (System.nanoTime() - pollStartNs);
+            if (closed.await(remainingNs, TimeUnit.NANOSECONDS)) {
                 throw new NodeException(daemon.name() + " was not called because the pool is shutting down");
             }
         }
     }
 
     /** Returns the daemon with the most chain work: the current one, unless another is known to have more. */
-    private CoinDaemon furthest(CoinDaemon present) {
-        ChainState own = stateOf(present);
-        CoinDaemon best =
-                own == null ? null : daemons.furthest(present, daemon -> daemon == present ? own : stateOf(daemon));
-        if (best == null || best == present) {
-            return present;
+    private CoinDaemon daemonWithMostWork(CoinDaemon current) {
+        ChainState currentState = stateOf(current);
+        CoinDaemon best = currentState == null
+                ? null
+                : daemons.withMostWork(current, daemon -> daemon == current ? currentState : stateOf(daemon));
+        if (best == null || best == current) {
+            return current;
         }
-        LOG.warn("Merged-mining daemon {} has fallen behind; failing over to {}", present, best);
+        LOG.warn("Merged-mining daemon {} has fallen behind; failing over to {}", current, best);
         return best;
     }
 
     private static @Nullable ChainState stateOf(CoinDaemon daemon) {
         try {
-            return daemon.ask(CoinRpc::chainState);
+            return daemon.call(CoinRpc::chainState);
         } catch (NodeException e) {
             LOG.debug("Could not get the chain state of {}: {}", daemon, e.getMessage());
             return null;
@@ -217,24 +219,24 @@ public final class CoreMergedNode implements MergedNode {
 
     @Override
     public SubmitResult submit(Hash256 block, byte[] proof) {
-        CoinDaemon maker = makers.get(block);
-        if (maker != null) {
-            return submit(maker, block, proof);
+        CoinDaemon creator = creatorByBlock.get(block);
+        if (creator != null) {
+            return submit(creator, block, proof);
         }
         // The block may predate a restart of the pool, and one of the daemons may still know it.
-        return daemons.askInTurn(null, daemon -> submit(daemon, block, proof), SubmitResult::isSuccess);
+        return daemons.queryInTurn(null, daemon -> submit(daemon, block, proof), SubmitResult::isSuccess);
     }
 
-    private static SubmitResult submit(CoinDaemon maker, Hash256 block, byte[] proof) {
+    private static SubmitResult submit(CoinDaemon creator, Hash256 block, byte[] proof) {
         try {
-            return maker.submit(rpc -> rpc.submitAuxBlock(block, proof))
+            return creator.submit(rpc -> rpc.submitAuxBlock(block, proof))
                     ? SubmitResult.ACCEPTED
                     : new SubmitResult(Outcome.REJECTED, "rejected; the daemon's debug.log has the reason");
         } catch (RpcException e) {
             if (e.isTransient()) {
                 throw e;
             }
-            return isInChain(maker, block)
+            return isInChain(creator, block)
                     ? new SubmitResult(Outcome.DUPLICATE, "")
                     : new SubmitResult(
                             Outcome.REJECTED, e.nodeMessage()); // An unknown block hash means that the block is stale.
@@ -245,8 +247,8 @@ public final class CoreMergedNode implements MergedNode {
      * Returns whether the block is in the best chain, as it is if the response to an earlier, accepted submission was
      * lost.
      */
-    private static boolean isInChain(CoinDaemon maker, Hash256 block) {
-        return maker.headerUrgently(block).filter(HeaderState::inBestChain).isPresent();
+    private static boolean isInChain(CoinDaemon creator, Hash256 block) {
+        return creator.headerUrgently(block).filter(HeaderState::inBestChain).isPresent();
     }
 
     @Override

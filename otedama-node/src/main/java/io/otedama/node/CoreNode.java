@@ -46,7 +46,7 @@ public final class CoreNode implements CoinNode {
     private final DaemonWatch watch;
     private final LongPoll longPoll;
     private final ZmqBlockSubscriber zmq;
-    private final PendingHint inbox = new PendingHint();
+    private final PendingHint pendingHint = new PendingHint();
     private final boolean optional;
 
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
@@ -66,10 +66,10 @@ public final class CoreNode implements CoinNode {
             boolean optional) {
         this.optional = optional;
         this.daemons = daemons;
-        this.longPoll = new LongPoll(inbox, backoff, errors);
-        this.zmq = new ZmqBlockSubscriber(zmqAddresses, inbox, errors);
-        this.watch = new DaemonWatch(daemons, inbox, errors);
-        this.feed = new TemplateFeed(daemons, longPoll, inbox, errors, emptyBlocks);
+        this.longPoll = new LongPoll(pendingHint, backoff, errors);
+        this.zmq = new ZmqBlockSubscriber(zmqAddresses, pendingHint, errors);
+        this.watch = new DaemonWatch(daemons, pendingHint, errors);
+        this.feed = new TemplateFeed(daemons, longPoll, pendingHint, errors, emptyBlocks);
         this.chain = new RpcChainView(daemons, feed::state);
     }
 
@@ -127,11 +127,11 @@ public final class CoreNode implements CoinNode {
 
     @Override
     public ComponentHealth health() {
-        Stage now = stage.get();
-        if (now == Stage.STARTED) {
+        Stage currentStage = stage.get();
+        if (currentStage == Stage.STARTED) {
             return NodeHealth.of(daemons, feed.state());
         }
-        return now == Stage.NEW
+        return currentStage == Stage.NEW
                 ? NodeHealth.beforeStart(daemons.guard().outage())
                 : ComponentHealth.down(NAME, "closed");
     }
@@ -139,11 +139,11 @@ public final class CoreNode implements CoinNode {
     /** Aborts all calls in progress, so it returns promptly even if a daemon hangs. */
     @Override
     public void close() {
-        Stage before = stage.getAndSet(Stage.CLOSED);
-        inbox.close();
+        Stage previousStage = stage.getAndSet(Stage.CLOSED);
+        pendingHint.close();
         watch.stop();
         daemons.close();
-        if (before != Stage.STARTED) {
+        if (previousStage != Stage.STARTED) {
             return;
         }
         longPoll.close();

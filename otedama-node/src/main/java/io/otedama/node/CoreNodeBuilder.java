@@ -43,16 +43,16 @@ public final class CoreNodeBuilder {
     private static final int JITTER_PERCENT = 50;
 
     /** Matches the user info of a URL, which may contain a password. */
-    private static final Pattern LOGIN = Pattern.compile(".*@");
+    private static final Pattern USER_INFO = Pattern.compile(".*@");
 
-    private static final Duration SHORTEST = Duration.ofMillis(10);
+    private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
     private final List<NodeEndpoint> endpoints = new ArrayList<>();
     private final List<String> zmqAddresses = new ArrayList<>();
     private @Nullable Network network;
     private @Nullable String algorithm;
     private PoolClock clock = PoolClock.system();
-    private ErrorHandler errors = logged();
+    private ErrorHandler errors = loggingErrorHandler();
     private NodeTiming timing = NodeTiming.DEFAULT;
     private @Nullable Long seed;
     private boolean optional;
@@ -150,8 +150,8 @@ public final class CoreNodeBuilder {
         return this;
     }
 
-    public CoreNodeBuilder clock(PoolClock time) {
-        clock = Objects.requireNonNull(time, "time");
+    public CoreNodeBuilder clock(PoolClock clock) {
+        this.clock = Objects.requireNonNull(clock, "time");
         return this;
     }
 
@@ -170,15 +170,15 @@ public final class CoreNodeBuilder {
         return this;
     }
 
-    private static ErrorHandler logged() {
+    private static ErrorHandler loggingErrorHandler() {
         RepeatLog log = new RepeatLog(LOG);
         return (where, error, fatal) -> log.warn(
                 where, where + ": " + (error instanceof PoolException ? error.getMessage() : error.toString()));
     }
 
     /** Replaces every interval at once, for tests. */
-    CoreNodeBuilder timing(NodeTiming all) {
-        timing = all;
+    CoreNodeBuilder timing(NodeTiming timing) {
+        this.timing = timing;
         return this;
     }
 
@@ -202,7 +202,7 @@ public final class CoreNodeBuilder {
     }
 
     private DaemonGroup daemons(SplittableRandom random) {
-        check();
+        validate();
         ChainGuard guard = new ChainGuard(network, algorithm);
         List<CoinDaemon> daemons = endpoints.stream()
                 .map(endpoint -> new CoinDaemon(endpoint, timing, guard, backoff(random), clock))
@@ -214,11 +214,11 @@ public final class CoreNodeBuilder {
         return new Backoff(timing.backoffFirst(), timing.backoffMax(), JITTER_PERCENT, random.split());
     }
 
-    private void check() {
+    private void validate() {
         ConfigChecks checks = new ConfigChecks("");
-        boolean isCount = !endpoints.isEmpty() && endpoints.size() <= MAX_NODES;
+        boolean isValidCount = !endpoints.isEmpty() && endpoints.size() <= MAX_NODES;
         checks.require(
-                isCount, "node", endpoints.size() + " nodes are configured", "Name 1 to " + MAX_NODES + " nodes");
+                isValidCount, "node", endpoints.size() + " nodes are configured", "Name 1 to " + MAX_NODES + " nodes");
         Set<String> names = new HashSet<>();
         for (NodeEndpoint endpoint : endpoints) {
             String name = endpoint.name();
@@ -226,7 +226,7 @@ public final class CoreNodeBuilder {
         }
         for (String address : zmqAddresses) {
             String problem =
-                    "not a valid ZMQ address: " + LOGIN.matcher(address).replaceFirst("…@");
+                    "not a valid ZMQ address: " + USER_INFO.matcher(address).replaceFirst("…@");
             checks.require(isZmqAddress(address), "zmq", problem, "Write it as tcp://127.0.0.1:28332");
         }
         checkDuration(checks, "pollInterval", timing.poll());
@@ -242,7 +242,7 @@ public final class CoreNodeBuilder {
     }
 
     private static void checkDuration(ConfigChecks checks, String key, Duration value) {
-        String remedy = "At least " + SHORTEST.toMillis() + " ms";
-        checks.require(value.compareTo(SHORTEST) >= 0, key, value + " is too short", remedy);
+        String remedy = "At least " + MIN_DURATION.toMillis() + " ms";
+        checks.require(value.compareTo(MIN_DURATION) >= 0, key, value + " is too short", remedy);
     }
 }

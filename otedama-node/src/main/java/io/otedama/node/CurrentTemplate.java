@@ -25,7 +25,7 @@ final class CurrentTemplate {
      * At a difficulty adjustment, a header's timestamp may be at most this many seconds before its parent's (BIP 54,
      * BIP 94).
      */
-    private static final long MAX_SECONDS_BACK = 600;
+    private static final long MAX_TIMEWARP_SECONDS = 600;
 
     private final WorkTip tip;
     private final NodeTiming timing;
@@ -35,8 +35,8 @@ final class CurrentTemplate {
 
     private long sinceNs;
     // a stale template offered in place of the current one; null if there is none
-    private @Nullable BlockTemplate rival;
-    private long rivalSinceNs;
+    private @Nullable BlockTemplate staleOffer;
+    private long staleOfferSinceNs;
 
     CurrentTemplate(List<CoinDaemon> daemons, NodeTiming timing, PoolClock clock) {
         this.tip = new WorkTip(daemons);
@@ -49,55 +49,55 @@ final class CurrentTemplate {
      *
      * @throws NodeException if the node must be queried and does not respond, or contradicts itself
      */
-    WorkTip.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
-        WorkTip.Verdict verdict = tip.judge(daemon, WorkTip.Offer.of(offered), isOrphaned(daemon));
+    WorkTip.Verdict classify(CoinDaemon daemon, BlockTemplate offered) {
+        WorkTip.Verdict verdict = tip.classify(daemon, WorkTip.Offer.of(offered), isOrphaned(daemon));
         if (verdict != WorkTip.Verdict.STALE) {
-            rival = null;
+            staleOffer = null;
         } else {
-            rivalSinceNs = rival == null ? clock.nanoTime() : rivalSinceNs;
-            rival = offered;
+            staleOfferSinceNs = staleOffer == null ? clock.nanoTime() : staleOfferSinceNs;
+            staleOffer = offered;
         }
         return verdict;
     }
 
     /** Returns whether the latest template offered was ignored as stale. */
     boolean isContested() {
-        return rival != null;
+        return staleOffer != null;
     }
 
     /** The daemon that reported our tip has been down for so long that the network may never learn of that block. */
     boolean isOrphaned(CoinDaemon other) {
-        CoinDaemon giver = tip.source();
+        CoinDaemon source = tip.source();
         return template != null
-                && rival != null
-                && rival.height() == template.height()
-                && giver != null
-                && giver != other
-                && !giver.probe().isUsable()
-                && clock.nanoTime() - rivalSinceNs >= timing.stuckAfter().toNanos();
+                && staleOffer != null
+                && staleOffer.height() == template.height()
+                && source != null
+                && source != other
+                && !source.probe().isUsable()
+                && clock.nanoTime() - staleOfferSinceNs >= timing.stuckAfter().toNanos();
     }
 
     /** Returns whether a template on the same tip justifies a new job. */
-    boolean isWorthReplacing(BlockTemplate t) {
+    boolean isWorthReplacing(BlockTemplate candidate) {
         BlockTemplate old = template;
         return old == null
                 || clock.nanoTime() - sinceNs >= timing.refresh().toNanos()
-                || t.coinbaseValue() != old.coinbaseValue()
-                || !t.paysAs(old)
-                || t.bits() != old.bits()
-                || t.version() != old.version()
-                || !wtxids(t).equals(wtxids(old));
+                || candidate.coinbaseValue() != old.coinbaseValue()
+                || !candidate.paysAs(old)
+                || candidate.bits() != old.bits()
+                || candidate.version() != old.version()
+                || !wtxids(candidate).equals(wtxids(old));
     }
 
     /** Returns the wtxids, which identify the transactions and their order without comparing their bytes. */
-    private static List<Hash256> wtxids(BlockTemplate of) {
-        return of.transactions().stream().map(TemplateTransaction::wtxid).toList();
+    private static List<Hash256> wtxids(BlockTemplate template) {
+        return template.transactions().stream().map(TemplateTransaction::wtxid).toList();
     }
 
     /** Records the template that is now sent to miners. */
-    void replace(BlockTemplate next, CoinDaemon giver) {
+    void replace(BlockTemplate next, CoinDaemon source) {
         template = next;
-        tip.moveTo(giver, WorkTip.Offer.of(next));
+        tip.moveTo(source, WorkTip.Offer.of(next));
         sinceNs = clock.nanoTime();
     }
 
@@ -106,68 +106,68 @@ final class CurrentTemplate {
      * its new tip. All fields are derived from the new header, the previous template and the
      * {@linkplain Network#rules() chain rules}.
      *
-     * @param named the new tip, if a notification included it; null to query the daemon
+     * @param announcedTip the new tip, if a notification included it; null to query the daemon
      * @return null if the tip is unchanged, is not at the current template's height and parent, or something cannot be
      *     derived: the difficulty, the subsidy, or an output or extension block that the next block must have
      * @throws NodeException if the node does not respond
      */
     @Nullable
-    BlockTemplate replaceByEmpty(CoinDaemon daemon, @Nullable Hash256 named, Network chain) {
-        BlockTemplate work = template;
-        if (work == null || !followsFromHeaders(chain, work)) {
+    BlockTemplate replaceWithCoinbaseOnly(CoinDaemon daemon, @Nullable Hash256 announcedTip, Network chain) {
+        BlockTemplate current = template;
+        if (current == null || !isDerivableFromHeaders(chain, current)) {
             return null;
         }
-        long nowSeconds = work.curTime() + TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - sinceNs);
-        int height = work.height() + 1;
-        Hash256 hash = named == null ? daemon.ask(CoinRpc::bestBlock) : named;
-        if (hash.equals(work.previousBlock())) {
+        long nowSeconds = current.curTime() + TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - sinceNs);
+        int height = current.height() + 1;
+        Hash256 hash = announcedTip == null ? daemon.call(CoinRpc::bestBlock) : announcedTip;
+        if (hash.equals(current.previousBlock())) {
             return null;
         }
-        HeaderState header = daemon.ask(rpc -> rpc.header(hash)).orElse(null);
-        if (header == null || !isNext(header, work)) {
+        HeaderState header = daemon.call(rpc -> rpc.header(hash)).orElse(null);
+        if (header == null || !isNextBlock(header, current)) {
             return null;
         }
         boolean sameBits = chain.rules().isLikeTheLast(height);
-        OptionalInt bits = sameBits ? OptionalInt.of(work.bits()) : daemon.ask(rpc -> rpc.nextBits(height));
+        OptionalInt bits = sameBits ? OptionalInt.of(current.bits()) : daemon.call(rpc -> rpc.nextBits(height));
         if (bits.isEmpty()) {
             return null;
         }
-        long minTime = Math.max(header.medianTime() + 1, sameBits ? 0 : header.time() - MAX_SECONDS_BACK);
+        long minTime = Math.max(header.medianTime() + 1, sameBits ? 0 : header.time() - MAX_TIMEWARP_SECONDS);
         BlockTemplate empty = BlockTemplate.builder()
-                .version(work.version())
+                .version(current.version())
                 .previousBlock(hash)
                 .height(height)
                 .bits(bits.getAsInt())
                 .minTime(minTime)
                 .curTime(Math.max(minTime, nowSeconds))
                 .coinbaseValue(chain.subsidy(height))
-                .weightLimit(work.weightLimit())
-                .coinbaseAux(work.coinbaseAux())
-                .witnessCommitment(work.witnessCommitment() == null ? null : WitnessCommitment.of(List.of()))
+                .weightLimit(current.weightLimit())
+                .coinbaseAux(current.coinbaseAux())
+                .witnessCommitment(current.witnessCommitment() == null ? null : WitnessCommitment.of(List.of()))
                 .build();
         replace(empty, daemon);
         tip.moveTo(daemon, WorkTip.Offer.of(empty), header);
         return empty;
     }
 
-    private static boolean followsFromHeaders(Network chain, BlockTemplate work) {
+    private static boolean isDerivableFromHeaders(Network chain, BlockTemplate current) {
         return chain.hasSubsidyRule()
                 && chain.rules().retargetBlocks() > 0
                 && chain.rules().demands().equals(CoinbaseDemands.NONE)
-                && work.mweb() == null
-                && work.requiredOutputs().isEmpty();
+                && current.mweb() == null
+                && current.requiredOutputs().isEmpty();
     }
 
-    private static boolean isNext(HeaderState tip, BlockTemplate work) {
+    private static boolean isNextBlock(HeaderState tip, BlockTemplate current) {
         return tip.confirmations() == 1
-                && tip.height() == work.height()
+                && tip.height() == current.height()
                 && tip.medianTime() != 0
-                && Objects.equals(tip.previousBlock(), work.previousBlock());
+                && Objects.equals(tip.previousBlock(), current.previousBlock());
     }
 
     /** Fetches the header of the current template's parent block. Called after miners have received the job. */
     void lookUpTip(CoinDaemon daemon) {
-        tip.lookUp(daemon);
+        tip.fetchHeader(daemon);
     }
 
     /**
@@ -176,12 +176,12 @@ final class CurrentTemplate {
      *
      * @param fetched the latest template from a node
      */
-    boolean isDifficultyOver(@Nullable Network network, BlockTemplate fetched, long fetchedNs) {
+    boolean isDifficultyExpired(@Nullable Network network, BlockTemplate fetched, long fetchedNs) {
         if (network == null || !network.test() || tip.time() == 0) {
             return false;
         }
-        long changes = tip.time() + 2L * network.rules().blockSeconds();
+        long minDifficultyTime = tip.time() + 2L * network.rules().blockSeconds();
         long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - fetchedNs);
-        return fetched.curTime() <= changes && fetched.curTime() + ageSeconds > changes;
+        return fetched.curTime() <= minDifficultyTime && fetched.curTime() + ageSeconds > minDifficultyTime;
     }
 }

@@ -32,7 +32,7 @@ public final class DaemonAge {
      * How long a chain definition's list of upgrades counts as current. eCash requires a new daemon every six months,
      * so an older definition cannot list the next upgrade.
      */
-    private static final int KNOWN_MONTHS = 6;
+    private static final int DEFINITION_VALID_MONTHS = 6;
 
     /** Caps the date taken from the system clock. The build sets it, so that no test depends on the calendar. */
     private static final LocalDate LAST_DAY = LocalDate.parse(System.getProperty("otedama.lastDay", "9999-12-31"));
@@ -73,10 +73,10 @@ public final class DaemonAge {
 
     private final Network network;
     private final @Nullable DaemonVersion version;
-    private final int askedAtHeight;
+    private final int heightAtFetch;
 
-    private DaemonAge(Network network, @Nullable DaemonVersion version, int askedAtHeight) {
-        this.askedAtHeight = askedAtHeight;
+    private DaemonAge(Network network, @Nullable DaemonVersion version, int heightAtFetch) {
+        this.heightAtFetch = heightAtFetch;
         this.network = network;
         this.version = version;
     }
@@ -87,12 +87,12 @@ public final class DaemonAge {
      * @throws io.otedama.error.NodeException if it does not respond
      */
     public static DaemonAge of(CoinRpc rpc, Network network) {
-        boolean matters = network.rules().oldestDaemon() != null && !network.test();
+        boolean checkVersion = network.rules().oldestDaemon() != null && !network.test();
         boolean byHeight =
-                matters && rules(network).needs().coming().stream().anyMatch(upgrade -> upgrade.day() == null);
+                checkVersion && rules(network).needs().coming().stream().anyMatch(upgrade -> upgrade.day() == null);
         return new DaemonAge(
                 network,
-                matters ? rpc.version().orElse(null) : null,
+                checkVersion ? rpc.version().orElse(null) : null,
                 byHeight ? rpc.chainState().height() : 0);
     }
 
@@ -133,21 +133,21 @@ public final class DaemonAge {
      */
     public @Nullable Doubt at(int height, PoolClock clock) {
         ChainRules rules = rules(network);
-        DaemonVersion own = version;
+        DaemonVersion installed = version;
         DaemonVersion oldest = rules.oldestDaemon();
-        if (own == null || oldest == null || !own.program().equals(oldest.program())) {
+        if (installed == null || oldest == null || !installed.program().equals(oldest.program())) {
             return null;
         }
-        if (own.isOlderThan(oldest)) {
+        if (installed.isOlderThan(oldest)) {
             return tooOld(oldest);
         }
         LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(clock.epochMillis()), ZoneOffset.UTC);
         LocalDate today = clock.equals(PoolClock.system()) && day.isAfter(LAST_DAY) ? LAST_DAY : day;
         return rules.needs().coming().stream()
-                .filter(upgrade -> own.isOlderThan(upgrade.version()))
+                .filter(upgrade -> installed.isOlderThan(upgrade.version()))
                 .min(Comparator.comparingLong(upgrade -> daysUntil(upgrade, height, today)))
-                .flatMap(next -> before(next, daysUntil(next, height, today)))
-                .orElseGet(() -> notKnown(rules.needs().checked(), today));
+                .flatMap(next -> upgradeWarning(next, daysUntil(next, height, today)))
+                .orElseGet(() -> outdatedDefinitionWarning(rules.needs().checked(), today));
     }
 
     /** Returns the days until the upgrade, rounded up; 0 or less if it is already required. */
@@ -155,21 +155,21 @@ public final class DaemonAge {
         if (upgrade.day() != null) {
             return ChronoUnit.DAYS.between(today, upgrade.day());
         }
-        long seconds = (upgrade.height() - 1L - Math.max(height, askedAtHeight))
+        long seconds = (upgrade.height() - 1L - Math.max(height, heightAtFetch))
                 * network.rules().blockSeconds();
         return -Math.floorDiv(-seconds, Duration.ofDays(1).toSeconds());
     }
 
-    private Optional<Doubt> before(Upgrade upgrade, long days) {
+    private Optional<Doubt> upgradeWarning(Upgrade upgrade, long days) {
         if (days <= 0) {
             return Optional.of(tooOld(upgrade.version()));
         }
-        String from = upgrade.day() == null
+        String activation = upgrade.day() == null
                 ? "block " + upgrade.height()
                 : upgrade.day().toString();
-        String problem =
-                "will be too old for " + network.name() + " in about " + days + (days == 1 ? " day: " : " days: ")
-                        + version + " lacks consensus rules of " + upgrade.version() + ", which activate at " + from;
+        String problem = "will be too old for " + network.name() + " in about " + days
+                + (days == 1 ? " day: " : " days: ") + version + " lacks consensus rules of " + upgrade.version()
+                + ", which activate at " + activation;
         return days > NOTICE_DAYS ? Optional.empty() : Optional.of(new Doubt(Kind.SOON_TOO_OLD, problem));
     }
 
@@ -180,8 +180,8 @@ public final class DaemonAge {
                         + " and may follow a branch that the network rejects");
     }
 
-    private @Nullable Doubt notKnown(@Nullable LocalDate checked, LocalDate today) {
-        if (checked == null || !today.isAfter(checked.plusMonths(KNOWN_MONTHS))) {
+    private @Nullable Doubt outdatedDefinitionWarning(@Nullable LocalDate checked, LocalDate today) {
+        if (checked == null || !today.isAfter(checked.plusMonths(DEFINITION_VALID_MONTHS))) {
             return null;
         }
         return new Doubt(

@@ -72,8 +72,8 @@ final class DaemonGroup implements AutoCloseable {
      * {@link ChainGuard#identify}.
      */
     Network network() {
-        Network known = guard.known();
-        return Objects.requireNonNull(known != null ? known : guard.identify(all, false));
+        Network identified = guard.identifiedNetwork();
+        return Objects.requireNonNull(identified != null ? identified : guard.identify(all, false));
     }
 
     /**
@@ -83,14 +83,14 @@ final class DaemonGroup implements AutoCloseable {
      * @param states returns a daemon's chain state, or null to exclude that daemon
      */
     @Nullable
-    CoinDaemon furthest(@Nullable CoinDaemon preferred, Function<CoinDaemon, @Nullable ChainState> states) {
+    CoinDaemon withMostWork(@Nullable CoinDaemon preferred, Function<CoinDaemon, @Nullable ChainState> states) {
         CoinDaemon best = null;
-        ChainState most = null;
+        ChainState bestState = null;
         for (CoinDaemon daemon : startingWith(preferred)) {
             ChainState state = states.apply(daemon);
-            if (state != null && (most == null || most.isBehind(state))) {
+            if (state != null && (bestState == null || bestState.isBehind(state))) {
                 best = daemon;
-                most = state;
+                bestState = state;
             }
         }
         return best;
@@ -102,14 +102,14 @@ final class DaemonGroup implements AutoCloseable {
      * @param first the daemon to query first; null for the preferred one
      * @throws NodeException if no response was conclusive and a daemon did not respond
      */
-    <T> T askInTurn(@Nullable CoinDaemon first, Function<CoinDaemon, T> question, Predicate<T> settles) {
-        T answer = null;
+    <T> T queryInTurn(@Nullable CoinDaemon first, Function<CoinDaemon, T> query, Predicate<T> isConclusive) {
+        T response = null;
         NodeException outage = null;
         for (CoinDaemon daemon : startingWith(first)) {
             try {
-                answer = question.apply(daemon);
-                if (settles.test(answer)) {
-                    return answer;
+                response = query.apply(daemon);
+                if (isConclusive.test(response)) {
+                    return response;
                 }
             } catch (NodeException e) {
                 outage = e;
@@ -118,7 +118,7 @@ final class DaemonGroup implements AutoCloseable {
         if (outage != null) {
             throw outage;
         }
-        return Objects.requireNonNull(answer);
+        return Objects.requireNonNull(response);
     }
 
     /** Aborts all calls in progress. */

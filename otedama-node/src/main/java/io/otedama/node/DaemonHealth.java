@@ -34,14 +34,14 @@ final class DaemonHealth {
     /** @param failure the error because of which calls to the daemon are suspended; empty if they are not */
     private static ComponentHealth status(String name, Probe probe, String failure) {
         if (!probe.isUsable()) {
-            return ComponentHealth.down(name, probe.trouble());
+            return ComponentHealth.down(name, probe.problem());
         }
         String height = "at height " + probe.height();
         if (!failure.isEmpty()) {
             return ComponentHealth.degraded(name, height + ", calls are suspended for now: " + failure);
         }
-        if (!probe.doubt().isEmpty()) {
-            return ComponentHealth.degraded(name, height + ", " + probe.doubt());
+        if (!probe.warning().isEmpty()) {
+            return ComponentHealth.degraded(name, height + ", " + probe.warning());
         }
         if (probe.behind()) {
             return ComponentHealth.degraded(name, height + ", another node is further ahead");

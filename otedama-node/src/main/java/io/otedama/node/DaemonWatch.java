@@ -33,14 +33,14 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("removal")
 final class DaemonWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonWatch.class);
-    private static final String THREAD = "otedama-node-watch";
+    private static final String THREAD_NAME = "otedama-node-watch";
 
     /**
      * After startup, a daemon provides no templates while its tip is more than a day old. A daemon option overrides
      * that, but only the manual names it: on a coin that others mine, the pool would work on a branch that nobody else
      * extends.
      */
-    private static final String STANDS_STILL =
+    private static final String STALLED_CHAIN_HINT =
             "; it knows of no newer block: unless it has just started, it has no good peers, enforces a"
                     + " rule that other nodes do not, or the whole chain has stalled (docs/chains.md)";
 
@@ -49,10 +49,10 @@ final class DaemonWatch {
     private final PoolClock clock;
     private final TipListener listener;
     private final ErrorHandler errors;
-    private final Map<CoinDaemon, BranchCheck> branches = new HashMap<>();
+    private final Map<CoinDaemon, BranchCheck> branchChecks = new HashMap<>();
     private final Map<CoinDaemon, DaemonAge> ages = new HashMap<>();
     private final CountDownLatch stop = new CountDownLatch(1);
-    private final Thread thread = Threads.of(THREAD, this::run);
+    private final Thread thread = Threads.of(THREAD_NAME, this::run);
 
     DaemonWatch(DaemonGroup daemons, TipListener listener, ErrorHandler errors) {
         this.daemons = daemons;
@@ -64,7 +64,7 @@ final class DaemonWatch {
 
     /** Probes every daemon once on the calling thread, then continues in the background. */
     void start() {
-        round();
+        probeAll();
         thread.start();
     }
 
@@ -72,24 +72,24 @@ final class DaemonWatch {
         long pauseNs = daemons.timing().watch().toNanos();
         try {
             while (!Timeline.current().pause(pauseNs, timeoutNs -> stop.await(timeoutNs, TimeUnit.NANOSECONDS))) {
-                errors.guard(THREAD, this::round);
+                errors.guard(THREAD_NAME, this::probeAll);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void round() {
+    private void probeAll() {
         for (CoinDaemon daemon : daemons.all()) {
             boolean wasUsable = daemon.probe().isUsable();
-            look(daemon);
+            probe(daemon);
             if (!wasUsable && daemon.probe().isUsable()) {
                 LOG.info("{} is at height {}", daemon, daemon.probe().height());
-                daemon.cameBack();
+                daemon.onReachableAgain();
                 listener.onTipHint(TipHint.resync("watch of " + daemon.name()));
             }
         }
-        CoinDaemon best = daemons.furthest(
+        CoinDaemon best = daemons.withMostWork(
                 null, daemon -> daemon.probe().isUsable() ? daemon.probe().state() : null);
         if (best == null) {
             return;
@@ -100,32 +100,32 @@ final class DaemonWatch {
         }
         for (CoinDaemon daemon : daemons.all()) {
             ChainState state = daemon.probe().state();
-            Network network = daemons.guard().known();
+            Network network = daemons.guard().identifiedNetwork();
             if (daemon.probe().isUsable() && state != null && network != null) {
-                BranchCheck branch = branches.computeIfAbsent(daemon, BranchCheck::new);
-                daemon.probe(daemon.probe().onBranch(branch.problem(state, best, network)));
+                BranchCheck branch = branchChecks.computeIfAbsent(daemon, BranchCheck::new);
+                daemon.probe(daemon.probe().withBranchProblem(branch.findProblem(state, best, network)));
             }
         }
     }
 
-    private void look(CoinDaemon daemon) {
-        Probe before = daemon.probe();
+    private void probe(CoinDaemon daemon) {
+        Probe previous = daemon.probe();
         try {
             daemon.verify();
-            long askedNs = clock.nanoTime();
-            ChainState state = daemon.ask(rpc -> rpc.chainState());
-            daemon.latencyNs(clock.nanoTime() - askedNs);
+            long startNs = clock.nanoTime();
+            ChainState state = daemon.call(rpc -> rpc.chainState());
+            daemon.latencyNs(clock.nanoTime() - startNs);
             if (isDownloading(state)) {
-                daemon.verifyWhollyAgain();
+                daemon.requireFullVerification();
                 daemon.probe(Probe.failed(
                         state,
                         daemon.name() + " is still downloading the block chain, height " + state.height()
-                                + (knowsOfNoMore(state) ? STANDS_STILL : "")));
+                                + (hasAllKnownBlocks(state) ? STALLED_CHAIN_HINT : "")));
             } else {
-                daemon.probe(before.seen(state, clock.nanoTime(), doubt(daemon, before, state)));
+                daemon.probe(previous.withState(state, clock.nanoTime(), checkVersion(daemon, previous, state)));
             }
         } catch (NodeException e) {
-            if (before.trouble().isEmpty() && stop.getCount() > 0) {
+            if (previous.problem().isEmpty() && stop.getCount() > 0) {
                 LOG.warn("{}", e.getMessage());
             }
             daemon.probe(Probe.failed(null, String.valueOf(e.getMessage())));
@@ -136,17 +136,23 @@ final class DaemonWatch {
      * Returns the problem with the daemon's version, or null. The version is fetched only when the daemon becomes
      * usable, since it can change only with a restart.
      */
-    private DaemonAge.@Nullable Doubt doubt(CoinDaemon daemon, Probe before, ChainState state) {
-        Network network = daemons.guard().known();
-        if (network != null && !before.isUsable()) {
-            ages.put(daemon, daemon.ask(rpc -> DaemonAge.of(rpc, network)));
+    private DaemonAge.@Nullable Doubt checkVersion(CoinDaemon daemon, Probe previous, ChainState state) {
+        Network network = daemons.guard().identifiedNetwork();
+        if (network != null && !previous.isUsable()) {
+            ages.put(daemon, daemon.call(rpc -> DaemonAge.of(rpc, network)));
         }
         DaemonAge age = ages.get(daemon);
-        DaemonAge.Doubt doubt = age == null ? null : age.at(state.height(), clock);
-        if (doubt != null && (before.age() == null || before.age().kind() != doubt.kind())) {
-            LOG.warn("{} {}. {}", daemon, doubt.problem(), doubt.kind().remedy());
+        DaemonAge.Doubt versionProblem = age == null ? null : age.at(state.height(), clock);
+        if (versionProblem != null
+                && (previous.versionProblem() == null
+                        || previous.versionProblem().kind() != versionProblem.kind())) {
+            LOG.warn(
+                    "{} {}. {}",
+                    daemon,
+                    versionProblem.problem(),
+                    versionProblem.kind().remedy());
         }
-        return doubt;
+        return versionProblem;
     }
 
     /**
@@ -154,13 +160,13 @@ final class DaemonWatch {
      * as a download.
      */
     private boolean isDownloading(ChainState state) {
-        Network network = daemons.guard().known();
+        Network network = daemons.guard().identifiedNetwork();
         boolean test = network != null && network.test();
-        return state.initialDownload() && !(test && knowsOfNoMore(state));
+        return state.initialDownload() && !(test && hasAllKnownBlocks(state));
     }
 
     /** Returns whether the daemon has validated blocks up to its best known header. */
-    private static boolean knowsOfNoMore(ChainState state) {
+    private static boolean hasAllKnownBlocks(ChainState state) {
         return state.headers() <= state.height();
     }
 
@@ -189,7 +195,7 @@ final class DaemonWatch {
      */
     private final class BranchCheck {
         /** The depth below the lower tip at which two chains are compared. Accidental forks are shorter. */
-        static final int DEPTH = 6;
+        static final int COMPARISON_DEPTH = 6;
 
         /**
          * The number of block intervals after which a tip is too old. By chance, this happens once in three million
@@ -198,19 +204,19 @@ final class DaemonWatch {
         static final long OLD_TIP_INTERVALS = 15;
 
         /** The interval between {@code getchaintips} calls, which take a daemon up to a second. */
-        static final Duration SELDOM = Duration.ofMinutes(10);
+        static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
 
         /** The same interval while the daemon is behind its own headers or another daemon. */
-        static final Duration OFTEN = Duration.ofSeconds(15);
+        static final Duration SUSPECT_CHECK_INTERVAL = Duration.ofSeconds(15);
 
         private final CoinDaemon daemon;
 
         private Hash256 tip = Hash256.ZERO;
         private long tipTime;
-        private boolean looked;
-        private long lookedNs;
-        private String refused = "";
-        private String split = "";
+        private boolean checked;
+        private long checkedAtNs;
+        private String invalidBranchProblem = "";
+        private String splitProblem = "";
 
         BranchCheck(CoinDaemon daemon) {
             this.daemon = daemon;
@@ -222,18 +228,18 @@ final class DaemonWatch {
          * @param best the usable daemon with the most work
          * @return the problem with its chain, or empty if there is none
          */
-        String problem(ChainState state, CoinDaemon best, Network network) {
+        String findProblem(ChainState state, CoinDaemon best, Network network) {
             try {
-                boolean suspect = !knowsOfNoMore(state) || daemon.probe().behind();
-                long pauseNs = (suspect ? OFTEN : SELDOM).toNanos();
-                if (!looked || clock.nanoTime() - lookedNs >= pauseNs) {
-                    looked = true;
-                    lookedNs = clock.nanoTime();
-                    refused = refused();
+                boolean suspect = !hasAllKnownBlocks(state) || daemon.probe().behind();
+                long pauseNs = (suspect ? SUSPECT_CHECK_INTERVAL : CHECK_INTERVAL).toNanos();
+                if (!checked || clock.nanoTime() - checkedAtNs >= pauseNs) {
+                    checked = true;
+                    checkedAtNs = clock.nanoTime();
+                    invalidBranchProblem = checkInvalidBranch();
                 }
-                split = split(state, best);
+                splitProblem = checkSplit(state, best);
                 if (!tip.equals(state.tip())) {
-                    tipTime = daemon.ask(rpc -> rpc.header(state.tip()))
+                    tipTime = daemon.call(rpc -> rpc.header(state.tip()))
                             .map(HeaderState::time)
                             .orElse(0L);
                     tip = state.tip();
@@ -242,19 +248,19 @@ final class DaemonWatch {
                 // Keep the previous findings; the daemon's health status reports the failure.
                 LOG.debug("Chain split check of {} failed: {}", daemon, e.getMessage());
             }
-            String problem = List.of(refused, split, oldTip(network)).stream()
+            String problem = List.of(invalidBranchProblem, splitProblem, checkTipAge(network)).stream()
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .orElse("");
-            if (!problem.isEmpty() && !problem.equals(daemon.probe().branch())) {
+            if (!problem.isEmpty() && !problem.equals(daemon.probe().branchProblem())) {
                 LOG.warn("{} {}", daemon, problem);
             }
             return problem;
         }
 
-        private String refused() {
+        private String checkInvalidBranch() {
             try {
-                return daemon.ask(CoinRpc::refusedBranch)
+                return daemon.call(CoinRpc::refusedBranch)
                         .map(branch -> "considers a branch with more work invalid (block " + branch.tip()
                                 + " of height " + branch.height()
                                 + "): its consensus rules differ from the network's, or invalidateblock was called")
@@ -265,28 +271,28 @@ final class DaemonWatch {
             }
         }
 
-        private String split(ChainState state, CoinDaemon best) {
+        private String checkSplit(ChainState state, CoinDaemon best) {
             ChainState other = best.probe().state();
             if (best == daemon || other == null || other.tip().equals(state.tip())) {
                 return "";
             }
-            int height = Math.min(state.height(), other.height()) - DEPTH;
+            int height = Math.min(state.height(), other.height()) - COMPARISON_DEPTH;
             if (height <= 0) {
                 return "";
             }
-            Optional<Hash256> here = daemon.ask(rpc -> rpc.blockAt(height));
-            Optional<Hash256> there = best.ask(rpc -> rpc.blockAt(height));
-            return here.isEmpty() || there.isEmpty() || here.equals(there)
+            Optional<Hash256> ownHash = daemon.call(rpc -> rpc.blockAt(height));
+            Optional<Hash256> bestHash = best.call(rpc -> rpc.blockAt(height));
+            return ownHash.isEmpty() || bestHash.isEmpty() || ownHash.equals(bestHash)
                     ? ""
                     : "is on a different branch from " + best + ", which has more chain work: block " + height + " is "
-                            + here.get() + " here and " + there.get() + " there";
+                            + ownHash.get() + " here and " + bestHash.get() + " there";
         }
 
         /**
          * Describes a suspiciously old tip, or returns an empty string. Test chains are exempt because they can stall
          * for days.
          */
-        private String oldTip(Network network) {
+        private String checkTipAge(Network network) {
             long ageSeconds = clock.epochMillis() / 1_000 - tipTime;
             return tipTime == 0
                             || network.test()

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  *     before the first template
  * @param height of the block being mined, 0 before the first template
  * @param fetchedNs when a daemon last returned a template
- * @param trouble the current problem, empty if there is none
+ * @param problem the current problem, empty if there is none
  */
-record FeedState(@Nullable CoinDaemon active, Hash256 tip, int height, long fetchedNs, String trouble) {
+record FeedState(@Nullable CoinDaemon active, Hash256 tip, int height, long fetchedNs, String problem) {
     static final FeedState NONE = new FeedState(null, Hash256.ZERO, 0, 0, "");
 
     /** Returns a copy with the same tip and height. */
-    FeedState with(@Nullable CoinDaemon from, long newFetchedNs, String newTrouble) {
-        return new FeedState(from, tip, height, newFetchedNs, newTrouble);
+    FeedState with(@Nullable CoinDaemon newActive, long newFetchedNs, String newProblem) {
+        return new FeedState(newActive, tip, height, newFetchedNs, newProblem);
     }
 }

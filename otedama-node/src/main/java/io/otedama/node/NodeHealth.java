@@ -135,16 +135,16 @@ final class NodeHealth {
      */
     private ComponentHealth explainWorstProblem(ComponentHealth health) {
         DaemonAge.Kind version = worstVersionProblem();
-        if (probes.stream().anyMatch(probe -> !probe.branch().isEmpty())) {
+        if (probes.stream().anyMatch(probe -> !probe.branchProblem().isEmpty())) {
             return Cause.CHAIN_SPLIT.explain(health);
         }
         if (version == DaemonAge.Kind.TOO_OLD) {
             return version.explain(health);
         }
-        if (probes.stream().anyMatch(probe -> !probe.trouble().isEmpty())) {
+        if (probes.stream().anyMatch(probe -> !probe.problem().isEmpty())) {
             return Cause.DAEMON_UNAVAILABLE.explain(health);
         }
-        if (version == null || !feed.trouble().isEmpty()) {
+        if (version == null || !feed.problem().isEmpty()) {
             return Cause.STALE_TEMPLATES.explain(health);
         }
         return version.explain(health);
@@ -153,7 +153,7 @@ final class NodeHealth {
     /** The kinds are declared in order of severity. */
     private DaemonAge.@Nullable Kind worstVersionProblem() {
         return probes.stream()
-                .map(Probe::age)
+                .map(Probe::versionProblem)
                 .filter(Objects::nonNull)
                 .map(DaemonAge.Doubt::kind)
                 .min(Comparator.naturalOrder())
@@ -166,14 +166,14 @@ final class NodeHealth {
                 .mapToObj(i -> describeProblem(daemons.get(i).name(), probes.get(i)))
                 .filter(problem -> !problem.isEmpty())
                 .collect(Collectors.joining("; "));
-        if (ofDaemons.contains(feed.trouble())) {
+        if (ofDaemons.contains(feed.problem())) {
             return ofDaemons;
         }
-        return ofDaemons.isEmpty() ? feed.trouble() : feed.trouble() + "; " + ofDaemons;
+        return ofDaemons.isEmpty() ? feed.problem() : feed.problem() + "; " + ofDaemons;
     }
 
     private static String describeProblem(String daemon, Probe probe) {
-        return probe.doubt().isEmpty() ? probe.trouble() : daemon + " " + probe.doubt();
+        return probe.warning().isEmpty() ? probe.problem() : daemon + " " + probe.warning();
     }
 
     private long templateAgeSeconds() {

@@ -29,8 +29,8 @@ final class PendingHint implements TipListener {
 
     @Override
     public synchronized void onTipHint(TipHint next) {
-        boolean keep = hint != null && hint.tip() == null;
-        hint = keep ? hint : next; // A resync request must not be overwritten by a hint for a specific tip.
+        boolean keepResync = hint != null && hint.tip() == null;
+        hint = keepResync ? hint : next; // A resync request must not be overwritten by a hint for a specific tip.
         notifyAll();
     }
 
@@ -47,11 +47,13 @@ final class PendingHint implements TipListener {
 
     private synchronized boolean awaitHint(long timeoutNs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + timeoutNs;
-        for (long leftNs = timeoutNs; hint == null && !forced && !closed; leftNs = deadlineNs - System.nanoTime()) {
-            if (leftNs <= 0) {
+        for (long remainingNs = timeoutNs;
+                hint == null && !forced && !closed;
+                remainingNs = deadlineNs - System.nanoTime()) {
+            if (remainingNs <= 0) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
         }
         return true;
     }

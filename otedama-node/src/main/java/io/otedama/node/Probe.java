@@ -7,28 +7,28 @@ import org.jspecify.annotations.Nullable;
  * The result of the latest status check of a daemon. Times are {@code PoolClock.nanoTime()}.
  *
  * @param state the daemon's chain state, null if the call failed
- * @param trouble why the daemon is unusable, empty if it is usable
+ * @param problem why the daemon is unusable, empty if it is usable
  * @param goodSinceNs since when it has been usable
  * @param tipSinceNs since when it has had its current tip
  * @param behind whether another daemon's chain has more work
  * @param behindSinceNs since when it has been behind
- * @param branch why it may be on the wrong side of a chain split, empty if there is no sign of that
- * @param age the problem with its version, null if none is known
+ * @param branchProblem why it may be on the wrong side of a chain split, empty if there is no sign of that
+ * @param versionProblem the problem with its version, null if none is known
  */
 @SuppressWarnings("removal")
 record Probe(
         @Nullable ChainState state,
-        String trouble,
+        String problem,
         long goodSinceNs,
         long tipSinceNs,
         boolean behind,
         long behindSinceNs,
-        String branch,
-        DaemonAge.@Nullable Doubt age) {
+        String branchProblem,
+        DaemonAge.@Nullable Doubt versionProblem) {
     static final Probe NONE = failed(null, "not checked yet");
 
     boolean isUsable() {
-        return state != null && trouble.isEmpty();
+        return state != null && problem.isEmpty();
     }
 
     int height() {
@@ -36,20 +36,20 @@ record Probe(
     }
 
     /** Returns the branch problem if there is one, otherwise the version problem; empty if there is neither. */
-    String doubt() {
-        return branch.isEmpty() && age != null ? age.problem() : branch;
+    String warning() {
+        return branchProblem.isEmpty() && versionProblem != null ? versionProblem.problem() : branchProblem;
     }
 
     /** Returns the result for a node that is unreachable or unusable. */
-    static Probe failed(@Nullable ChainState seen, String why) {
-        return new Probe(seen, why, 0, 0, false, 0, "", null);
+    static Probe failed(@Nullable ChainState state, String problem) {
+        return new Probe(state, problem, 0, 0, false, 0, "", null);
     }
 
     /** Returns the next result for a usable node with the given chain state. */
-    Probe seen(ChainState now, long nowNs, DaemonAge.@Nullable Doubt doubt) {
+    Probe withState(ChainState newState, long nowNs, DaemonAge.@Nullable Doubt newVersionProblem) {
         long goodNs = isUsable() ? goodSinceNs : nowNs;
-        long tipNs = isUsable() && state != null && state.tip().equals(now.tip()) ? tipSinceNs : nowNs;
-        return new Probe(now, "", goodNs, tipNs, behind, behindSinceNs, branch, doubt);
+        long tipNs = isUsable() && state != null && state.tip().equals(newState.tip()) ? tipSinceNs : nowNs;
+        return new Probe(newState, "", goodNs, tipNs, behind, behindSinceNs, branchProblem, newVersionProblem);
     }
 
     /**
@@ -59,11 +59,11 @@ record Probe(
     Probe comparedWith(@Nullable ChainState best, long nowNs) {
         boolean isBehind = isUsable() && state != null && best != null && state.isBehind(best);
         long sinceNs = behind && isBehind ? behindSinceNs : nowNs;
-        return new Probe(state, trouble, goodSinceNs, tipSinceNs, isBehind, sinceNs, branch, age);
+        return new Probe(state, problem, goodSinceNs, tipSinceNs, isBehind, sinceNs, branchProblem, versionProblem);
     }
 
-    Probe onBranch(String problem) {
-        return new Probe(state, trouble, goodSinceNs, tipSinceNs, behind, behindSinceNs, problem, age);
+    Probe withBranchProblem(String problem) {
+        return new Probe(state, this.problem, goodSinceNs, tipSinceNs, behind, behindSinceNs, problem, versionProblem);
     }
 
     /**
@@ -72,6 +72,7 @@ record Probe(
      */
     boolean isStuck(long nowNs, long stuckAfterNs) {
         return behind
-                && (!branch.isEmpty() || (nowNs - behindSinceNs > stuckAfterNs && nowNs - tipSinceNs > stuckAfterNs));
+                && (!branchProblem.isEmpty()
+                        || (nowNs - behindSinceNs > stuckAfterNs && nowNs - tipSinceNs > stuckAfterNs));
     }
 }

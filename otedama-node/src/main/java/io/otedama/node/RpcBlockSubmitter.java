@@ -66,8 +66,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
         try {
             checkParent(rawBlock);
             checkTarget(rawBlock, blockHash);
-            String word = daemon.submit(rpc -> rpc.submitBlock(rawBlock, RpcLimits.SUBMIT_TIMEOUT, awaitSafe));
-            result = verdict(rawBlock, blockHash, word);
+            String response = daemon.submit(rpc -> rpc.submitBlock(rawBlock, RpcLimits.SUBMIT_TIMEOUT, awaitSafe));
+            result = interpretResponse(rawBlock, blockHash, response);
         } catch (RpcException e) {
             if (e.code() != RpcException.DECODE_FAILED) {
                 throw e;
@@ -85,7 +85,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     @Override
     public Optional<String> refusalOf(byte[] rawBlock) {
         try {
-            return Optional.of(daemon.ask(rpc -> rpc.proposeBlock(rawBlock))).filter(word -> !word.isEmpty());
+            return Optional.of(daemon.call(rpc -> rpc.proposeBlock(rawBlock))).filter(response -> !response.isEmpty());
         } catch (RpcException e) {
             if (e.code() == RpcException.DECODE_FAILED) {
                 return Optional.of(e.nodeMessage());
@@ -97,12 +97,12 @@ final class RpcBlockSubmitter implements BlockSubmitter {
 
     @Override
     public Optional<BlockHolding> holding(Hash256 block) {
-        return Optional.of(daemon.ask(rpc -> rpc.holding(block)));
+        return Optional.of(daemon.call(rpc -> rpc.holding(block)));
     }
 
     @Override
     public Optional<Hash256> tip() {
-        return Optional.of(daemon.ask(CoinRpc::bestBlock));
+        return Optional.of(daemon.call(CoinRpc::bestBlock));
     }
 
     /**
@@ -125,14 +125,14 @@ final class RpcBlockSubmitter implements BlockSubmitter {
      * parent, decreasing every second, and a block submitted too early is lost.
      */
     private void checkTarget(byte[] rawBlock, Hash256 blockHash) {
-        Network chain = guard.known();
+        Network chain = guard.identifiedNetwork();
         if (chain == null || chain.rules().demands().blockTarget().isEmpty()) {
             return;
         }
-        boolean early = daemon.ask(rpc -> rpc.blockTarget(chain, parentOf(rawBlock)))
+        boolean tooEarly = daemon.call(rpc -> rpc.blockTarget(chain, parentOf(rawBlock)))
                 .filter(target -> !target.isMetBy(blockHash))
                 .isPresent();
-        if (early) {
+        if (tooEarly) {
             throw new NodeException(
                     daemon
                             + " requires more proof of work so soon after the previous block, and will accept this block later");
@@ -145,38 +145,38 @@ final class RpcBlockSubmitter implements BlockSubmitter {
                 : BlockHeader.parse(rawBlock, 0).previousBlock();
     }
 
-    private SubmitResult verdict(byte[] rawBlock, Hash256 blockHash, String word) {
-        if (word.equals(PARENT_UNKNOWN)) {
+    private SubmitResult interpretResponse(byte[] rawBlock, Hash256 blockHash, String response) {
+        if (response.equals(PARENT_UNKNOWN)) {
             missingParent = parentOf(rawBlock);
-            throw new NodeException(daemon + " does not know the block's parent yet (" + word + ")");
+            throw new NodeException(daemon + " does not know the block's parent yet (" + response + ")");
         }
-        if (word.equals(TIME_TOO_NEW)) {
+        if (response.equals(TIME_TOO_NEW)) {
             throw new NodeException(
-                    daemon + " considers the block's timestamp too far in the future, and will accept it later (" + word
-                            + ")");
+                    daemon + " considers the block's timestamp too far in the future, and will accept it later ("
+                            + response + ")");
         }
-        return word.equals(DUPLICATE) && isLeftAside(blockHash)
-                ? new SubmitResult(Outcome.INCONCLUSIVE, word + ", not in the best chain")
-                : meaning(word);
+        return response.equals(DUPLICATE) && isOutsideBestChain(blockHash)
+                ? new SubmitResult(Outcome.INCONCLUSIVE, response + ", not in the best chain")
+                : toResult(response);
     }
 
     /**
      * Maps a {@code submitblock} response to a result (BIP 22 and Bitcoin Core's validation).
      *
-     * @param word empty if the node responded with null
+     * @param response empty if the node responded with null
      */
-    static SubmitResult meaning(String word) {
-        return switch (word) {
-            case "" -> new SubmitResult(Outcome.ACCEPTED, word);
-            case DUPLICATE -> new SubmitResult(Outcome.DUPLICATE, word);
-            case "duplicate-inconclusive", "inconclusive", "valid?" -> new SubmitResult(Outcome.INCONCLUSIVE, word);
+    static SubmitResult toResult(String response) {
+        return switch (response) {
+            case "" -> new SubmitResult(Outcome.ACCEPTED, response);
+            case DUPLICATE -> new SubmitResult(Outcome.DUPLICATE, response);
+            case "duplicate-inconclusive", "inconclusive", "valid?" -> new SubmitResult(Outcome.INCONCLUSIVE, response);
             default ->
                 new SubmitResult(
-                        Outcome.REJECTED, word); // "rejected", "duplicate-invalid", or the name of a violated rule
+                        Outcome.REJECTED, response); // "rejected", "duplicate-invalid", or the name of a violated rule
         };
     }
 
-    private boolean isLeftAside(Hash256 blockHash) {
+    private boolean isOutsideBestChain(Hash256 blockHash) {
         try {
             return daemon.headerUrgently(blockHash)
                     .filter(header -> !header.inBestChain())

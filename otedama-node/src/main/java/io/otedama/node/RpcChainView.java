@@ -33,21 +33,21 @@ final class RpcChainView implements ChainView {
     @Override
     public BlockPosition find(Hash256 blockHash) {
         List<String> outages = new ArrayList<>();
-        boolean heardOf = false;
+        boolean knownToADaemon = false;
         for (CoinDaemon daemon : daemons.startingWith(feed.get().active())) {
             try {
-                Optional<HeaderState> header = daemon.ask(rpc -> rpc.header(blockHash));
+                Optional<HeaderState> header = daemon.call(rpc -> rpc.header(blockHash));
                 if (header.isPresent()) {
-                    checkBranch(daemon, blockHash);
-                    heardOf = true;
+                    requireSameBranch(daemon, blockHash);
+                    knownToADaemon = true;
                     return position(daemon, blockHash, header.get());
                 }
-                checkComplete(daemon);
+                requireSynchronized(daemon);
             } catch (NodeException e) {
                 outages.add(e.getMessage());
             }
         }
-        if (heardOf || outages.size() == daemons.all().size()) {
+        if (knownToADaemon || outages.size() == daemons.all().size()) {
             throw new NodeException(
                     "no node can report the status of block " + blockHash + ": " + String.join("; ", outages));
         }
@@ -60,8 +60,8 @@ final class RpcChainView implements ChainView {
         if (position.state() != State.UNKNOWN) {
             return position;
         }
-        Optional<BlockPosition> replaced = daemons.askInTurn(
-                feed.get().active(), daemon -> replacedOn(daemon, blockHash, height), Optional::isPresent);
+        Optional<BlockPosition> replaced = daemons.queryInTurn(
+                feed.get().active(), daemon -> checkReplaced(daemon, blockHash, height), Optional::isPresent);
         return replaced.orElse(position);
     }
 
@@ -69,30 +69,30 @@ final class RpcChainView implements ChainView {
      * Returns {@code STALE} if the daemon's chain has reached this height without the block. The height is read first,
      * because a daemon may receive the block between two calls.
      */
-    private Optional<BlockPosition> replacedOn(CoinDaemon daemon, Hash256 hash, int height) {
-        if (checkComplete(daemon).height() < height) {
+    private Optional<BlockPosition> checkReplaced(CoinDaemon daemon, Hash256 hash, int height) {
+        if (requireSynchronized(daemon).height() < height) {
             return Optional.empty();
         }
-        checkBranch(daemon, hash);
-        return daemon.ask(rpc -> rpc.header(hash)).isEmpty() ? Optional.of(BlockPosition.STALE) : Optional.empty();
+        requireSameBranch(daemon, hash);
+        return daemon.call(rpc -> rpc.header(hash)).isEmpty() ? Optional.of(BlockPosition.STALE) : Optional.empty();
     }
 
     @Override
     public Optional<byte[]> block(Hash256 blockHash) {
-        return first(rpc -> rpc.block(blockHash));
+        return firstResult(rpc -> rpc.block(blockHash));
     }
 
     @Override
     public Optional<byte[]> header(Hash256 blockHash) {
-        return first(rpc -> rpc.rawHeader(blockHash));
+        return firstResult(rpc -> rpc.rawHeader(blockHash));
     }
 
-    private Optional<byte[]> first(Function<CoinRpc, Optional<byte[]>> question) {
-        return daemons.askInTurn(feed.get().active(), daemon -> daemon.ask(question), Optional::isPresent);
+    private Optional<byte[]> firstResult(Function<CoinRpc, Optional<byte[]>> query) {
+        return daemons.queryInTurn(feed.get().active(), daemon -> daemon.call(query), Optional::isPresent);
     }
 
-    private ChainState checkComplete(CoinDaemon daemon) {
-        ChainState state = daemon.ask(rpc -> rpc.chainState());
+    private ChainState requireSynchronized(CoinDaemon daemon) {
+        ChainState state = daemon.call(rpc -> rpc.chainState());
         if (state.initialDownload() || state.height() < feed.get().height() - 1) {
             throw new NodeException(daemon.name() + " is not synchronized yet, it is at height " + state.height());
         }
@@ -103,13 +103,13 @@ final class RpcChainView implements ChainView {
      * Throws if the daemon's best chain lacks the current template's parent, since the daemon is then behind or on
      * another branch.
      */
-    private void checkBranch(CoinDaemon daemon, Hash256 hash) {
+    private void requireSameBranch(CoinDaemon daemon, Hash256 hash) {
         Hash256 tip = feed.get().tip();
-        boolean same = tip.equals(Hash256.ZERO)
-                || daemon.ask(rpc -> rpc.header(tip))
+        boolean sameBranch = tip.equals(Hash256.ZERO)
+                || daemon.call(rpc -> rpc.header(tip))
                         .filter(HeaderState::inBestChain)
                         .isPresent();
-        if (!same) {
+        if (!sameBranch) {
             throw new NodeException(daemon.name() + " cannot report the status of block " + hash
                     + ": its chain lacks block " + tip + ", which the current template builds on");
         }
@@ -124,7 +124,7 @@ final class RpcChainView implements ChainView {
         if (header.inBestChain()) {
             return BlockPosition.inChain(header.confirmations());
         }
-        int height = daemon.ask(rpc -> rpc.chainState()).height();
+        int height = daemon.call(rpc -> rpc.chainState()).height();
         if (height < Math.max(header.height(), feed.get().height() - 1)) {
             throw new NodeException(daemon.name() + " cannot report the status of block " + hash + " of height "
                     + header.height() + " yet, it is at height " + height);

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("removal")
 final class TemplateFeed implements TemplateSource {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
-    private static final String THREAD = "otedama-node-feed";
+    private static final String THREAD_NAME = "otedama-node-feed";
     private static final String LISTENER = "template listener";
 
     private final DaemonGroup daemons;
@@ -52,31 +52,32 @@ final class TemplateFeed implements TemplateSource {
     private final LongPoll longPoll;
     private final PoolClock clock;
     private final ErrorHandler errors;
-    private final PendingHint inbox;
-    private final CurrentTemplate present;
+    private final PendingHint pendingHint;
+    private final CurrentTemplate current;
     private final boolean emptyBlocks;
 
     /** For each daemon, the unknown template fields for which a block proposal was accepted or inconclusive. */
-    private final Map<CoinDaemon, Set<String>> tried = new HashMap<>();
+    private final Map<CoinDaemon, Set<String>> verifiedFields = new HashMap<>();
 
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
-    private final Thread thread = Threads.of(THREAD, this::run);
+    private final Thread thread = Threads.of(THREAD_NAME, this::run);
 
     private @Nullable CoinDaemon active;
-    private @Nullable BlockTemplate fetched;
+    private @Nullable BlockTemplate lastTemplate;
     private long fetchedNs;
-    private boolean lost;
+    private boolean outageActive;
     private volatile FeedState state = FeedState.NONE;
 
-    TemplateFeed(DaemonGroup daemons, LongPoll longPoll, PendingHint inbox, ErrorHandler errors, boolean emptyBlocks) {
+    TemplateFeed(
+            DaemonGroup daemons, LongPoll longPoll, PendingHint pendingHint, ErrorHandler errors, boolean emptyBlocks) {
         this.daemons = daemons;
 
         this.longPoll = longPoll;
-        this.inbox = inbox;
+        this.pendingHint = pendingHint;
         this.clock = daemons.clock();
         this.errors = errors;
         this.emptyBlocks = emptyBlocks;
-        this.present = new CurrentTemplate(daemons.all(), daemons.timing(), clock);
+        this.current = new CurrentTemplate(daemons.all(), daemons.timing(), clock);
     }
 
     @Override
@@ -86,7 +87,7 @@ final class TemplateFeed implements TemplateSource {
 
     @Override
     public void refresh() {
-        inbox.refresh();
+        pendingHint.refresh();
     }
 
     /** Returns a snapshot for health checks and the chain view. Thread-safe. */
@@ -95,7 +96,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     void start() {
-        inbox.onTipHint(TipHint.resync("start"));
+        pendingHint.onTipHint(TipHint.resync("start"));
         thread.start();
     }
 
@@ -108,10 +109,11 @@ final class TemplateFeed implements TemplateSource {
 
     private void run() {
         try {
-            while (!inbox.isClosed()) {
-                PendingHint.Pending pending = inbox.take(daemons.timing().poll().toNanos());
-                if (!inbox.isClosed()) {
-                    errors.guard(THREAD, () -> step(pending));
+            while (!pendingHint.isClosed()) {
+                PendingHint.Pending pending =
+                        pendingHint.take(daemons.timing().poll().toNanos());
+                if (!pendingHint.isClosed()) {
+                    errors.guard(THREAD_NAME, () -> processHints(pending));
                 }
             }
         } catch (InterruptedException e) {
@@ -120,47 +122,47 @@ final class TemplateFeed implements TemplateSource {
     }
 
     /** Tries the daemons in the order given by {@link #choose} until one has handled the pending hints. */
-    private void step(PendingHint.Pending pending) {
-        NodeException last = null;
-        for (int attempt = 0; attempt < daemons.all().size() && !inbox.isClosed(); attempt++) {
+    private void processHints(PendingHint.Pending pending) {
+        NodeException lastFailure = null;
+        for (int attempt = 0; attempt < daemons.all().size() && !pendingHint.isClosed(); attempt++) {
             CoinDaemon daemon = choose();
             if (daemon == null) {
                 break;
             }
             try {
-                if (isFetchDue(daemon, pending) && beginWithoutTransactions(daemon, pending.hint())) {
+                if (isFetchDue(daemon, pending) && deliverCoinbaseOnly(daemon, pending.hint())) {
                     fetch(daemon, pending.forced());
                 }
                 return;
             } catch (NodeException e) {
-                last = e;
-                failed(daemon, e);
+                lastFailure = e;
+                onFailure(daemon, e);
             } catch (OutOfMemoryError e) {
-                errors.onError(THREAD, e, false);
-                last = new NodeException(
+                errors.onError(THREAD_NAME, e, false);
+                lastFailure = new NodeException(
                         "there is too little memory for its block template. " + MemoryShortage.advice(), e);
-                failed(daemon, last);
+                onFailure(daemon, lastFailure);
             }
         }
-        if (!inbox.isClosed()) {
-            workIsLost(last);
+        if (!pendingHint.isClosed()) {
+            onNoTemplateSource(lastFailure);
         }
     }
 
     private boolean isFetchDue(CoinDaemon daemon, PendingHint.Pending pending) {
-        BlockTemplate known = fetched;
-        if (daemon != active || known == null || pending.forced()) {
+        BlockTemplate lastFetched = lastTemplate;
+        if (daemon != active || lastFetched == null || pending.forced()) {
             return true;
         }
-        if (pending.hint() != null && !Objects.equals(pending.hint().tip(), known.previousBlock())) {
+        if (pending.hint() != null && !Objects.equals(pending.hint().tip(), lastFetched.previousBlock())) {
             return true;
         }
         if (clock.nanoTime() - fetchedNs >= daemons.timing().refresh().toNanos()
-                || present.isOrphaned(daemon)
-                || present.isDifficultyOver(daemons.guard().known(), known, fetchedNs)) {
+                || current.isOrphaned(daemon)
+                || current.isDifficultyExpired(daemons.guard().identifiedNetwork(), lastFetched, fetchedNs)) {
             return true;
         }
-        return pending.isEmpty() && !daemon.ask(rpc -> rpc.bestBlock()).equals(known.previousBlock());
+        return pending.isEmpty() && !daemon.call(rpc -> rpc.bestBlock()).equals(lastFetched.previousBlock());
     }
 
     /**
@@ -170,19 +172,19 @@ final class TemplateFeed implements TemplateSource {
      * @return false if another node has the new block and this one does not; its template is then fetched once it
      *     announces the block itself
      */
-    private boolean beginWithoutTransactions(CoinDaemon daemon, @Nullable TipHint hint) {
-        Hash256 named = hint == null ? null : hint.tip();
-        if (!emptyBlocks || beginBy(daemon, named) || named == null) {
+    private boolean deliverCoinbaseOnly(CoinDaemon daemon, @Nullable TipHint hint) {
+        Hash256 announcedTip = hint == null ? null : hint.tip();
+        if (!emptyBlocks || tryCoinbaseOnlyFrom(daemon, announcedTip) || announcedTip == null) {
             return true;
         }
         return daemons.all().stream()
                 .filter(other -> other != daemon && other.probe().isUsable())
-                .noneMatch(other -> beginBy(other, named));
+                .noneMatch(other -> tryCoinbaseOnlyFrom(other, announcedTip));
     }
 
-    private boolean beginBy(CoinDaemon daemon, @Nullable Hash256 named) {
+    private boolean tryCoinbaseOnlyFrom(CoinDaemon daemon, @Nullable Hash256 announcedTip) {
         try {
-            BlockTemplate next = present.replaceByEmpty(daemon, named, network());
+            BlockTemplate next = current.replaceWithCoinbaseOnly(daemon, announcedTip, network());
             if (next != null) {
                 state = new FeedState(daemon, next.previousBlock(), next.height(), fetchedNs, "");
                 deliver(new TemplateUpdate(next, false, daemon.name()));
@@ -195,29 +197,29 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private void fetch(CoinDaemon daemon, boolean forced) {
-        BlockTemplate template = askForWork(daemon, network());
-        WorkTip.Verdict verdict = present.judge(daemon, template);
+        BlockTemplate template = requestTemplate(daemon, network());
+        WorkTip.Verdict verdict = current.classify(daemon, template);
         if (daemon != active) {
             LOG.info("Block templates now come from {}, height {}", daemon, template.height());
         }
         active = daemon;
-        fetched = template;
+        lastTemplate = template;
         fetchedNs = clock.nanoTime();
-        lost = false;
-        daemon.succeeded();
+        outageActive = false;
+        daemon.recordSuccess();
         longPoll.follow(daemon.longPoll(template.previousBlock()));
         if (verdict == WorkTip.Verdict.STALE) {
-            staleOffer(daemon, template);
+            onStaleOffer(daemon, template);
             return;
         }
         boolean newTip = verdict != WorkTip.Verdict.SAME_TIP;
-        boolean news = newTip || forced || present.isWorthReplacing(template);
+        boolean shouldDeliver = newTip || forced || current.isWorthReplacing(template);
         state = new FeedState(daemon, template.previousBlock(), template.height(), fetchedNs, "");
-        if (news) {
-            present.replace(template, daemon);
+        if (shouldDeliver) {
+            current.replace(template, daemon);
             deliver(new TemplateUpdate(template, verdict == WorkTip.Verdict.REORG, daemon.name()));
         }
-        present.lookUpTip(daemon);
+        current.lookUpTip(daemon);
     }
 
     /**
@@ -226,32 +228,32 @@ final class TemplateFeed implements TemplateSource {
      *
      * @throws NodeException if the daemon returns no template, or none that the pool can use
      */
-    private BlockTemplate askForWork(CoinDaemon daemon, Network network) {
-        NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
-        Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
-        List<String> unknown = BlockTrial.unknownParts(answer);
-        if (!known.containsAll(unknown)) {
-            BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer));
+    private BlockTemplate requestTemplate(CoinDaemon daemon, Network network) {
+        NodeTemplate nodeTemplate = daemon.call(rpc -> rpc.template(network));
+        Set<String> verified = verifiedFields.computeIfAbsent(daemon, d -> new HashSet<>());
+        List<String> unknown = BlockTrial.unknownParts(nodeTemplate);
+        if (!verified.containsAll(unknown)) {
+            BlockTrial trial = daemon.call(rpc -> BlockTrial.of(rpc, nodeTemplate));
             if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
-                throw new NodeException(daemon + ": " + trial.about(answer));
+                throw new NodeException(daemon + ": " + trial.about(nodeTemplate));
             }
-            LOG.warn("{}: {}", daemon, trial.about(answer));
-            known.addAll(unknown);
+            LOG.warn("{}: {}", daemon, trial.about(nodeTemplate));
+            verified.addAll(unknown);
         }
-        return answer.template();
+        return nodeTemplate.template();
     }
 
     private Network network() {
         return Objects.requireNonNull(
-                daemons.guard().known(), "a template was requested before the node's chain was verified");
+                daemons.guard().identifiedNetwork(), "a template was requested before the node's chain was verified");
     }
 
-    private void staleOffer(CoinDaemon daemon, BlockTemplate offered) {
-        String trouble = WorkTip.Offer.of(offered).ignored(daemon, state.height());
-        if (!state.trouble().equals(trouble)) {
-            LOG.warn("{}", trouble);
+    private void onStaleOffer(CoinDaemon daemon, BlockTemplate offered) {
+        String problem = WorkTip.Offer.of(offered).ignoredMessage(daemon, state.height());
+        if (!state.problem().equals(problem)) {
+            LOG.warn("{}", problem);
         }
-        state = state.with(daemon, fetchedNs, trouble);
+        state = state.with(daemon, fetchedNs, problem);
     }
 
     private void deliver(TemplateUpdate update) {
@@ -261,45 +263,45 @@ final class TemplateFeed implements TemplateSource {
         }
     }
 
-    private void failed(CoinDaemon daemon, NodeException e) {
-        if (inbox.isClosed()) {
+    private void onFailure(CoinDaemon daemon, NodeException e) {
+        if (pendingHint.isClosed()) {
             return; // The call was aborted by our own shutdown.
         }
-        String why = String.valueOf(e.getMessage());
-        boolean told = why.equals(daemon.failure(clock.nanoTime()));
-        daemon.failed(clock.nanoTime(), why);
-        if (!told && (daemon == active || !lost)) {
+        String reason = String.valueOf(e.getMessage());
+        boolean alreadyLogged = reason.equals(daemon.failure(clock.nanoTime()));
+        daemon.recordFailure(clock.nanoTime(), reason);
+        if (!alreadyLogged && (daemon == active || !outageActive)) {
             LOG.warn("Failed to get a block template from {}: {}", daemon, e.getMessage());
         }
         if (daemon == active) {
             active = null;
         }
         if (active == null) { // Otherwise the feed state describes the active daemon, not this one.
-            state = state.with(null, fetchedNs, why);
+            state = state.with(null, fetchedNs, reason);
         }
     }
 
     /** Reports once that no daemon provides templates; the watch and the backoff trigger the next attempt. */
-    private void workIsLost(@Nullable NodeException cause) {
+    private void onNoTemplateSource(@Nullable NodeException cause) {
         active = null;
-        String why = cause == null ? state.trouble() : String.valueOf(cause.getMessage());
-        state = state.with(null, fetchedNs, why);
+        String reason = cause == null ? state.problem() : String.valueOf(cause.getMessage());
+        state = state.with(null, fetchedNs, reason);
         boolean expected = cause instanceof RpcException rpc && rpc.isTransient();
-        if (cause == null && fetched == null) {
+        if (cause == null && lastTemplate == null) {
             return; // The first probe of the nodes is still in progress.
         }
-        if (!lost && !expected) {
-            errors.onError("node", cause == null ? unusable() : cause, false);
+        if (!outageActive && !expected) {
+            errors.onError("node", cause == null ? noUsableNodeError() : cause, false);
         }
-        lost = true;
+        outageActive = true;
     }
 
     /** Builds the error for an outage that {@code DaemonWatch} detected before the feed did. */
-    private NodeException unusable() {
+    private NodeException noUsableNodeError() {
         return new NodeException("no node provides block templates: "
                 + daemons.all().stream()
-                        .map(daemon -> daemon.probe().trouble())
-                        .filter(trouble -> !trouble.isEmpty())
+                        .map(daemon -> daemon.probe().problem())
+                        .filter(problem -> !problem.isEmpty())
                         .collect(Collectors.joining("; ")));
     }
 
@@ -315,26 +317,26 @@ final class TemplateFeed implements TemplateSource {
     private @Nullable CoinDaemon choose() {
         long now = clock.nanoTime();
         long returnAfterNs = daemons.timing().returnAfter().toNanos();
-        boolean leave =
-                present.isContested() && active != null && active.probe().behind();
-        if (active != null && isUsable(active, now) && !isStuck(active, now) && !leave) {
+        boolean mustFailOver =
+                current.isContested() && active != null && active.probe().behind();
+        if (active != null && isUsable(active, now) && !isStuck(active, now) && !mustFailOver) {
             return daemons.all().stream()
                     .takeWhile(d -> d != active)
-                    .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isGoodFor(returnAfterNs, now))
+                    .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isHealthyFor(returnAfterNs, now))
                     .findFirst()
                     .orElse(active);
         }
-        CoinDaemon chosen = first(d -> isUsable(d, now) && !d.probe().behind());
-        chosen = chosen != null ? chosen : first(d -> isUsable(d, now) && !isStuck(d, now));
-        return chosen != null ? chosen : first(d -> isUsable(d, now));
+        CoinDaemon chosen = firstMatching(d -> isUsable(d, now) && !d.probe().behind());
+        chosen = chosen != null ? chosen : firstMatching(d -> isUsable(d, now) && !isStuck(d, now));
+        return chosen != null ? chosen : firstMatching(d -> isUsable(d, now));
     }
 
-    private @Nullable CoinDaemon first(Predicate<CoinDaemon> condition) {
+    private @Nullable CoinDaemon firstMatching(Predicate<CoinDaemon> condition) {
         return daemons.all().stream().filter(condition).findFirst().orElse(null);
     }
 
     private static boolean isUsable(CoinDaemon daemon, long now) {
-        return daemon.probe().isUsable() && daemon.mayBeAsked(now);
+        return daemon.probe().isUsable() && daemon.isReadyForRequest(now);
     }
 
     private boolean isStuck(CoinDaemon daemon, long now) {

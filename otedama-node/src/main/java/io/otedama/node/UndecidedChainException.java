@@ -15,15 +15,15 @@ public final class UndecidedChainException extends NodeException {
 
     private final String remedy;
 
-    UndecidedChainException(List<Network> possible, NodeException refusal) {
+    UndecidedChainException(List<Network> candidates, NodeException rejection) {
         super(
                 "its chain cannot be identified yet: it may be "
-                        + possible.stream().map(Network::name).collect(Collectors.joining(" or "))
-                        + (refusal instanceof ForbiddenException
+                        + candidates.stream().map(Network::name).collect(Collectors.joining(" or "))
+                        + (rejection instanceof ForbiddenException
                                 ? ", and its RPC user is not allowed to call validateaddress"
                                 : ", and it does not support validateaddress"),
-                refusal);
-        String heights = possible.stream()
+                rejection);
+        String heights = candidates.stream()
                 .map(network -> network.rules().landmark())
                 .filter(landmark -> landmark != null)
                 .map(Landmark::height)

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Collects what a daemon reports about a chain that has no definition, as a starting point for writing one. */
 public final class UnknownChain {
-    private static final int BLOCKS = 100;
+    private static final int SAMPLE_BLOCKS = 100;
 
     /** Every rule that a daemon may require in a {@code getblocktemplate} request. */
     private static final List<String> RULES = List.of("segwit", "mweb", "signet");
@@ -22,22 +22,22 @@ public final class UnknownChain {
 
     /** Returns the remedy for the operator, including the values that a chain definition needs. */
     public static String remedy(CoinRpc rpc, Hash256 genesis) {
-        return left(rpc, genesis).orElseGet(() -> description(rpc, genesis));
+        return knownFork(rpc, genesis).orElseGet(() -> description(rpc, genesis));
     }
 
     /**
      * Returns the explanation for a daemon whose software is known to have forked from a chain with this genesis block.
      */
-    static Optional<String> left(CoinRpc rpc, Hash256 genesis) {
-        for (Network twin : Network.known()) {
-            String leftBy = twin.rules().needs().leftBy();
-            Landmark landmark = twin.rules().landmark();
-            if (twin.genesis().equals(genesis)
+    static Optional<String> knownFork(CoinRpc rpc, Hash256 genesis) {
+        for (Network sibling : Network.known()) {
+            String leftBy = sibling.rules().needs().leftBy();
+            Landmark landmark = sibling.rules().landmark();
+            if (sibling.genesis().equals(genesis)
                     && landmark != null
                     && !leftBy.isEmpty()
                     && rpc.programs().contains(leftBy.split("[ :]", 2)[0])) {
                 return Optional.of(
-                        "It forked from " + twin.name() + " at block " + landmark.height() + ", like " + leftBy);
+                        "It forked from " + sibling.name() + " at block " + landmark.height() + ", like " + leftBy);
             }
         }
         return Optional.empty();
@@ -52,21 +52,21 @@ public final class UnknownChain {
         } catch (NodeException e) {
             // Either the node is unreachable, or the template has a requirement that a chain definition would cover.
         }
-        List<String> told = new ArrayList<>();
-        told.add("genesis: " + genesis);
+        List<String> reportedValues = new ArrayList<>();
+        reportedValues.add("genesis: " + genesis);
         try {
-            if (Network.known().stream().anyMatch(twin -> twin.genesis().equals(genesis))) {
-                blockOfItsOwn(rpc).ifPresent(told::add);
+            if (Network.known().stream().anyMatch(sibling -> sibling.genesis().equals(genesis))) {
+                distinguishingBlock(rpc).ifPresent(reportedValues::add);
             }
             boolean main = rpc.chainName().equals("main");
-            told.add("test: " + (main ? "no" : "yes"));
+            reportedValues.add("test: " + (main ? "no" : "yes"));
             int seconds = blockSeconds(rpc);
-            told.add("blockSeconds: " + (seconds > 0 ? Integer.toString(seconds) : "600"));
+            reportedValues.add("blockSeconds: " + (seconds > 0 ? Integer.toString(seconds) : "600"));
         } catch (NodeException e) {
-            told.add("test: no");
+            reportedValues.add("test: no");
         }
         return "Describe it in a chain definition file and set chains to that file (docs/chains.md). The"
-                + " daemon reports " + String.join(", ", told)
+                + " daemon reports " + String.join(", ", reportedValues)
                 + "; from the coin's chainparams.cpp you need name, ticker, algorithm, pubkeyAddress,"
                 + " scriptAddress, and where it has them bech32, cashaddr, rules, maturity, chainId, payees";
     }
@@ -75,8 +75,8 @@ public final class UnknownChain {
      * Returns a recent block that distinguishes this chain from others with the same genesis block, deep enough to be
      * safe from reorganisations.
      */
-    private static Optional<String> blockOfItsOwn(CoinRpc rpc) {
-        int height = rpc.chainState().height() - BLOCKS;
+    private static Optional<String> distinguishingBlock(CoinRpc rpc) {
+        int height = rpc.chainState().height() - SAMPLE_BLOCKS;
         return height < 1 ? Optional.empty() : rpc.blockAt(height).map(hash -> "block: " + height + " " + hash);
     }
 
@@ -86,10 +86,10 @@ public final class UnknownChain {
      */
     public static String difference(Hash256 genesis) {
         List<String> others = new ArrayList<>();
-        for (Network twin : Network.known()) {
-            Landmark landmark = twin.rules().landmark();
-            if (twin.genesis().equals(genesis) && landmark != null) {
-                others.add(landmark.height() + " of " + twin.name());
+        for (Network sibling : Network.known()) {
+            Landmark landmark = sibling.rules().landmark();
+            if (sibling.genesis().equals(genesis) && landmark != null) {
+                others.add(landmark.height() + " of " + sibling.name());
             }
         }
         return others.isEmpty() ? "" : ", and it lacks block " + String.join(" and ", others);
@@ -99,11 +99,12 @@ public final class UnknownChain {
     private static int blockSeconds(CoinRpc rpc) {
         Hash256 tip = rpc.bestBlock();
         Optional<HeaderState> last = rpc.header(tip);
-        if (last.isEmpty() || last.get().height() <= BLOCKS) {
+        if (last.isEmpty() || last.get().height() <= SAMPLE_BLOCKS) {
             return 0;
         }
-        Optional<HeaderState> before = rpc.blockAt(last.get().height() - BLOCKS).flatMap(rpc::header);
-        return before.map(header -> (int) ((last.get().time() - header.time()) / BLOCKS))
+        Optional<HeaderState> before =
+                rpc.blockAt(last.get().height() - SAMPLE_BLOCKS).flatMap(rpc::header);
+        return before.map(header -> (int) ((last.get().time() - header.time()) / SAMPLE_BLOCKS))
                 .orElse(0);
     }
 }

@@ -56,14 +56,14 @@ final class WorkTip {
         }
 
         /** Returns the operator message for an offer that is {@link Verdict#STALE}. */
-        String ignored(CoinDaemon daemon, int ourHeight) {
+        String ignoredMessage(CoinDaemon daemon, int ourHeight) {
             return daemon.name() + " offers an outdated template (height " + height + " on " + previousBlock
                     + "), which does not replace our height " + ourHeight + "; ignored";
         }
     }
 
     private final List<CoinDaemon> daemons;
-    private volatile Offer present = Offer.NONE;
+    private volatile Offer current = Offer.NONE;
     private @Nullable CoinDaemon source;
     private HeaderState header = UNKNOWN;
 
@@ -73,7 +73,7 @@ final class WorkTip {
 
     /** Returns the most recently accepted offer, initially {@link Offer#NONE}. */
     Offer offer() {
-        return present;
+        return current;
     }
 
     @Nullable
@@ -87,29 +87,29 @@ final class WorkTip {
     }
 
     /** Records the offer that miners now work on. */
-    void moveTo(CoinDaemon giver, Offer taken) {
-        moveTo(giver, taken, taken.equals(present) ? header : UNKNOWN);
+    void moveTo(CoinDaemon sourceDaemon, Offer accepted) {
+        moveTo(sourceDaemon, accepted, accepted.equals(current) ? header : UNKNOWN);
     }
 
     /**
      * Records the offer that miners now work on.
      *
-     * @param known the header of its parent block, as reported by the source daemon
+     * @param parentHeader the header of its parent block, as reported by the source daemon
      */
-    void moveTo(CoinDaemon giver, Offer taken, HeaderState known) {
-        source = giver;
-        header = known;
-        present = taken;
+    void moveTo(CoinDaemon sourceDaemon, Offer accepted, HeaderState parentHeader) {
+        source = sourceDaemon;
+        header = parentHeader;
+        current = accepted;
     }
 
     /**
      * Fetches the tip's header unless it is already known. Called after miners have their job, so that they do not wait
      * for it.
      */
-    void lookUp(CoinDaemon daemon) {
+    void fetchHeader(CoinDaemon daemon) {
         try {
             if (header.equals(UNKNOWN)) {
-                header = headerBelow(daemon, present);
+                header = parentHeader(daemon, current);
             }
         } catch (NodeException e) {
             LOG.debug("{}", e.getMessage()); // Retried with the next template.
@@ -121,8 +121,8 @@ final class WorkTip {
      *
      * @throws NodeException if the daemon does not respond
      */
-    static HeaderState headerBelow(CoinDaemon daemon, Offer work) {
-        return daemon.ask(rpc -> rpc.header(work.previousBlock())).orElse(UNKNOWN);
+    static HeaderState parentHeader(CoinDaemon daemon, Offer work) {
+        return daemon.call(rpc -> rpc.header(work.previousBlock())).orElse(UNKNOWN);
     }
 
     /**
@@ -132,36 +132,37 @@ final class WorkTip {
      * @param orphaned whether the node that supplied the current work is considered permanently down
      * @throws NodeException if the node must be queried and does not respond, or contradicts itself
      */
-    Verdict judge(CoinDaemon daemon, Offer offered, boolean orphaned) {
+    Verdict classify(CoinDaemon daemon, Offer offered, boolean orphaned) {
         if (source == null) {
             return Verdict.NEW_TIP;
         }
-        if (present.previousBlock().equals(offered.previousBlock())) {
-            if (present.height() != offered.height()) {
+        if (current.previousBlock().equals(offered.previousBlock())) {
+            if (current.height() != offered.height()) {
                 throw new NodeException(daemon.name() + " reports height " + offered.height() + " for a block on "
-                        + offered.previousBlock() + ", but reported " + present.height() + " before");
+                        + offered.previousBlock() + ", but reported " + current.height() + " before");
             }
             return Verdict.SAME_TIP;
         }
-        Optional<HeaderState> old = daemon.ask(rpc -> rpc.header(present.previousBlock()));
-        if (old.isEmpty() || !old.get().inBestChain()) {
+        Optional<HeaderState> oldTip = daemon.call(rpc -> rpc.header(current.previousBlock()));
+        if (oldTip.isEmpty() || !oldTip.get().inBestChain()) {
             daemon.verify(); // A node that does not build on our tip may be on a different chain altogether.
-            int more = compareWork(daemon, offered, header.chainWork());
-            if (more < 0 && !mayGoBack(daemon)) {
+            int workComparison = compareWork(daemon, offered, header.chainWork());
+            if (workComparison < 0 && !mayRollBack(daemon)) {
                 return Verdict.STALE;
             }
-            if (more > 0 && offered.height() <= present.height()) {
+            if (workComparison > 0 && offered.height() <= current.height()) {
                 return Verdict.REORG;
             }
         }
-        if (offered.height() > present.height()) {
-            if (old.isEmpty()) {
-                LOG.warn("{} does not know the previous tip {}", daemon, present.previousBlock());
+        if (offered.height() > current.height()) {
+            if (oldTip.isEmpty()) {
+                LOG.warn("{} does not know the previous tip {}", daemon, current.previousBlock());
             }
-            return old.isPresent() && !old.get().inBestChain() ? Verdict.REORG : Verdict.NEW_TIP;
+            return oldTip.isPresent() && !oldTip.get().inBestChain() ? Verdict.REORG : Verdict.NEW_TIP;
         }
-        boolean taken = old.isPresent() ? !old.get().inBestChain() : orphaned && offered.height() == present.height();
-        if (!taken) {
+        boolean replacesTip =
+                oldTip.isPresent() ? !oldTip.get().inBestChain() : orphaned && offered.height() == current.height();
+        if (!replacesTip) {
             return Verdict.STALE;
         }
         return isSettledOn(daemon, offered) ? Verdict.REORG : Verdict.STALE;
@@ -171,7 +172,7 @@ final class WorkTip {
      * Returns whether to follow a chain with less work: only from the daemon that reported our tip, and if no other has
      * as much.
      */
-    private boolean mayGoBack(CoinDaemon daemon) {
+    private boolean mayRollBack(CoinDaemon daemon) {
         return daemon == source
                 && daemons.stream()
                         .filter(other -> other != daemon && other.probe().isUsable())
@@ -185,10 +186,10 @@ final class WorkTip {
      * Compares the offered chain's work with ours: negative if it has less, and 0 if they are equal or either is
      * unknown.
      */
-    private static int compareWork(CoinDaemon daemon, Offer offered, BigInteger ours) {
-        BigInteger theirs =
-                ours.signum() == 0 ? ours : headerBelow(daemon, offered).chainWork();
-        return theirs.signum() == 0 ? 0 : theirs.compareTo(ours);
+    private static int compareWork(CoinDaemon daemon, Offer offered, BigInteger ourWork) {
+        BigInteger theirWork =
+                ourWork.signum() == 0 ? ourWork : parentHeader(daemon, offered).chainWork();
+        return theirWork.signum() == 0 ? 0 : theirWork.compareTo(ourWork);
     }
 
     /**
@@ -196,7 +197,7 @@ final class WorkTip {
      * calls, so its responses describe one consistent state only if its tip is the same before and after them.
      */
     private boolean isSettledOn(CoinDaemon daemon, Offer offered) {
-        boolean notYet = offered.height() < present.height() && daemon.ask(rpc -> rpc.isCatchingUp());
-        return !notYet && daemon.ask(rpc -> rpc.bestBlock()).equals(offered.previousBlock());
+        boolean catchingUp = offered.height() < current.height() && daemon.call(rpc -> rpc.isCatchingUp());
+        return !catchingUp && daemon.call(rpc -> rpc.bestBlock()).equals(offered.previousBlock());
     }
 }

@@ -72,8 +72,8 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
         "a word of the future, REJECTED"
     })
     void everyWordOfTheNodeHasOneMeaning(String word, Outcome outcome) {
-        assertThat(RpcBlockSubmitter.meaning(word).outcome()).isEqualTo(outcome);
-        assertThat(RpcBlockSubmitter.meaning(word).reason()).isEqualTo(word);
+        assertThat(RpcBlockSubmitter.toResult(word).outcome()).isEqualTo(outcome);
+        assertThat(RpcBlockSubmitter.toResult(word).reason()).isEqualTo(word);
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LongPoll implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
-    private static final String THREAD = "otedama-node-longpoll";
+    private static final String THREAD_NAME = "otedama-node-longpoll";
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long JOIN_MS = 50;
 
@@ -28,7 +28,7 @@ public final class LongPoll implements AutoCloseable {
     private @Nullable LongPollTarget next; // guarded by this; null if there is no new target
     private volatile @Nullable LongPollTarget current; // the target of the call in progress
     private boolean closed; // guarded by this
-    private final Thread thread = Threads.of(THREAD, this::run);
+    private final Thread thread = Threads.of(THREAD_NAME, this::run);
 
     /**
      * @param listener called on this object's thread
@@ -49,14 +49,14 @@ public final class LongPoll implements AutoCloseable {
      * outdated; a call to another node is cancelled. Thread-safe and non-blocking.
      */
     public void follow(LongPollTarget target) {
-        LongPollTarget given;
+        LongPollTarget inProgress;
         synchronized (this) {
             next = target;
-            given = current;
+            inProgress = current;
             notifyAll();
         }
-        if (given != null && !given.node().equals(target.node())) {
-            given.cancel().run();
+        if (inProgress != null && !inProgress.node().equals(target.node())) {
+            inProgress.cancel().run();
         }
     }
 
@@ -80,18 +80,18 @@ public final class LongPoll implements AutoCloseable {
             }
         } catch (NodeException e) {
             LOG.debug("Long poll failed: {}", e.getMessage());
-            again(target, backoff.failed());
+            retryAfter(target, backoff.failed());
         } catch (RuntimeException | Error e) {
-            errors.onError(THREAD, e, false);
-            again(target, backoff.failed());
+            errors.onError(THREAD_NAME, e, false);
+            retryAfter(target, backoff.failed());
         } finally {
             current = null;
         }
     }
 
     /** Returns whether a template on the new tip has already been fetched in the meantime. */
-    private synchronized boolean isSuperseded(LongPollTarget answered, Hash256 tip) {
-        if (next != null && next.tip().equals(answered.tip()) && isSameNode(answered)) {
+    private synchronized boolean isSuperseded(LongPollTarget completed, Hash256 tip) {
+        if (next != null && next.tip().equals(completed.tip()) && isSameNode(completed)) {
             next = null; // It would return the same tip immediately.
         }
         return next != null && next.tip().equals(tip);
@@ -101,11 +101,11 @@ public final class LongPoll implements AutoCloseable {
      * Waits for the backoff delay, or until a target on another node is set, then schedules the same target again
      * unless there is a newer one.
      */
-    private synchronized void again(LongPollTarget target, long pauseNs) throws InterruptedException {
+    private synchronized void retryAfter(LongPollTarget target, long pauseNs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + pauseNs;
-        for (long leftNs = pauseNs; leftNs > 0 && !closed && isSameNode(target); ) {
-            TimeUnit.NANOSECONDS.timedWait(this, leftNs);
-            leftNs = deadlineNs - System.nanoTime();
+        for (long remainingNs = pauseNs; remainingNs > 0 && !closed && isSameNode(target); ) {
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
+            remainingNs = deadlineNs - System.nanoTime();
         }
         if (next == null) {
             next = target;
@@ -134,9 +134,9 @@ public final class LongPoll implements AutoCloseable {
         }
 
         for (long waitedMs = 0; thread.isAlive() && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += JOIN_MS) {
-            LongPollTarget given = current;
-            if (given != null) {
-                given.cancel().run(); // Cancel repeatedly, since the call may have been just about to start.
+            LongPollTarget inProgress = current;
+            if (inProgress != null) {
+                inProgress.cancel().run(); // Cancel repeatedly, since the call may have been just about to start.
             }
             Threads.join(thread, JOIN_MS);
         }

@@ -37,7 +37,7 @@ final class ZmqFeed {
     static final String TOPIC = "hashblock";
 
     /** The receive high-water mark. The publisher drops further messages, which shows as a sequence gap. */
-    static final int MAX_WAITING = 1_000;
+    static final int RECEIVE_HIGH_WATER_MARK = 1_000;
 
     static final int MAX_MESSAGE_BYTES = 1_024;
 
@@ -105,7 +105,7 @@ final class ZmqFeed {
     }
 
     private void subscribe(ZMQ.Socket socket) {
-        socket.setRcvHWM(MAX_WAITING);
+        socket.setRcvHWM(RECEIVE_HIGH_WATER_MARK);
         socket.setMaxMsgSize(MAX_MESSAGE_BYTES);
         socket.setReconnectIVL(RECONNECT_MS);
         socket.setReconnectIVLMax(MAX_RECONNECT_MS);
@@ -131,12 +131,12 @@ final class ZmqFeed {
 
     private void receiveAll(ZMQ.Socket socket) {
         for (byte[] frame = socket.recv(ZMQ.DONTWAIT); frame != null; frame = socket.recv(ZMQ.DONTWAIT)) {
-            take(frame, rest(socket));
+            handleMessage(frame, receiveRemainingFrames(socket));
         }
     }
 
     /** Receives the frames after the first. Of an overlong message it keeps just enough frames to detect that. */
-    private static List<byte[]> rest(ZMQ.Socket socket) {
+    private static List<byte[]> receiveRemainingFrames(ZMQ.Socket socket) {
         List<byte[]> frames = new ArrayList<>();
         while (socket.hasReceiveMore()) {
             byte[] frame = socket.recv();
@@ -147,20 +147,20 @@ final class ZmqFeed {
         return frames;
     }
 
-    private void take(byte[] topic, List<byte[]> rest) {
+    private void handleMessage(byte[] topic, List<byte[]> remainingFrames) {
         if (!Arrays.equals(topic, TOPIC_BYTES)
-                || rest.size() != 2
-                || rest.get(0).length != Hash256.BYTES
-                || rest.get(1).length != SEQUENCE_BYTES) {
+                || remainingFrames.size() != 2
+                || remainingFrames.get(0).length != Hash256.BYTES
+                || remainingFrames.get(1).length != SEQUENCE_BYTES) {
             if (!warned) {
                 LOG.warn("Ignoring malformed ZMQ messages from {} on topic {}", address, TOPIC);
                 warned = true;
             }
-        } else if (sequence.isGap((int) LittleEndian.INTS.get(rest.get(1), 0))) {
+        } else if (sequence.isGap((int) LittleEndian.INTS.get(remainingFrames.get(1), 0))) {
             LOG.info("ZMQ block notifications from {} were lost, or the node restarted; polling the node", address);
             listener.onTipHint(TipHint.resync(address));
         } else {
-            listener.onTipHint(new TipHint(address, Hash256.ofInternal(Hex.reversed(rest.get(0)))));
+            listener.onTipHint(new TipHint(address, Hash256.ofInternal(Hex.reversed(remainingFrames.get(0)))));
         }
     }
 }

@@ -10,19 +10,19 @@ import java.util.random.RandomGenerator;
  */
 @Deprecated
 public final class Backoff {
-    private final io.otedama.internal.Backoff pauses;
+    private final io.otedama.internal.Backoff delegate;
 
     public Backoff(Duration first, Duration max, RandomGenerator random) {
-        this.pauses = new io.otedama.internal.Backoff(first, max, 50, random);
+        this.delegate = new io.otedama.internal.Backoff(first, max, 50, random);
     }
 
     /** Records a failure and returns the delay before the next attempt, in nanoseconds. */
     public long failed() {
-        return pauses.failed();
+        return delegate.failed();
     }
 
     /** Records a success. */
     public void succeeded() {
-        pauses.succeeded();
+        delegate.succeeded();
     }
 }

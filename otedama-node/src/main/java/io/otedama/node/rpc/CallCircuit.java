@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class CallCircuit implements CallGate {
     private static final Logger LOG = LoggerFactory.getLogger(CallCircuit.class);
-    private static final int PROBES = 1;
+    private static final int HALF_OPEN_PROBES = 1;
     private static final int PERCENT = 100;
 
     private final CircuitBreaker breaker;
     private final LongSupplier nanoTime;
     private volatile Failure lastFailure = new Failure("", 0);
-    private volatile boolean answered;
-    private volatile long answeredNs;
+    private volatile boolean responded;
+    private volatile long respondedNs;
 
     private record Failure(String message, long atNs) {}
 
@@ -61,7 +61,7 @@ public final class CallCircuit implements CallGate {
                 CircuitBreakerConfig.custom()
                         .slidingWindow(limits.window(), limits.minimumCalls(), SlidingWindowType.COUNT_BASED)
                         .failureRateThreshold(limits.failurePercent())
-                        .permittedNumberOfCallsInHalfOpenState(PROBES)
+                        .permittedNumberOfCallsInHalfOpenState(HALF_OPEN_PROBES)
                         .waitIntervalFunctionInOpenState(IntervalFunction.ofExponentialBackoff(
                                 limits.openFirst(), CircuitLimits.OPEN_FACTOR, limits.openMax()))
                         .clock(time.withZone(ZoneOffset.UTC))
@@ -83,28 +83,28 @@ public final class CallCircuit implements CallGate {
         switch (kind) {
             case PATIENT -> {
                 if (breaker.getState() != State.CLOSED) {
-                    throw heldBack();
+                    throw circuitOpenException();
                 }
                 return call.get();
             }
             case USUAL -> {
                 if (!breaker.tryAcquirePermission()) {
-                    throw heldBack();
+                    throw circuitOpenException();
                 }
             }
             case URGENT -> {} // The breaker must never block a block submission.
         }
-        return watched(kind, call);
+        return callAndRecord(kind, call);
     }
 
-    private <T> T watched(Kind kind, Supplier<T> call) {
+    private <T> T callAndRecord(Kind kind, Supplier<T> call) {
         Outcome outcome = Outcome.NOTHING;
         try {
             T result = call.get();
             outcome = Outcome.ANSWERED;
             return result;
         } catch (PoolException e) {
-            outcome = meaning(e);
+            outcome = classify(e);
             if (outcome == Outcome.FAILED) {
                 lastFailure = new Failure(String.valueOf(e.getMessage()), nanoTime.getAsLong());
                 breaker.onError(0, TimeUnit.NANOSECONDS, e);
@@ -112,14 +112,14 @@ public final class CallCircuit implements CallGate {
             throw e;
         } finally {
             if (outcome == Outcome.ANSWERED) {
-                answered();
+                recordResponse();
             } else if (outcome == Outcome.NOTHING && kind == Kind.USUAL) {
                 breaker.releasePermission();
             }
         }
     }
 
-    private static Outcome meaning(PoolException e) {
+    private static Outcome classify(PoolException e) {
         if (e instanceof RpcException || e instanceof UnauthorizedException || e instanceof ForbiddenException) {
             return Outcome.ANSWERED;
         }
@@ -130,20 +130,20 @@ public final class CallCircuit implements CallGate {
             return Outcome.FAILED;
         }
         return e.getCause() instanceof NodeException cause
-                ? meaning(cause)
+                ? classify(cause)
                 : Outcome.ANSWERED; // The caller may have wrapped the node's exception.
     }
 
-    private void answered() {
-        answeredNs = nanoTime.getAsLong();
-        answered = true;
+    private void recordResponse() {
+        respondedNs = nanoTime.getAsLong();
+        responded = true;
         breaker.onSuccess(0, TimeUnit.NANOSECONDS);
         if (breaker.getState() == State.OPEN) {
             breaker.transitionToClosedState();
         }
     }
 
-    private CircuitOpenException heldBack() {
+    private CircuitOpenException circuitOpenException() {
         return new CircuitOpenException(lastFailure.message());
     }
 
@@ -154,10 +154,10 @@ public final class CallCircuit implements CallGate {
         int rate = calls == 0 ? 0 : metrics.getNumberOfFailedCalls() * PERCENT / calls;
         Failure failure = lastFailure;
         return new CircuitState(
-                word(breaker.getState()), rate, failure.message(), failure.atNs(), answered, answeredNs);
+                stateName(breaker.getState()), rate, failure.message(), failure.atNs(), responded, respondedNs);
     }
 
-    private static String word(State state) {
+    private static String stateName(State state) {
         return switch (state) {
             case OPEN, FORCED_OPEN -> "open";
             case HALF_OPEN -> "half-open";
@@ -167,6 +167,6 @@ public final class CallCircuit implements CallGate {
 
     @Override
     public String toString() {
-        return "circuit of " + breaker.getName() + ": " + word(breaker.getState());
+        return "circuit of " + breaker.getName() + ": " + stateName(breaker.getState());
     }
 }

@@ -24,14 +24,14 @@ final class CallSlots {
     /** The maximum number of concurrent calls to one daemon, not counting urgent ones. */
     static final int MAX_CALLS = 3;
 
-    private static final long LOOK_UP_MS = 100;
+    private static final long CANCEL_CHECK_MS = 100;
 
     /** The slots of each daemon. Only clients hold strong references, so an entry expires with its last client. */
     private static final Map<String, WeakReference<CallSlots>> BY_DAEMON = new HashMap<>();
 
-    private final Semaphore patient = new Semaphore(1, true);
-    private final Semaphore usual = new Semaphore(MAX_CALLS - 1, true);
-    private final Semaphore guests = new Semaphore(1, true);
+    private final Semaphore longPollSlot = new Semaphore(1, true);
+    private final Semaphore ordinarySlots = new Semaphore(MAX_CALLS - 1, true);
+    private final Semaphore lowPrioritySlot = new Semaphore(1, true);
 
     private CallSlots() {}
 
@@ -43,8 +43,8 @@ final class CallSlots {
     static CallSlots of(String daemon) {
         synchronized (BY_DAEMON) {
             BY_DAEMON.values().removeIf(slots -> slots.get() == null);
-            WeakReference<CallSlots> known = BY_DAEMON.get(daemon);
-            CallSlots slots = known == null ? null : known.get();
+            WeakReference<CallSlots> existing = BY_DAEMON.get(daemon);
+            CallSlots slots = existing == null ? null : existing.get();
             if (slots == null) {
                 slots = new CallSlots();
                 BY_DAEMON.put(daemon, new WeakReference<>(slots));
@@ -56,20 +56,20 @@ final class CallSlots {
     /**
      * Waits for a free slot.
      *
-     * @param guest whether the caller is a wallet or tool, rather than a client that fetches templates
-     * @param givenUp ends the wait early when it returns true
+     * @param lowPriority whether the caller is a wallet or tool, rather than a client that fetches templates
+     * @param isCancelled ends the wait early when it returns true
      * @return an action that releases the slot; null if none became free in time or the caller was interrupted
      */
     @Nullable
-    Runnable take(Kind kind, boolean guest, long timeoutNs, BooleanSupplier givenUp) {
+    Runnable take(Kind kind, boolean lowPriority, long timeoutNs, BooleanSupplier isCancelled) {
         List<Semaphore> needed = switch (kind) {
             case URGENT -> List.of();
-            case PATIENT -> List.of(patient);
-            case USUAL -> guest ? List.of(guests, usual) : List.of(usual);
+            case PATIENT -> List.of(longPollSlot);
+            case USUAL -> lowPriority ? List.of(lowPrioritySlot, ordinarySlots) : List.of(ordinarySlots);
         };
         long deadlineNs = System.nanoTime() + timeoutNs;
         for (int i = 0; i < needed.size(); i++) {
-            if (!acquire(needed.get(i), deadlineNs, givenUp)) {
+            if (!acquire(needed.get(i), deadlineNs, isCancelled)) {
                 needed.subList(0, i).forEach(Semaphore::release);
                 return null;
             }
@@ -77,10 +77,10 @@ final class CallSlots {
         return () -> needed.forEach(Semaphore::release);
     }
 
-    private static boolean acquire(Semaphore slots, long deadlineNs, BooleanSupplier givenUp) {
+    private static boolean acquire(Semaphore slots, long deadlineNs, BooleanSupplier isCancelled) {
         try {
-            while (!slots.tryAcquire(LOOK_UP_MS, TimeUnit.MILLISECONDS)) {
-                if (givenUp.getAsBoolean() || System.nanoTime() - deadlineNs >= 0) {
+            while (!slots.tryAcquire(CANCEL_CHECK_MS, TimeUnit.MILLISECONDS)) {
+                if (isCancelled.getAsBoolean() || System.nanoTime() - deadlineNs >= 0) {
                     return false;
                 }
             }

@@ -23,7 +23,7 @@ public record ChainState(
      * Returns whether this chain has less work than the other. Compares heights if either does not report chain work.
      */
     public boolean isBehind(ChainState other) {
-        boolean bothTell = chainWork.signum() > 0 && other.chainWork.signum() > 0;
-        return bothTell ? chainWork.compareTo(other.chainWork) < 0 : height < other.height;
+        boolean bothReportWork = chainWork.signum() > 0 && other.chainWork.signum() > 0;
+        return bothReportWork ? chainWork.compareTo(other.chainWork) < 0 : height < other.height;
     }
 }

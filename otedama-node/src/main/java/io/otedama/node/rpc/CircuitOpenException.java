@@ -14,7 +14,7 @@ public class CircuitOpenException extends NodeException {
      *
      * @param why the message of the last failure, without secrets
      */
-    public CircuitOpenException(String why) {
-        super(why + "; calls are suspended for now (circuit breaker open)");
+    public CircuitOpenException(String lastFailure) {
+        super(lastFailure + "; calls are suspended for now (circuit breaker open)");
     }
 }

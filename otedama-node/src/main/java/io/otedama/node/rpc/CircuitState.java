@@ -24,15 +24,17 @@ public record CircuitState(
 
     /** Returns {@code health} with this state added to its facts. */
     public ComponentHealth addTo(ComponentHealth health, long nowNs) {
-        ComponentHealth more = health.with("circuit", word).with("failureRatePercent", failureRatePercent);
+        ComponentHealth withFacts = health.with("circuit", word).with("failureRatePercent", failureRatePercent);
         if (answered) {
             // A response may have arrived since the clock was read.
-            more = more.with("lastAnswerMillis", TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNs - answeredNs)));
+            withFacts =
+                    withFacts.with("lastAnswerMillis", TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNs - answeredNs)));
         }
         if (lastError.isEmpty()) {
-            return more;
+            return withFacts;
         }
-        return more.with("lastError", lastError)
+        return withFacts
+                .with("lastError", lastError)
                 .with("lastErrorAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(nowNs - lastErrorNs));
     }
 }

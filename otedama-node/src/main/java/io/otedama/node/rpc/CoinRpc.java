@@ -37,13 +37,13 @@ public final class CoinRpc {
      */
     public static final String UNMET_DEMAND = "demands a coinbase that this pool does not make";
 
-    private static final String CHAIN_STATE = "getblockchaininfo";
-    private static final String BLOCK = "getblock";
-    private static final String HEADER = "getblockheader";
-    private static final String WAIT = "waitfornewblock";
-    private static final String MINING = "getmininginfo";
-    private static final String TIPS = "getchaintips";
-    private static final String TEMPLATE = "getblocktemplate";
+    private static final String GET_BLOCKCHAIN_INFO = "getblockchaininfo";
+    private static final String GET_BLOCK = "getblock";
+    private static final String GET_BLOCK_HEADER = "getblockheader";
+    private static final String WAIT_FOR_NEW_BLOCK = "waitfornewblock";
+    private static final String GET_MINING_INFO = "getmininginfo";
+    private static final String GET_CHAIN_TIPS = "getchaintips";
+    private static final String GET_BLOCK_TEMPLATE = "getblocktemplate";
     private static final String CREATE_AUX = "createauxblock";
     private static final String SUBMIT_AUX = "submitauxblock";
     private static final long MAX_UINT32 = 0xffff_ffffL;
@@ -62,11 +62,11 @@ public final class CoinRpc {
 
     /** Returns the hash of the block at a height in the daemon's best chain; empty if the chain is shorter. */
     public Optional<Hash256> blockAt(int height) {
-        return unless(RpcException.BAD_PARAMETER, () -> hash("getblockhash", client.ask("getblockhash", height)));
+        return emptyOnError(RpcException.BAD_PARAMETER, () -> hash("getblockhash", client.ask("getblockhash", height)));
     }
 
     /** Makes the call, returning empty if the node responds with this error code. */
-    private static <T> Optional<T> unless(int code, Supplier<T> call) {
+    private static <T> Optional<T> emptyOnError(int code, Supplier<T> call) {
         try {
             return Optional.of(call.get());
         } catch (RpcException e) {
@@ -87,41 +87,41 @@ public final class CoinRpc {
     }
 
     public ChainState chainState() {
-        JsonNode answer = client.askWarm(CHAIN_STATE);
-        Fields fields = fields(CHAIN_STATE, answer);
+        JsonNode response = client.callWarm(GET_BLOCKCHAIN_INFO);
+        Fields fields = fields(GET_BLOCKCHAIN_INFO, response);
         int height = fields.height("blocks");
         return new ChainState(
                 fields.hash("bestblockhash"),
                 height,
                 fields.has("headers") ? fields.height("headers") : height,
                 fields.has("initialblockdownload") && fields.flag("initialblockdownload"),
-                warnings(answer.path("warnings")),
-                fields.work());
+                warnings(response.path("warnings")),
+                fields.chainWork());
     }
 
     /** Joins the daemon's warnings, which are one string in old versions and an array in new ones. */
-    private static String warnings(JsonNode said) {
-        Stream<JsonNode> all = said.isArray() ? said.valueStream() : Stream.of(said);
-        return RpcMessage.excerpt(all.map(one -> one.asText("")).collect(Collectors.joining("; ")));
+    private static String warnings(JsonNode warnings) {
+        Stream<JsonNode> all = warnings.isArray() ? warnings.valueStream() : Stream.of(warnings);
+        return RpcMessage.excerpt(all.map(warning -> warning.asText("")).collect(Collectors.joining("; ")));
     }
 
     /** Returns a block's header state, or empty if the daemon does not know the block. */
     public Optional<HeaderState> header(Hash256 hash) {
-        return header(() -> client.askWarm(HEADER, hash.toString(), true));
+        return header(() -> client.callWarm(GET_BLOCK_HEADER, hash.toString(), true));
     }
 
     /** Like {@link #header}, but bypasses the circuit breaker because a block submission depends on it. */
     public Optional<HeaderState> headerUrgently(Hash256 hash) {
-        return header(() -> client.askUrgently(HEADER, hash.toString(), true));
+        return header(() -> client.askUrgently(GET_BLOCK_HEADER, hash.toString(), true));
     }
 
     private Optional<HeaderState> header(Supplier<JsonNode> call) {
-        return unless(RpcException.NOT_FOUND, () -> {
-            Fields fields = fields(HEADER, call.get());
+        return emptyOnError(RpcException.NOT_FOUND, () -> {
+            Fields fields = fields(GET_BLOCK_HEADER, call.get());
             return new HeaderState(
                     fields.height("height"),
                     (int) fields.number("confirmations", -1, Integer.MAX_VALUE),
-                    fields.work(),
+                    fields.chainWork(),
                     fields.has("time") ? fields.number("time", 0, MAX_UINT32) : 0,
                     fields.has("mediantime") ? fields.number("mediantime", 0, MAX_UINT32) : 0,
                     fields.has("previousblockhash") ? fields.hash("previousblockhash") : null);
@@ -134,9 +134,9 @@ public final class CoinRpc {
      */
     public OptionalInt nextBits(int height) {
         try {
-            JsonNode next = client.ask(MINING).path("next");
+            JsonNode next = client.ask(GET_MINING_INFO).path("next");
             return next.path("height").asInt() == height
-                    ? OptionalInt.of(fields(MINING, next).bits())
+                    ? OptionalInt.of(fields(GET_MINING_INFO, next).bits())
                     : OptionalInt.empty();
         } catch (ForbiddenException | RpcException e) {
             return OptionalInt.empty();
@@ -148,33 +148,33 @@ public final class CoinRpc {
      * header.
      */
     public BlockHolding holding(Hash256 block) {
-        return unless(RpcException.NOT_FOUND, () -> client.ask(HEADER, block.toString(), true))
+        return emptyOnError(RpcException.NOT_FOUND, () -> client.ask(GET_BLOCK_HEADER, block.toString(), true))
                 .map(header -> holding(block, header))
                 .orElse(BlockHolding.NOTHING);
     }
 
     private BlockHolding holding(Hash256 block, JsonNode header) {
-        BigInteger work = fields(HEADER, header).work();
+        BigInteger work = fields(GET_BLOCK_HEADER, header).chainWork();
         if (header.path("confirmations").asInt() > 0) {
             return new BlockHolding(Part.CHAIN, work);
         }
         JsonNode transactions = header.path("nTx"); // Older daemons do not report nTx.
-        boolean whole = transactions.isMissingNode() ? block(block).isPresent() : transactions.asInt() > 0;
-        return new BlockHolding(whole ? Part.BLOCK : Part.HEADER, work);
+        boolean hasFullBlock = transactions.isMissingNode() ? block(block).isPresent() : transactions.asInt() > 0;
+        return new BlockHolding(hasFullBlock ? Part.BLOCK : Part.HEADER, work);
     }
 
     /** Returns the serialised block; empty if the node does not have it, or no longer has it. */
     public Optional<byte[]> block(Hash256 hash) {
-        return bytes(BLOCK, hash, 0);
+        return fetchBytes(GET_BLOCK, hash, 0);
     }
 
     /** Returns the 80-byte header; empty if the node does not have it. */
     public Optional<byte[]> rawHeader(Hash256 hash) {
-        return bytes(HEADER, hash, false) // A merge-mined block's header is followed by its AuxPoW.
+        return fetchBytes(GET_BLOCK_HEADER, hash, false) // A merge-mined block's header is followed by its AuxPoW.
                 .map(header -> Arrays.copyOf(header, Math.min(header.length, BlockHeader.BYTES)));
     }
 
-    private Optional<byte[]> bytes(String method, Hash256 hash, Object raw) {
+    private Optional<byte[]> fetchBytes(String method, Hash256 hash, Object raw) {
         try {
             return Optional.of(
                     Hex.decode(client.ask(method, hash.toString(), raw).asText()));
@@ -215,14 +215,16 @@ public final class CoinRpc {
 
     /** Returns the node's chain tips; none if it does not support {@code getchaintips}. */
     private JsonNode tips() {
-        return unless(RpcException.UNKNOWN_METHOD, () -> client.ask(TIPS)).orElse(MissingNode.getInstance());
+        return emptyOnError(RpcException.UNKNOWN_METHOD, () -> client.ask(GET_CHAIN_TIPS))
+                .orElse(MissingNode.getInstance());
     }
 
     private boolean isPending(JsonNode higher, JsonNode active) {
         return switch (higher.path("status").asText()) {
             case "headers-only", "valid-headers" -> true;
             case "valid-fork" ->
-                work(higher).compareTo(work(active)) >= 0; // If the node does not report chain work, height decides.
+                chainWork(higher).compareTo(chainWork(active))
+                        >= 0; // If the node does not report chain work, height decides.
             default -> false; // The node has rejected the branch.
         };
     }
@@ -234,17 +236,19 @@ public final class CoinRpc {
      */
     public Optional<RefusedBranch> refusedBranch() {
         JsonNode tips = tips();
-        JsonNode refused = highest(tips, "invalid");
-        if (refused.isMissingNode() || work(refused).compareTo(work(highest(tips, "active"))) <= 0) {
+        JsonNode invalidTip = highest(tips, "invalid");
+        if (invalidTip.isMissingNode() || chainWork(invalidTip).compareTo(chainWork(highest(tips, "active"))) <= 0) {
             return Optional.empty();
         }
-        Fields fields = fields(TIPS, refused);
+        Fields fields = fields(GET_CHAIN_TIPS, invalidTip);
         return Optional.of(new RefusedBranch(fields.hash("hash"), fields.height("height")));
     }
 
-    private BigInteger work(JsonNode tip) {
-        return fields(HEADER, client.ask(HEADER, tip.path("hash").asText(), true))
-                .work();
+    private BigInteger chainWork(JsonNode tip) {
+        return fields(
+                        GET_BLOCK_HEADER,
+                        client.ask(GET_BLOCK_HEADER, tip.path("hash").asText(), true))
+                .chainWork();
     }
 
     /**
@@ -253,15 +257,15 @@ public final class CoinRpc {
      * @param rules the rules that the client supports, for example {@code segwit}
      */
     public NodeTemplate template(List<String> rules) {
-        return parse(client.call(TEMPLATE, request(rules)), List.of(), null);
+        return parse(client.call(GET_BLOCK_TEMPLATE, request(rules)), List.of(), null);
     }
 
     /** Fetches a block template with the chain's rules and mining algorithm. */
     public NodeTemplate template(Network network) {
-        return parse(askForTemplate(network), network.rules().templateRules(), network);
+        return parse(requestTemplate(network), network.rules().templateRules(), network);
     }
 
-    private JsonNode askForTemplate(Network network) {
+    private JsonNode requestTemplate(Network network) {
         Map<String, Object> request = request(network.rules().templateRules());
         if (!network.rules().demands().awaited().isEmpty()) {
             // Bitcoin ABC computes the staking payee for a long poll, and responds at once if the ID names another
@@ -269,12 +273,12 @@ public final class CoinRpc {
             request.put("longpollid", Hash256.ZERO + "0");
         }
         return network.rules().algorithms().size() > 1
-                ? client.call(TEMPLATE, request, network.algorithm())
-                : client.call(TEMPLATE, request);
+                ? client.call(GET_BLOCK_TEMPLATE, request, network.algorithm())
+                : client.call(GET_BLOCK_TEMPLATE, request);
     }
 
-    private NodeTemplate parse(JsonNode answer, List<String> rules, @Nullable Network network) {
-        return TemplateParser.parse(client.name() + ": " + TEMPLATE, answer, rules, network);
+    private NodeTemplate parse(JsonNode response, List<String> rules, @Nullable Network network) {
+        return TemplateParser.parse(client.name() + ": " + GET_BLOCK_TEMPLATE, response, rules, network);
     }
 
     /**
@@ -284,7 +288,7 @@ public final class CoinRpc {
      * @return empty if the daemon's tip has changed or it reports no such target
      */
     public Optional<Target> blockTarget(Network network, Hash256 previousBlock) {
-        Fields fields = fields(TEMPLATE, askForTemplate(network));
+        Fields fields = fields(GET_BLOCK_TEMPLATE, requestTemplate(network));
         return fields.hash("previousblockhash").equals(previousBlock)
                 ? new DemandReader(fields, network).blockTarget()
                 : Optional.empty();
@@ -318,7 +322,7 @@ public final class CoinRpc {
 
     /** Returns the daemon's name for its network, such as {@code main}, {@code test} or {@code regtest}. */
     public String chainName() {
-        return client.ask(CHAIN_STATE).path("chain").asText("");
+        return client.ask(GET_BLOCKCHAIN_INFO).path("chain").asText("");
     }
 
     /**
@@ -327,9 +331,11 @@ public final class CoinRpc {
      *
      * @return the best block; empty if the daemon has seen no block since it started
      */
-    public Optional<Hash256> awaitBlock(Duration atMost) {
-        Duration patience = client.responseTimeout().plus(atMost);
-        Hash256 tip = fields(WAIT, client.await(patience, WAIT, List.of(atMost.toMillis())))
+    public Optional<Hash256> awaitBlock(Duration timeout) {
+        Duration responseTimeout = client.responseTimeout().plus(timeout);
+        Hash256 tip = fields(
+                        WAIT_FOR_NEW_BLOCK,
+                        client.await(responseTimeout, WAIT_FOR_NEW_BLOCK, List.of(timeout.toMillis())))
                 .hash("hash");
         return tip.equals(Hash256.ZERO) ? Optional.empty() : Optional.of(tip);
     }
@@ -345,7 +351,7 @@ public final class CoinRpc {
     public String awaitTemplate(List<String> rules, String longPollId, Duration timeout) {
         Map<String, Object> request = request(rules);
         request.put("longpollid", longPollId);
-        return client.await(timeout, TEMPLATE, List.of(request))
+        return client.await(timeout, GET_BLOCK_TEMPLATE, List.of(request))
                 .path("longpollid")
                 .asText("");
     }
@@ -377,8 +383,8 @@ public final class CoinRpc {
 
     /** Creates the next block of a merge-mined chain, paying this address. */
     public MergedWork auxBlock(String address) {
-        JsonNode answer = client.call(CREATE_AUX, address);
-        Fields fields = fields(CREATE_AUX, answer);
+        JsonNode response = client.call(CREATE_AUX, address);
+        Fields fields = fields(CREATE_AUX, response);
         return new MergedWork(
                 fields.hash("hash"),
                 (int) fields.number("chainid", 0, MAX_CHAIN_ID),
@@ -393,12 +399,12 @@ public final class CoinRpc {
      * breaker.
      */
     public boolean submitAuxBlock(Hash256 block, byte[] proof) {
-        JsonNode answer = client.askUrgently(SUBMIT_AUX, block.toString(), Hex.encode(proof));
-        if (!answer.isBoolean()) {
+        JsonNode response = client.askUrgently(SUBMIT_AUX, block.toString(), Hex.encode(proof));
+        if (!response.isBoolean()) {
             throw new NodeException(client.name() + " responded to " + SUBMIT_AUX + " with neither true nor false: "
-                    + RpcMessage.excerpt(answer.toString()));
+                    + RpcMessage.excerpt(response.toString()));
         }
-        return answer.booleanValue();
+        return response.booleanValue();
     }
 
     /**
@@ -407,7 +413,7 @@ public final class CoinRpc {
      */
     public String proposeBlock(byte[] rawBlock) {
         Map<String, Object> proposal = Map.of("mode", "proposal", "data", Hex.encode(rawBlock));
-        return RpcMessage.excerpt(client.call(TEMPLATE, proposal).asText(""));
+        return RpcMessage.excerpt(client.call(GET_BLOCK_TEMPLATE, proposal).asText(""));
     }
 
     private Hash256 hash(String method, JsonNode value) {

@@ -18,7 +18,7 @@ final class CookieFile implements Credentials {
     /** A cookie is about 75 bytes, so a file above this limit is not one. */
     static final int MAX_BYTES = 4096;
 
-    private static final String NAME_IT = "Give the path of the .cookie file in the node's data directory";
+    private static final String PATH_REMEDY = "Give the path of the .cookie file in the node's data directory";
 
     private final Path path;
     private volatile @Nullable String authorization;
@@ -29,15 +29,15 @@ final class CookieFile implements Credentials {
 
     @Override
     public String authorization() {
-        String known = authorization;
-        return known != null ? known : read();
+        String cached = authorization;
+        return cached != null ? cached : read();
     }
 
     @Override
-    public boolean refresh(String refused) {
-        String known = authorization;
-        boolean readByAnother = known != null && !known.equals(refused);
-        return readByAnother || !read().equals(refused);
+    public boolean refresh(String rejected) {
+        String cached = authorization;
+        boolean alreadyRefreshed = cached != null && !cached.equals(rejected);
+        return alreadyRefreshed || !read().equals(rejected);
     }
 
     private String read() {
@@ -46,7 +46,7 @@ final class CookieFile implements Credentials {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new NodeException(
-                        "the cookie file " + path + " is larger than " + MAX_BYTES + " bytes", NAME_IT, null);
+                        "the cookie file " + path + " is larger than " + MAX_BYTES + " bytes", PATH_REMEDY, null);
             }
             line = SavedText.decode(bytes).strip();
         } catch (NoSuchFileException e) {
@@ -63,14 +63,14 @@ final class CookieFile implements Credentials {
                     e instanceof FileSystemException
                             ? "Give the pool's user read access (Bitcoin Core 28 or newer: rpccookieperms=group), or "
                                     + "use rpcauth"
-                            : NAME_IT,
+                            : PATH_REMEDY,
                     e);
         }
         if (line.indexOf(':') < 1 || line.indexOf('\n') >= 0) {
             throw new NodeException(
-                    "the cookie file " + path + " is not one line of the form user:password", NAME_IT, null);
+                    "the cookie file " + path + " is not one line of the form user:password", PATH_REMEDY, null);
         }
-        String value = UserPassword.basic(line);
+        String value = UserPassword.basicAuthorization(line);
         authorization = value;
         return value;
     }

@@ -12,7 +12,7 @@ interface Credentials {
     /**
      * Handles a rejection of the credentials, and returns whether a retry with {@link #authorization()} may succeed.
      *
-     * @param refused the value that the call sent; another thread may already have loaded a newer one
+     * @param rejected the value that the call sent; another thread may already have loaded a newer one
      */
-    boolean refresh(String refused);
+    boolean refresh(String rejected);
 }

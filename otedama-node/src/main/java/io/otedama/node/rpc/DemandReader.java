@@ -28,7 +28,7 @@ final class DemandReader {
      * The template fields in which nodes list additional coinbase payees (eCash, Dash and their forks) or supply a
      * complete coinbase.
      */
-    private static final List<String> DEMANDS = List.of(
+    private static final List<String> REQUIREMENT_FIELDS = List.of(
             "coinbasetxn",
             "coinbase_payload",
             "coinbasedevreward",
@@ -43,7 +43,7 @@ final class DemandReader {
     private final @Nullable Network network;
     private final CoinbaseDemands demands;
     private final List<String> outputs;
-    private final Set<String> explained;
+    private final Set<String> coveredFields;
 
     /** @param network null if there is no chain definition, so that no requirement is covered */
     DemandReader(Fields fields, @Nullable Network network) {
@@ -51,17 +51,17 @@ final class DemandReader {
         this.network = network;
         this.demands = network == null ? CoinbaseDemands.NONE : network.rules().demands();
         this.outputs = network == null ? List.of() : network.rules().templateOutputs();
-        this.explained = new TreeSet<>(outputs);
-        demands.payees().forEach(payees -> explained.add(payees.field()));
-        explained.add(demands.payload());
-        explained.add(demands.blockTarget().split("\\.", 2)[0]);
+        this.coveredFields = new TreeSet<>(outputs);
+        demands.payees().forEach(payees -> coveredFields.add(payees.field()));
+        coveredFields.add(demands.payload());
+        coveredFields.add(demands.blockTarget().split("\\.", 2)[0]);
     }
 
-    void refuseUnmet() {
-        for (String demand : DEMANDS) {
+    void rejectUnmet() {
+        for (String demand : REQUIREMENT_FIELDS) {
             if (isUnmet(demand)) {
                 throw new NodeException(
-                        fields.where() + "." + demand + " " + CoinRpc.UNMET_DEMAND, Fields.UNUSABLE, null);
+                        fields.where() + "." + demand + " " + CoinRpc.UNMET_DEMAND, Fields.UNUSABLE_REMEDY, null);
             }
         }
     }
@@ -71,7 +71,7 @@ final class DemandReader {
      *
      * @throws NodeException a transient error, while the node lacks data that its template needs
      */
-    void requireAwaited() {
+    void requireAwaitedFields() {
         List<String> awaited = demands.awaited();
         if (!awaited.isEmpty()
                 && awaited.stream().allMatch(path -> at(fields.object(), path).isEmpty())) {
@@ -83,22 +83,23 @@ final class DemandReader {
 
     /** Returns whether a field has content that the chain definition does not cover. */
     boolean isUnmet(String field) {
-        return says(fields.object().path(field), field);
+        return hasUncoveredContent(fields.object().path(field), field);
     }
 
     /**
      * Returns whether a value has content that the chain definition does not cover. Values that are present but
      * entirely empty do not count: Dash forks send those until masternode payments start.
      */
-    private boolean says(JsonNode value, String path) {
-        if (explained.contains(path)) {
+    private boolean hasUncoveredContent(JsonNode value, String path) {
+        if (coveredFields.contains(path)) {
             return false;
         }
         if (value.isArray()) {
-            return value.valueStream().anyMatch(part -> says(part, path));
+            return value.valueStream().anyMatch(part -> hasUncoveredContent(part, path));
         }
         if (value.isObject()) {
-            return value.properties().stream().anyMatch(part -> says(part.getValue(), path + "." + part.getKey()));
+            return value.properties().stream()
+                    .anyMatch(part -> hasUncoveredContent(part.getValue(), path + "." + part.getKey()));
         }
         return !List.of("", "null", "false", "0").contains(value.asText());
     }
@@ -115,7 +116,7 @@ final class DemandReader {
     }
 
     /** Returns the total, in base units, of the payments that {@code coinbasevalue} includes. */
-    long partOfValue() {
+    long paymentsIncludedInValue() {
         return demands.payees().stream()
                 .filter(payees -> !payees.extra())
                 .flatMap(payees -> payments(payees).stream())
@@ -125,17 +126,17 @@ final class DemandReader {
 
     private List<BlockTemplate.Payment> payments(Payees payees) {
         List<BlockTemplate.Payment> payments = new ArrayList<>();
-        JsonNode those = at(fields.object(), payees.field());
-        for (JsonNode payee : those.isArray() ? those : List.of(those)) {
+        JsonNode payeeNodes = at(fields.object(), payees.field());
+        for (JsonNode payee : payeeNodes.isArray() ? payeeNodes : List.of(payeeNodes)) {
             JsonNode amount = at(payee, payees.amount());
-            JsonNode whom = at(payee, payees.script());
-            if (whom.isArray() && whom.isEmpty()) {
+            JsonNode recipient = at(payee, payees.script());
+            if (recipient.isArray() && recipient.isEmpty()) {
                 continue; // A disabled fund still reports an amount.
             }
             if (amount.canConvertToLong() && amount.longValue() > 0 && amount.longValue() <= Amount.MAX_UNITS) {
-                payments.add(new BlockTemplate.Payment(amount.longValue(), script(payees, whom)));
-            } else if (says(amount, "")) {
-                throw fields.wrong(payees.field(), "has an invalid amount: " + amount);
+                payments.add(new BlockTemplate.Payment(amount.longValue(), script(payees, recipient)));
+            } else if (hasUncoveredContent(amount, "")) {
+                throw fields.invalid(payees.field(), "has an invalid amount: " + amount);
             }
         }
         return payments;
@@ -149,7 +150,7 @@ final class DemandReader {
         try {
             return Address.parse(text, Objects.requireNonNull(network)).script();
         } catch (AddressException e) {
-            throw fields.wrong(payees.field(), "has an invalid payee: " + e.getMessage());
+            throw fields.invalid(payees.field(), "has an invalid payee: " + e.getMessage());
         }
     }
 

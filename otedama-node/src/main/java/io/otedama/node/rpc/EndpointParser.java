@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class EndpointParser {
     private static final String KEY = "node";
-    private static final String FORM = "Write it as http://user:password@host:port";
+    private static final String FORMAT_REMEDY = "Write it as http://user:password@host:port";
     private static final String FORBIDDEN_IN_PATH = "\"#<>?[\\]^`{|}";
     private static final Pattern SCHEME = Pattern.compile("(?i)^https?://");
 
@@ -37,34 +37,34 @@ final class EndpointParser {
     static NodeEndpoint withPassword(String url) {
         String scheme = scheme(url);
         String rest = withoutScheme(url);
-        int at = endOfLogin(rest);
+        int at = endOfUserInfo(rest);
         if (at < 0) {
-            throw problem("the URL has no user and password", FORM + " or give the node's cookie file");
+            throw problem("the URL has no user and password", FORMAT_REMEDY + " or give the node's cookie file");
         }
-        String login = rest.substring(0, at);
-        int colon = login.indexOf(':');
+        String userInfo = rest.substring(0, at);
+        int colon = userInfo.indexOf(':');
         if (colon < 1) {
-            throw problem("the URL needs both a user and a password before the @", FORM);
+            throw problem("the URL needs both a user and a password before the @", FORMAT_REMEDY);
         }
-        String user = decode(login.substring(0, colon));
+        String user = decode(userInfo.substring(0, colon));
         if (user.indexOf(':') >= 0) {
             throw problem("the user contains a colon, which basic authentication cannot carry", "Choose another user");
         }
-        String password = decode(login.substring(colon + 1));
+        String password = decode(userInfo.substring(colon + 1));
         if (password.isEmpty()) {
-            throw problem("the password is empty", FORM);
+            throw problem("the password is empty", FORMAT_REMEDY);
         }
-        return at(scheme, rest.substring(at + 1), new UserPassword(user, password, login));
+        return endpoint(scheme, rest.substring(at + 1), new UserPassword(user, password, userInfo));
     }
 
     /**
      * Returns the index of the {@code @} that ends the user info: the last one, unless that is part of a wallet name.
      */
-    private static int endOfLogin(String rest) {
+    private static int endOfUserInfo(String rest) {
         int last = rest.lastIndexOf('@');
         int wallet = rest.lastIndexOf("/wallet/", last);
-        boolean inName = wallet > 0 && rest.indexOf(':', last) < 0;
-        return inName ? rest.lastIndexOf('@', wallet) : last;
+        boolean inWalletName = wallet > 0 && rest.indexOf(':', last) < 0;
+        return inWalletName ? rest.lastIndexOf('@', wallet) : last;
     }
 
     static NodeEndpoint withCookie(String url, Path cookieFile) {
@@ -73,11 +73,11 @@ final class EndpointParser {
         if (rest.indexOf('@') >= 0) {
             throw problem("the URL has a user although a cookie file is given", "Give one of the two");
         }
-        return at(scheme, rest, new CookieFile(cookieFile));
+        return endpoint(scheme, rest, new CookieFile(cookieFile));
     }
 
     static NodeEndpoint withCredentials(String url, Credentials credentials) {
-        return at(scheme(url), withoutScheme(url), credentials);
+        return endpoint(scheme(url), withoutScheme(url), credentials);
     }
 
     /** A URL without a scheme means HTTP, as in ckpool's configuration. */
@@ -87,7 +87,7 @@ final class EndpointParser {
             return "https";
         }
         if (!lower.startsWith("http://") && OTHER_SCHEME.matcher(lower).lookingAt()) {
-            throw problem("the URL starts with neither http:// nor https://", FORM);
+            throw problem("the URL starts with neither http:// nor https://", FORMAT_REMEDY);
         }
         return "http";
     }
@@ -96,19 +96,19 @@ final class EndpointParser {
         return SCHEME.matcher(url.strip()).replaceFirst("");
     }
 
-    private static NodeEndpoint at(String scheme, String hostPortPath, Credentials credentials) {
+    private static NodeEndpoint endpoint(String scheme, String hostPortPath, Credentials credentials) {
         int slash = hostPortPath.indexOf('/');
         String authority = slash < 0 ? hostPortPath : hostPortPath.substring(0, slash);
         String path = slash < 0 ? "/" : hostPortPath.substring(slash);
         int colon = authority.lastIndexOf(':');
         if (colon < 0 || authority.endsWith("]")) {
-            throw problem("the URL names no port", FORM + " (8332 for Bitcoin, 9332 for Litecoin)");
+            throw problem("the URL names no port", FORMAT_REMEDY + " (8332 for Bitcoin, 9332 for Litecoin)");
         }
         return new NodeEndpoint(
                 scheme,
                 host(authority.substring(0, colon)),
                 port(authority.substring(colon + 1)),
-                escaped(path),
+                escapePath(path),
                 credentials);
     }
 
@@ -118,7 +118,8 @@ final class EndpointParser {
                 && host.chars()
                         .allMatch(c -> Character.isLetterOrDigit(c) || c == '.' || c == '-' || c == '_' || c == ':');
         if (!plain || HostPorts.lacksBrackets(text)) {
-            throw problem("the host of the URL is not a name or an address", FORM + "; IPv6 goes in [brackets]");
+            throw problem(
+                    "the host of the URL is not a name or an address", FORMAT_REMEDY + "; IPv6 goes in [brackets]");
         }
         return host;
     }
@@ -126,17 +127,17 @@ final class EndpointParser {
     private static int port(String text) {
         int port = HostPorts.port(text);
         if (port < 1) {
-            throw problem("the port of the URL is not a number from 1 to " + HostPorts.MAX_PORT, FORM);
+            throw problem("the port of the URL is not a number from 1 to " + HostPorts.MAX_PORT, FORMAT_REMEDY);
         }
         return port;
     }
 
     /** Percent-encodes a path, since users write wallet names unescaped. Existing escape sequences are kept. */
-    private static String escaped(String path) {
-        String one = SLASHES.matcher(path).replaceFirst("/");
-        String named = LONE_PERCENT.matcher(one).replaceAll("%25");
+    private static String escapePath(String path) {
+        String singleSlash = SLASHES.matcher(path).replaceFirst("/");
+        String percentEscaped = LONE_PERCENT.matcher(singleSlash).replaceAll("%25");
         StringBuilder out = new StringBuilder();
-        for (byte b : named.getBytes(StandardCharsets.UTF_8)) {
+        for (byte b : percentEscaped.getBytes(StandardCharsets.UTF_8)) {
             boolean plain = b > ' ' && b < 0x7f && FORBIDDEN_IN_PATH.indexOf(b) < 0;
             out.append(plain ? String.valueOf((char) b) : "%%%02X".formatted(b));
         }

@@ -18,11 +18,11 @@ import java.util.function.Predicate;
  */
 record Fields(String where, JsonNode object) {
     /** The remedy for a response that the pool cannot use. */
-    static final String UNUSABLE = "Use another daemon";
+    static final String UNUSABLE_REMEDY = "Use another daemon";
 
     Fields {
         if (!object.isObject()) {
-            throw new MalformedResponseException(where + " is not an object", UNUSABLE);
+            throw new MalformedResponseException(where + " is not an object", UNUSABLE_REMEDY);
         }
     }
 
@@ -39,7 +39,7 @@ record Fields(String where, JsonNode object) {
                         name, value -> value.isIntegralNumber() && value.canConvertToLong(), "is not a whole number")
                 .longValue();
         if (number < min || number > max) {
-            throw wrong(name, "is " + number + ", expected " + min + " to " + max);
+            throw invalid(name, "is " + number + ", expected " + min + " to " + max);
         }
         return number;
     }
@@ -54,14 +54,14 @@ record Fields(String where, JsonNode object) {
 
     Hash256 hash(String name) {
         return Calls.parsed(() -> Hash256.ofDisplay(text(name)))
-                .orElseThrow(() -> wrong(name, "is not a hash of 64 hex digits"));
+                .orElseThrow(() -> invalid(name, "is not a hash of 64 hex digits"));
     }
 
     /** Returns the chain work, the expected number of hashes up to a block; 0 if the node does not report it. */
-    BigInteger work() {
+    BigInteger chainWork() {
         String work = object.path("chainwork").asText("0");
         return Calls.parsed(() -> new BigInteger(work, 16))
-                .orElseThrow(() -> wrong("chainwork", "is '" + RpcMessage.excerpt(work) + "', not hexadecimal"));
+                .orElseThrow(() -> invalid("chainwork", "is '" + RpcMessage.excerpt(work) + "', not hexadecimal"));
     }
 
     byte[] bytes(String name) {
@@ -72,28 +72,28 @@ record Fields(String where, JsonNode object) {
     int bits() {
         byte[] bits = bytes("bits");
         if (bits.length != Integer.BYTES) {
-            throw wrong("bits", "is not 8 hex digits");
+            throw invalid("bits", "is not 8 hex digits");
         }
         return ByteBuffer.wrap(bits).getInt();
     }
 
     byte[] decode(String name, String hex) {
-        return Calls.parsed(() -> Hex.decode(hex)).orElseThrow(() -> wrong(name, "is not hexadecimal"));
+        return Calls.parsed(() -> Hex.decode(hex)).orElseThrow(() -> invalid(name, "is not hexadecimal"));
     }
 
     JsonNode array(String name) {
         return required(name, JsonNode::isArray, "is not a list");
     }
 
-    private JsonNode required(String name, Predicate<JsonNode> kind, String otherwise) {
+    private JsonNode required(String name, Predicate<JsonNode> hasExpectedType, String typeProblem) {
         JsonNode value = object.path(name);
-        if (!kind.test(value)) {
-            throw wrong(name, has(name) ? otherwise : "is missing");
+        if (!hasExpectedType.test(value)) {
+            throw invalid(name, has(name) ? typeProblem : "is missing");
         }
         return value;
     }
 
-    NodeException wrong(String name, String problem) {
-        return new MalformedResponseException(where + "." + name + " " + problem, UNUSABLE);
+    NodeException invalid(String name, String problem) {
+        return new MalformedResponseException(where + "." + name + " " + problem, UNUSABLE_REMEDY);
     }
 }

@@ -29,7 +29,7 @@ final class HttpConnections {
             .setMaxLineLength(8 * 1024)
             .build();
 
-    private final PoolingHttpClientConnectionManager kept;
+    private final PoolingHttpClientConnectionManager connectionManager;
     private final CloseableHttpClient client;
 
     private @Nullable TlsSocketStrategy tls;
@@ -45,7 +45,7 @@ final class HttpConnections {
                 .setValidateAfterInactivity(warm ? CHECK_WARM_AFTER_IDLE : CHECK_AFTER_IDLE)
                 .setTimeToLive(warm ? null : KEEP_ALIVE)
                 .build();
-        this.kept = PoolingHttpClientConnectionManagerBuilder.create()
+        this.connectionManager = PoolingHttpClientConnectionManagerBuilder.create()
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                         .http1Config(HEADER_LIMITS)
                         .build())
@@ -56,7 +56,7 @@ final class HttpConnections {
                 .setMaxConnPerRoute(JsonRpcClient.MAX_CONNECTIONS)
                 .build();
         this.client = HttpClients.custom()
-                .setConnectionManager(kept)
+                .setConnectionManager(connectionManager)
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
@@ -81,7 +81,7 @@ final class HttpConnections {
     }
 
     /** Closes idle connections, so that the next call opens a new one. */
-    void dropIdle() {
-        kept.closeIdle(TimeValue.ZERO_MILLISECONDS);
+    void closeIdle() {
+        connectionManager.closeIdle(TimeValue.ZERO_MILLISECONDS);
     }
 }

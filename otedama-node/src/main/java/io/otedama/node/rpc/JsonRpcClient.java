@@ -34,13 +34,13 @@ public final class JsonRpcClient implements AutoCloseable {
     private final NodeEndpoint endpoint;
     private final RpcLimits limits;
     private final CallGate gate;
-    private final boolean guest;
+    private final boolean lowPriority;
     private final CallSlots slots;
     private final RetryBudget retries = new RetryBudget();
     private final HttpHost host;
-    private final HttpConnections http;
-    private final HttpConnections warm;
-    private final Set<HttpPost> underWay = ConcurrentHashMap.newKeySet();
+    private final HttpConnections connections;
+    private final HttpConnections warmConnections;
+    private final Set<HttpPost> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicLong nextId = new AtomicLong(1);
     private volatile boolean closed;
 
@@ -58,15 +58,15 @@ public final class JsonRpcClient implements AutoCloseable {
         this(endpoint, limits, gate, true);
     }
 
-    private JsonRpcClient(NodeEndpoint endpoint, RpcLimits limits, CallGate gate, boolean guest) {
+    private JsonRpcClient(NodeEndpoint endpoint, RpcLimits limits, CallGate gate, boolean lowPriority) {
         this.endpoint = endpoint;
         this.limits = limits;
         this.gate = gate;
-        this.guest = guest;
+        this.lowPriority = lowPriority;
         this.slots = CallSlots.of(endpoint.name());
         this.host = new HttpHost(endpoint.scheme(), endpoint.host(), endpoint.port());
-        this.http = new HttpConnections(limits, false);
-        this.warm = new HttpConnections(limits, true);
+        this.connections = new HttpConnections(limits, false);
+        this.warmConnections = new HttpConnections(limits, true);
     }
 
     /**
@@ -99,37 +99,37 @@ public final class JsonRpcClient implements AutoCloseable {
      */
     public JsonNode callOnce(String method, Object... params) {
         LongFunction<HttpEntity> body = id -> RpcMessage.request(id, method, List.of(params));
-        return send(new Call(http, Kind.USUAL, limits.responseTimeout(), method, body, false));
+        return send(new Call(connections, Kind.USUAL, limits.responseTimeout(), method, body, false));
     }
 
     /** Like {@link #callOnce}, with named parameters, whose positions may differ between daemons. */
     @Internal
     public JsonNode callOnceByName(Duration responseTimeout, String method, Map<String, ?> params) {
         return send(new Call(
-                http, Kind.USUAL, responseTimeout, method, id -> RpcMessage.request(id, method, params), false));
+                connections, Kind.USUAL, responseTimeout, method, id -> RpcMessage.request(id, method, params), false));
     }
 
     /** Makes a cheap call, waiting at most {@link RpcLimits#QUICK_TIMEOUT}. */
     public JsonNode ask(String method, Object... params) {
-        return json(http, Kind.USUAL, quickTimeout(), method, List.of(params));
+        return callJson(connections, Kind.USUAL, quickTimeout(), method, List.of(params));
     }
 
     /** Like {@link #ask}, but bypasses the circuit breaker. */
     public JsonNode askUrgently(String method, Object... params) {
-        return json(http, Kind.URGENT, quickTimeout(), method, List.of(params));
+        return callJson(connections, Kind.URGENT, quickTimeout(), method, List.of(params));
     }
 
     /**
      * Like {@link #ask}, but over the warm connection of {@link #callUrgently}, which skips connection validation. Use
      * it for calls made every few seconds, which keep that connection open, and for calls that miners wait for.
      */
-    JsonNode askWarm(String method, Object... params) {
-        return json(warm, Kind.USUAL, quickTimeout(), method, List.of(params));
+    JsonNode callWarm(String method, Object... params) {
+        return callJson(warmConnections, Kind.USUAL, quickTimeout(), method, List.of(params));
     }
 
     private Duration quickTimeout() {
-        boolean impatient = limits.responseTimeout().compareTo(RpcLimits.QUICK_TIMEOUT) < 0;
-        return impatient ? limits.responseTimeout() : RpcLimits.QUICK_TIMEOUT;
+        boolean shorterThanQuick = limits.responseTimeout().compareTo(RpcLimits.QUICK_TIMEOUT) < 0;
+        return shorterThanQuick ? limits.responseTimeout() : RpcLimits.QUICK_TIMEOUT;
     }
 
     /**
@@ -143,12 +143,12 @@ public final class JsonRpcClient implements AutoCloseable {
      * @throws NodeException if the response is missing or malformed
      */
     public JsonNode call(Duration responseTimeout, String method, List<?> params) {
-        return json(http, Kind.USUAL, responseTimeout, method, params);
+        return callJson(connections, Kind.USUAL, responseTimeout, method, params);
     }
 
     /** Like {@link #call(Duration, String, List)}, for a long poll, which the daemon deliberately keeps open. */
     public JsonNode await(Duration responseTimeout, String method, List<?> params) {
-        return json(http, Kind.PATIENT, responseTimeout, method, params);
+        return callJson(connections, Kind.PATIENT, responseTimeout, method, params);
     }
 
     /**
@@ -166,11 +166,11 @@ public final class JsonRpcClient implements AutoCloseable {
      */
     JsonNode callUrgently(Duration responseTimeout, String method, byte[] bytes, Runnable beforeEnd) {
         LongFunction<HttpEntity> body = id -> RpcMessage.hexRequest(id, method, bytes, beforeEnd);
-        return send(new Call(warm, Kind.URGENT, responseTimeout, method, body, true));
+        return send(new Call(warmConnections, Kind.URGENT, responseTimeout, method, body, true));
     }
 
-    private JsonNode json(HttpConnections via, Kind kind, Duration timeout, String method, List<?> params) {
-        return send(new Call(via, kind, timeout, method, id -> RpcMessage.request(id, method, params), true));
+    private JsonNode callJson(HttpConnections connections, Kind kind, Duration timeout, String method, List<?> params) {
+        return send(new Call(connections, kind, timeout, method, id -> RpcMessage.request(id, method, params), true));
     }
 
     /**
@@ -181,7 +181,7 @@ public final class JsonRpcClient implements AutoCloseable {
      * @param isRepeatable whether it may be sent again if the connection closes without a response
      */
     private record Call(
-            HttpConnections via,
+            HttpConnections connections,
             Kind kind,
             Duration timeout,
             String method,
@@ -191,11 +191,12 @@ public final class JsonRpcClient implements AutoCloseable {
     private JsonNode send(Call call) {
         Credentials credentials = endpoint.credentials();
         return gate.pass(call.kind, () -> {
-            String login = credentials.authorization();
+            String authorization = credentials.authorization();
             try {
-                return attempt(call, login);
+                return attempt(call, authorization);
             } catch (UnauthorizedException e) {
-                if (!credentials.refresh(login)) { // A call is retried only if the node has written a new cookie.
+                if (!credentials.refresh(
+                        authorization)) { // A call is retried only if the node has written a new cookie.
                     throw e;
                 }
                 return attempt(call, credentials.authorization());
@@ -203,18 +204,18 @@ public final class JsonRpcClient implements AutoCloseable {
         });
     }
 
-    private JsonNode attempt(Call call, String login) {
+    private JsonNode attempt(Call call, String authorization) {
         long id = nextId.getAndIncrement();
         HttpEntity body = call.body.apply(id);
-        Answer answer;
+        RpcResponse response;
         retries.onCall();
-        Duration patience = guest ? call.timeout : limits.connectTimeout();
-        Runnable release = slots.take(call.kind, guest, patience.toNanos(), () -> closed);
+        Duration slotTimeout = lowPriority ? call.timeout : limits.connectTimeout();
+        Runnable release = slots.take(call.kind, lowPriority, slotTimeout.toNanos(), () -> closed);
         if (release == null) {
             throw new BrokenOffException(name() + " has too many calls in progress to accept " + call.method);
         }
         try {
-            answer = exchangeOrRepeat(call, login, body);
+            response = exchangeWithRetry(call, authorization, body);
         } catch (IOException e) {
             throw closed
                     ? new BrokenOffException("the connection to " + name() + " was closed during " + call.method, e)
@@ -222,28 +223,28 @@ public final class JsonRpcClient implements AutoCloseable {
         } finally {
             release.run();
         }
-        if (answer.status() == HttpStatus.SC_UNAUTHORIZED) {
+        if (response.status() == HttpStatus.SC_UNAUTHORIZED) {
             throw new UnauthorizedException(name());
         }
-        return RpcMessage.result(name(), call.method, id, answer);
+        return RpcMessage.result(name(), call.method, id, response);
     }
 
     /** Repeats the call once if there is no response, which usually means that the daemon had closed an idle connection. */
-    private Answer exchangeOrRepeat(Call call, String login, HttpEntity body) throws IOException {
+    private RpcResponse exchangeWithRetry(Call call, String authorization, HttpEntity body) throws IOException {
         try {
-            return exchange(call, login, body);
+            return exchange(call, authorization, body);
         } catch (NoHttpResponseException e) {
-            call.via.dropIdle(); // The other connections have been idle even longer.
+            call.connections.closeIdle(); // The other connections have been idle even longer.
             if (!call.isRepeatable || (call.kind != Kind.URGENT && !retries.tryRetry())) {
                 throw e;
             }
-            return exchange(call, login, body);
+            return exchange(call, authorization, body);
         }
     }
 
-    private Answer exchange(Call call, String login, HttpEntity body) throws IOException {
+    private RpcResponse exchange(Call call, String authorization, HttpEntity body) throws IOException {
         HttpPost post = new HttpPost(endpoint.path());
-        post.setHeader("Authorization", login);
+        post.setHeader("Authorization", authorization);
         post.setEntity(body);
         post.setConfig(RequestConfig.custom()
                 .setResponseTimeout(Timeout.of(call.timeout))
@@ -251,21 +252,24 @@ public final class JsonRpcClient implements AutoCloseable {
                 .setAuthenticationEnabled(false)
                 .build());
         long deadlineNs = System.nanoTime() + call.timeout.toNanos() * RpcLimits.TOTAL_FACTOR;
-        underWay.add(post);
+        inFlight.add(post);
         try {
             if (closed) {
                 throw new BrokenOffException("the connection to " + name() + " is closed");
             }
-            return call.via.client().execute(host, post, r -> Answer.read(r, limits.maxResponseBytes(), deadlineNs));
+            return call.connections
+                    .client()
+                    .execute(host, post, r -> RpcResponse.read(r, limits.maxResponseBytes(), deadlineNs));
         } catch (SocketException e) {
-            boolean broke = call.via == warm && !post.isCancelled() && !(e instanceof ConnectException);
-            throw broke
+            boolean staleConnection =
+                    call.connections == warmConnections && !post.isCancelled() && !(e instanceof ConnectException);
+            throw staleConnection
                     ? new NoHttpResponseException(e.getMessage(), e)
                     : e; // A warm connection is not validated before use, so it may have been stale.
         } catch (IllegalStateException e) {
             throw new IOException("call aborted", e); // The library throws this when it is closed during a call.
         } finally {
-            underWay.remove(post);
+            inFlight.remove(post);
         }
     }
 
@@ -276,7 +280,7 @@ public final class JsonRpcClient implements AutoCloseable {
 
     /** Aborts calls in progress without waiting; the client remains usable. */
     public void cancelAll() {
-        underWay.forEach(HttpPost::cancel);
+        inFlight.forEach(HttpPost::cancel);
     }
 
     /** Aborts calls in progress and closes all sockets, without waiting. Idempotent. */
@@ -284,8 +288,8 @@ public final class JsonRpcClient implements AutoCloseable {
     public void close() {
         closed = true;
         cancelAll();
-        http.client().close(CloseMode.IMMEDIATE);
-        warm.client().close(CloseMode.IMMEDIATE);
+        connections.client().close(CloseMode.IMMEDIATE);
+        warmConnections.client().close(CloseMode.IMMEDIATE);
     }
 
     @Override

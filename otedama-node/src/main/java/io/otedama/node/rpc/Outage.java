@@ -22,10 +22,11 @@ import org.apache.hc.core5.http.NoHttpResponseException;
 /** Translates a failed RPC connection into a {@link NodeException} with a diagnosis and a remedy. */
 final class Outage {
     static final String IS_IT_RUNNING = "is the node running?";
-    static final String RPC_PORT = "Is this its RPC port (rpcport: 8332 for Bitcoin, 9332 for Litecoin)?";
-    private static final String RUNNING = "Is it running, with server=1, and may this host connect (rpcallowip)?";
+    static final String RPC_PORT_REMEDY = "Is this its RPC port (rpcport: 8332 for Bitcoin, 9332 for Litecoin)?";
+    private static final String NOT_RUNNING_REMEDY =
+            "Is it running, with server=1, and may this host connect (rpcallowip)?";
 
-    private static final String TRUST =
+    private static final String TLS_REMEDY =
             "The daemon itself uses plain http. For a TLS proxy in front of it, Java must trust the"
                     + " certificate (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
 
@@ -52,7 +53,7 @@ final class Outage {
         }
         if (e instanceof ConnectException || e instanceof NoRouteToHostException) {
             return new NodeException(
-                    node + " cannot be reached: connection refused or no route", IS_IT_RUNNING, RUNNING, e);
+                    node + " cannot be reached: connection refused or no route", IS_IT_RUNNING, NOT_RUNNING_REMEDY, e);
         }
         if (e instanceof UnknownHostException) {
             return new NodeException(
@@ -60,49 +61,54 @@ final class Outage {
                     "Correct the host name, or use its IP address",
                     e);
         }
-        Diagnosis found = diagnose(e, method, responseTimeout);
+        Diagnosis diagnosis = diagnose(e, method, responseTimeout);
         String port = node.substring(node.lastIndexOf(':') + 1);
-        String rpc = RPC_OF_PEER_PORT.get(port);
-        String remedy = rpc == null ? found.remedy : port + " is its peer-to-peer port. Use the RPC port " + rpc;
-        return new NodeException(node + " " + found.problem, found.question, remedy, e);
+        String rpcPort = RPC_OF_PEER_PORT.get(port);
+        String remedy =
+                rpcPort == null ? diagnosis.remedy : port + " is its peer-to-peer port. Use the RPC port " + rpcPort;
+        return new NodeException(node + " " + diagnosis.problem, diagnosis.hint, remedy, e);
     }
 
     /**
      * The diagnosis of a failed call.
      *
-     * @param question a hint at the likely cause; may be empty
+     * @param hint a hint at the likely cause; may be empty
      * @param remedy what the operator should do; replaced by other advice if the configured port is known to be wrong
      */
-    private record Diagnosis(String problem, String question, String remedy) {}
+    private record Diagnosis(String problem, String hint, String remedy) {}
 
     private static Diagnosis diagnose(IOException e, String method, Duration timeout) {
         if (e instanceof ConnectTimeoutException) {
-            return new Diagnosis("cannot be reached: the connection timed out", "", RUNNING);
+            return new Diagnosis("cannot be reached: the connection timed out", "", NOT_RUNNING_REMEDY);
         }
         if (e instanceof ConnectionRequestTimeoutException) {
-            return new Diagnosis("has too many calls in progress to accept " + method, "", RPC_PORT);
+            return new Diagnosis("has too many calls in progress to accept " + method, "", RPC_PORT_REMEDY);
         }
         if (e instanceof SocketTimeoutException) {
-            return new Diagnosis("did not respond to " + method + " within " + timeout.toMillis() + " ms", "", RUNNING);
+            return new Diagnosis(
+                    "did not respond to " + method + " within " + timeout.toMillis() + " ms", "", NOT_RUNNING_REMEDY);
         }
         if (e instanceof ContentTooLongException) {
             return new Diagnosis("responded to " + method + " with " + e.getMessage(), "", ResponseBudget.REMEDY);
         }
-        String said = RpcMessage.excerpt(String.valueOf(e.getMessage()));
+        String message = RpcMessage.excerpt(String.valueOf(e.getMessage()));
         if (e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException) {
-            return new Diagnosis("presents a certificate that this Java does not trust: " + said, "", TRUST);
+            return new Diagnosis("presents a certificate that this Java does not trust: " + message, "", TLS_REMEDY);
         }
         if (e instanceof SSLException) {
-            return new Diagnosis("aborted TLS during " + method + " (" + said + ")", "is it really https://?", TRUST);
+            return new Diagnosis(
+                    "aborted TLS during " + method + " (" + message + ")", "is it really https://?", TLS_REMEDY);
         }
-        String broke = "closed the connection during " + method;
+        String closedMessage = "closed the connection during " + method;
         if (e instanceof NoHttpResponseException
                 || e
                         instanceof
                         SocketException) { // Bitcoin Core 32 also does this to hosts that rpcallowip does not include.
             return new Diagnosis(
-                    broke, "may this host connect (rpcallowip)?", RPC_PORT + " May this host connect (rpcallowip)?");
+                    closedMessage,
+                    "may this host connect (rpcallowip)?",
+                    RPC_PORT_REMEDY + " May this host connect (rpcallowip)?");
         }
-        return new Diagnosis(broke + " (" + e.getClass().getSimpleName() + ")", "", RPC_PORT);
+        return new Diagnosis(closedMessage + " (" + e.getClass().getSimpleName() + ")", "", RPC_PORT_REMEDY);
     }
 }

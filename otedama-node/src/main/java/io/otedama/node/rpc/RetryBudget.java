@@ -15,23 +15,23 @@ public final class RetryBudget {
     /** The maximum number of saved retries, which is also the initial number. */
     public static final int MAX_SAVED_RETRIES = 10;
 
-    private static final int FULL = CALLS_PER_RETRY * MAX_SAVED_RETRIES;
+    private static final int CAPACITY = CALLS_PER_RETRY * MAX_SAVED_RETRIES;
 
-    private final AtomicInteger saved = new AtomicInteger(FULL); // measured in calls, not retries
+    private final AtomicInteger balance = new AtomicInteger(CAPACITY); // measured in calls, not retries
 
     /** Records the first attempt of a call. */
     public void onCall() {
-        saved.updateAndGet(calls -> Math.min(FULL, calls + 1));
+        balance.updateAndGet(calls -> Math.min(CAPACITY, calls + 1));
     }
 
     /** Withdraws one retry; returns false if the budget is exhausted. */
     public boolean tryRetry() {
-        int before = saved.getAndUpdate(calls -> calls >= CALLS_PER_RETRY ? calls - CALLS_PER_RETRY : calls);
+        int before = balance.getAndUpdate(calls -> calls >= CALLS_PER_RETRY ? calls - CALLS_PER_RETRY : calls);
         return before >= CALLS_PER_RETRY;
     }
 
     /** Returns the number of retries currently available. */
     public int left() {
-        return saved.get() / CALLS_PER_RETRY;
+        return balance.get() / CALLS_PER_RETRY;
     }
 }

@@ -67,13 +67,13 @@ public class RpcException extends NodeException {
                 isTransient()
                         ? "Wait until it finds a peer, or add one (addnode)"
                         : "Install a newer version of the daemon";
-            case BAD_PARAMETER -> ofRule();
+            case BAD_PARAMETER -> missingRuleRemedy();
             default -> isTransient() ? "Wait until it is ready" : super.remedy();
         };
     }
 
     /** Daemons require the client to list the chain's rules, and have no dedicated error code for a missing one. */
-    private String ofRule() {
+    private String missingRuleRemedy() {
         if (nodeMessage.contains("must be called with")) {
             return "Add that rule to rules in the chain definition";
         }
@@ -91,17 +91,17 @@ public class RpcException extends NodeException {
     }
 
     private static String describe(String node, String method, int code, String message) {
-        String said = " (" + method + " returned " + code + ": " + message + ")";
+        String details = " (" + method + " returned " + code + ": " + message + ")";
         return switch (code) {
-            case WARM_UP -> node + " is still starting" + said;
+            case WARM_UP -> node + " is still starting" + details;
             case NOT_CONNECTED ->
                 node
                         + (isExpired(message)
                                 ? " is too old to provide block templates"
                                 : " has no peers yet, so it provides no block templates")
-                        + said;
+                        + details;
             case INITIAL_DOWNLOAD ->
-                node + " is still downloading the block chain, so it provides no block templates" + said;
+                node + " is still downloading the block chain, so it provides no block templates" + details;
             default -> node + " rejects " + method + " with error " + code + ": " + message;
         };
     }

@@ -34,7 +34,7 @@ final class RpcMessage {
     static final int MAX_EXCERPT = 200;
 
     /** The number of bytes that {@link #hexRequest} encodes at a time. */
-    static final int PIECE = 16 * 1024;
+    static final int CHUNK_BYTES = 16 * 1024;
 
     private static final int MAX_NESTING = 64;
     private static final byte[] HEX_TAIL = "\"]}".getBytes(StandardCharsets.US_ASCII);
@@ -76,9 +76,9 @@ final class RpcMessage {
         return new EntityTemplate(length, ContentType.APPLICATION_JSON, null, out -> {
             out.write(head);
             out.flush(); // Lets the node wake up while the first chunk is encoded.
-            for (int at = 0; at < bytes.length; at += PIECE) {
-                int end = Math.min(bytes.length, at + PIECE);
-                out.write(Hex.encode(bytes, at, end).getBytes(StandardCharsets.US_ASCII));
+            for (int offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
+                int end = Math.min(bytes.length, offset + CHUNK_BYTES);
+                out.write(Hex.encode(bytes, offset, end).getBytes(StandardCharsets.US_ASCII));
             }
             out.flush();
             beforeEnd.run();
@@ -87,8 +87,8 @@ final class RpcMessage {
     }
 
     /** Returns the {@code result} of a response, or throws the exception that corresponds to its error. */
-    static JsonNode result(String node, String method, long id, Answer answer) {
-        JsonNode reply = parse(node, method, answer);
+    static JsonNode result(String node, String method, long id, RpcResponse response) {
+        JsonNode reply = parse(node, method, response);
         JsonNode error = reply.path("error");
         if (error.isObject()) {
             throw new RpcException(
@@ -101,85 +101,88 @@ final class RpcMessage {
             throw new NodeException(node + " responded to " + method + " with an error that is not an object: "
                     + excerpt(error.toString()));
         }
-        if (answer.status() != 200) {
-            throw badStatus(node, method, answer);
+        if (response.status() != 200) {
+            throw badStatus(node, method, response);
         }
         JsonNode result = reply.get("result");
         if (result == null) {
             throw new NodeException(node + " responded to " + method + " with JSON that has neither result nor error");
         }
-        JsonNode answerId = reply.path("id");
-        if (!answerId.isIntegralNumber() || answerId.asLong() != id) {
-            throw new NodeException(node + " responded to " + method + " with the id " + excerpt(answerId.toString())
+        JsonNode responseId = reply.path("id");
+        if (!responseId.isIntegralNumber() || responseId.asLong() != id) {
+            throw new NodeException(node + " responded to " + method + " with the id " + excerpt(responseId.toString())
                     + " instead of " + id);
         }
         return result;
     }
 
-    private static JsonNode parse(String node, String method, Answer answer) {
-        NodeException nonsense;
+    private static JsonNode parse(String node, String method, RpcResponse response) {
+        NodeException malformed;
         try {
-            JsonNode reply = MAPPER.readTree(answer.body());
+            JsonNode reply = MAPPER.readTree(response.body());
             if (reply.isObject()) {
                 return reply;
             }
-            nonsense = new NodeException(
-                    node + " responded to " + method + " with JSON that is not an object: " + text(answer));
+            malformed = new NodeException(
+                    node + " responded to " + method + " with JSON that is not an object: " + bodyExcerpt(response));
         } catch (StreamConstraintsException e) {
-            nonsense = new NodeException(
+            malformed = new NodeException(
                     node + " responded to " + method
-                            + " with JSON that is too large or too deeply nested. It begins with: " + text(answer),
+                            + " with JSON that is too large or too deeply nested. It begins with: "
+                            + bodyExcerpt(response),
                     ResponseBudget.REMEDY,
                     null);
         } catch (IOException
                 | NumberFormatException e) { // NumberFormatException is thrown for an exponent beyond 32 bits.
             // The cause is omitted because it may quote an unbounded amount of the response.
-            nonsense = new NodeException(
-                    node + " responded to " + method + " with " + answer.body().length
+            malformed = new NodeException(
+                    node + " responded to " + method + " with " + response.body().length
                             + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
-                            + text(answer),
-                    Outage.RPC_PORT,
+                            + bodyExcerpt(response),
+                    Outage.RPC_PORT_REMEDY,
                     null);
         }
-        throw answer.status() == 200 ? nonsense : badStatus(node, method, answer);
+        throw response.status() == 200 ? malformed : badStatus(node, method, response);
     }
 
     /** Thrown when a proxy in front of the daemon rejects a request as too large. */
     static final class TooLongException extends NodeException {
         private static final long serialVersionUID = 1L;
 
-        TooLongException(String said) {
+        TooLongException(String message) {
             super(
-                    said + "; a proxy in front of it rejects requests as large as a block: raise its limit to "
+                    message + "; a proxy in front of it rejects requests as large as a block: raise its limit to "
                             + RpcRights.PROXY_SIZE,
                     "Change the proxy's configuration",
                     null);
         }
     }
 
-    private static NodeException badStatus(String node, String method, Answer answer) {
-        String said = node + " responded to " + method + " with HTTP " + answer.status();
-        return switch (answer.status()) {
+    private static NodeException badStatus(String node, String method, RpcResponse response) {
+        String message = node + " responded to " + method + " with HTTP " + response.status();
+        return switch (response.status()) {
             case 403 ->
-                new ForbiddenException(said + "; its configuration does not let this user call " + method
-                        + " (rpcwhitelist), or this host connect (rpcallowip): " + text(answer));
+                new ForbiddenException(message + "; its configuration does not let this user call " + method
+                        + " (rpcwhitelist), or this host connect (rpcallowip): " + bodyExcerpt(response));
             case 404 ->
                 new NodeException(
-                        said + "; it serves no Bitcoin-style RPC at that path",
+                        message + "; it serves no Bitcoin-style RPC at that path",
                         "Check the port and the path. A daemon with a single wallet takes no /wallet/NAME, and the daemon of"
                                 + " another coin family needs the setting family",
                         null);
-            case 413 -> new TooLongException(said);
+            case 413 -> new TooLongException(message);
             case 503 ->
                 new NodeException(
-                        said + "; it is overloaded or shutting down: " + text(answer), "Try again later", null);
-            default -> new NodeException(said + ": " + text(answer), Outage.RPC_PORT, null);
+                        message + "; it is overloaded or shutting down: " + bodyExcerpt(response),
+                        "Try again later",
+                        null);
+            default -> new NodeException(message + ": " + bodyExcerpt(response), Outage.RPC_PORT_REMEDY, null);
         };
     }
 
-    private static String text(Answer answer) {
-        int length = Math.min(answer.body().length, MAX_EXCERPT);
-        return excerpt(new String(answer.body(), 0, length, StandardCharsets.UTF_8));
+    private static String bodyExcerpt(RpcResponse response) {
+        int length = Math.min(response.body().length, MAX_EXCERPT);
+        return excerpt(new String(response.body(), 0, length, StandardCharsets.UTF_8));
     }
 
     /** At most {@link #MAX_EXCERPT} characters on one line. */

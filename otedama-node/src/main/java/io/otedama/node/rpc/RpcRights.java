@@ -15,7 +15,7 @@ public final class RpcRights {
     public static final String PROXY_SIZE = "20 MB (nginx: client_max_body_size 20m), for Bitcoin Cash and eCash 70 MB";
 
     /** The required methods. {@code waitfornewblock} speeds up block notifications but is optional. */
-    private static final List<String> NEEDED = List.of(
+    private static final List<String> REQUIRED_METHODS = List.of(
             "getblockhash",
             "getbestblockhash",
             "getblockheader",
@@ -24,7 +24,7 @@ public final class RpcRights {
             "getblocktemplate",
             "submitblock");
 
-    private static final List<String> NEEDED_MERGED = List.of(
+    private static final List<String> REQUIRED_MERGED_METHODS = List.of(
             "getblockhash",
             "getbestblockhash",
             "getblockheader",
@@ -33,7 +33,7 @@ public final class RpcRights {
             "submitauxblock");
 
     /** The size of the largest block that Bitcoin allows. */
-    private static final int BLOCK_BYTES = 4_000_000;
+    private static final int MAX_BLOCK_BYTES = 4_000_000;
 
     private final JsonRpcClient client;
 
@@ -42,7 +42,7 @@ public final class RpcRights {
     }
 
     /** Returns parameters for which the call is cheap and has no side effects. */
-    private static List<?> harmless(String method) {
+    private static List<?> harmlessParams(String method) {
         return switch (method) {
             case "getblockhash" -> List.of(0);
             case "getblockheader" -> List.of(Hash256.ZERO.toString());
@@ -54,12 +54,12 @@ public final class RpcRights {
 
     /** Returns the names of the methods that a pool needs. */
     public static Collection<String> neededMethods() {
-        return NEEDED;
+        return REQUIRED_METHODS;
     }
 
     /** Returns the names of the methods that a pool needs from the daemon of a merge-mined chain. */
     public static Collection<String> neededMergedMethods() {
-        return NEEDED_MERGED;
+        return REQUIRED_MERGED_METHODS;
     }
 
     /**
@@ -67,12 +67,12 @@ public final class RpcRights {
      * entirely.
      */
     public List<String> forbiddenMethods() {
-        return forbidden(NEEDED);
+        return findForbidden(REQUIRED_METHODS);
     }
 
     /** Like {@link #forbiddenMethods}, for the daemon of a merge-mined chain. */
     public List<String> forbiddenMergedMethods() {
-        return forbidden(NEEDED_MERGED);
+        return findForbidden(REQUIRED_MERGED_METHODS);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class RpcRights {
      * @throws NodeException if there is no response
      */
     public boolean takesFullBlocks() {
-        return takes(BLOCK_BYTES);
+        return acceptsBlockOfSize(MAX_BLOCK_BYTES);
     }
 
     /** Like {@link #takesFullBlocks()}, for the block size that this chain's templates allow. */
@@ -93,15 +93,15 @@ public final class RpcRights {
         } catch (NodeException e) {
             return takesFullBlocks(); // The daemon provides no template yet.
         }
-        long bytes = chain.rules().segwit() ? weight : weight / TemplateParser.WEIGHT_OF_BYTE;
-        return takes((int) Math.min(bytes, RpcLimits.MAX_TEMPLATE_BYTES / 2));
+        long bytes = chain.rules().segwit() ? weight : weight / TemplateParser.WEIGHT_PER_BYTE;
+        return acceptsBlockOfSize((int) Math.min(bytes, RpcLimits.MAX_TEMPLATE_BYTES / 2));
     }
 
-    private boolean takes(int blockBytes) {
-        byte[] unreadable = new byte[blockBytes];
-        Arrays.fill(unreadable, (byte) 0xff);
+    private boolean acceptsBlockOfSize(int blockBytes) {
+        byte[] undecodable = new byte[blockBytes];
+        Arrays.fill(undecodable, (byte) 0xff);
         try {
-            client.callUrgently(client.responseTimeout(), "submitblock", unreadable);
+            client.callUrgently(client.responseTimeout(), "submitblock", undecodable);
         } catch (RpcException e) {
             return true; // The daemon itself responded, so the request reached it.
         } catch (RpcMessage.TooLongException e) {
@@ -110,11 +110,11 @@ public final class RpcRights {
         return true;
     }
 
-    private List<String> forbidden(List<String> needed) {
+    private List<String> findForbidden(List<String> needed) {
         List<String> forbidden = new ArrayList<>();
         for (String method : needed) {
             try {
-                client.ask(method, harmless(method).toArray());
+                client.ask(method, harmlessParams(method).toArray());
             } catch (ForbiddenException e) {
                 forbidden.add(method);
             } catch (RpcException e) {

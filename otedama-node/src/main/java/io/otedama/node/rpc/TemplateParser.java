@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateParser {
     /** The rules that a node may mark as mandatory ({@code "!segwit"}) and that block assembly supports. */
-    private static final Set<String> UNDERSTOOD = Set.of("csv", "segwit", "taproot", "mweb", "testdummy");
+    private static final Set<String> SUPPORTED_RULES = Set.of("csv", "segwit", "taproot", "mweb", "testdummy");
 
     /**
      * The template fields that the pool uses or can safely ignore, from BIP 22, 23 and 145 and the daemons named in the
      * chain definitions.
      */
-    private static final Set<String> KNOWN = Set.of(
+    private static final Set<String> KNOWN_FIELDS = Set.of(
             "bits",
             "capabilities",
             "coinbaseaux",
@@ -72,7 +72,7 @@ final class TemplateParser {
     private static final long DEFAULT_WEIGHT_LIMIT = 4_000_000;
 
     /** The weight of one byte on chains without SegWit, whose nodes report sizes in bytes. */
-    static final int WEIGHT_OF_BYTE = 4;
+    static final int WEIGHT_PER_BYTE = 4;
 
     /** The position of the flags in a transaction's extended serialisation; the preceding marker byte is zero. */
     private static final int FLAG_OFFSET = 5;
@@ -82,13 +82,13 @@ final class TemplateParser {
     private final Fields fields;
     private final List<String> rules;
     private final DemandReader demands;
-    private final boolean oneId;
+    private final boolean txidEqualsHash;
 
     private TemplateParser(Fields fields, List<String> rules, @Nullable Network network) {
         this.fields = fields;
         this.rules = rules;
         this.demands = new DemandReader(fields, network);
-        this.oneId = network != null && !network.rules().segwit();
+        this.txidEqualsHash = network != null && !network.rules().segwit();
     }
 
     /**
@@ -104,15 +104,15 @@ final class TemplateParser {
         TemplateParser parser = new TemplateParser(fields, rules, network);
         BlockTemplate template = parser.template();
         String longPollId = fields.has("longpollid") ? fields.text("longpollid") : null;
-        List<String> inForce =
+        List<String> activeRules =
                 result.path("rules").valueStream().map(JsonNode::asText).toList();
-        int rolled = network == null ? 0 : network.rules().versionMask() & SessionTerms.BIP320_MASK;
-        int unknownBits = template.version() & rolled & ~parser.votes();
-        return new NodeTemplate(template, longPollId, parser.unknownFields(), inForce, unknownBits);
+        int rollableBits = network == null ? 0 : network.rules().versionMask() & SessionTerms.BIP320_MASK;
+        int unknownBits = template.version() & rollableBits & ~parser.signallingBits();
+        return new NodeTemplate(template, longPollId, parser.unknownFields(), activeRules, unknownBits);
     }
 
     /** Returns the version bits that are available for soft-fork signalling (BIP 9). */
-    private int votes() {
+    private int signallingBits() {
         int bits = 0;
         for (JsonNode bit : fields.object().path("vbavailable")) {
             bits |= 1 << bit.asInt();
@@ -123,7 +123,7 @@ final class TemplateParser {
     private List<String> unknownFields() {
         List<String> unknown = new ArrayList<>();
         fields.object().fieldNames().forEachRemaining(name -> {
-            if (!KNOWN.contains(name) && demands.isUnmet(name)) {
+            if (!KNOWN_FIELDS.contains(name) && demands.isUnmet(name)) {
                 unknown.add(RpcMessage.excerpt(name));
             }
         });
@@ -132,13 +132,13 @@ final class TemplateParser {
 
     private BlockTemplate template() {
         checkRules();
-        demands.refuseUnmet();
-        demands.requireAwaited();
+        demands.rejectUnmet();
+        demands.requireAwaitedFields();
         List<BlockTemplate.Payment> payments = demands.payments();
         long value = fields.number("coinbasevalue", 0, Amount.MAX_UNITS);
-        long left = value - demands.partOfValue();
-        if (left < 0) {
-            throw fields.wrong("coinbasevalue", "is " + value + ", less than the mandatory coinbase outputs");
+        long poolValue = value - demands.paymentsIncludedInValue();
+        if (poolValue < 0) {
+            throw fields.invalid("coinbasevalue", "is " + value + ", less than the mandatory coinbase outputs");
         }
         List<TemplateTransaction> transactions = transactions();
         byte[] commitment =
@@ -154,7 +154,7 @@ final class TemplateParser {
                     .bits(bits())
                     .minTime(fields.number("mintime", 0, MAX_UINT32))
                     .curTime(fields.number("curtime", 0, MAX_UINT32))
-                    .coinbaseValue(left)
+                    .coinbaseValue(poolValue)
                     .requiredPayments(payments)
                     .weightLimit(weightLimit())
                     .transactions(transactions)
@@ -165,7 +165,7 @@ final class TemplateParser {
             demands.addPayload(template);
             return template.build();
         } catch (IllegalArgumentException e) {
-            throw new NodeException(fields.where() + " is invalid: " + e.getMessage(), Fields.UNUSABLE, e);
+            throw new NodeException(fields.where() + " is invalid: " + e.getMessage(), Fields.UNUSABLE_REMEDY, e);
         }
     }
 
@@ -175,8 +175,8 @@ final class TemplateParser {
         }
         for (JsonNode rule : fields.array("rules")) {
             String name = rule.asText();
-            if (name.startsWith("!") && !isUnderstood(name.substring(1))) {
-                throw fields.wrong(
+            if (name.startsWith("!") && !isSupported(name.substring(1))) {
+                throw fields.invalid(
                         "rules",
                         "requires the consensus rule " + RpcMessage.excerpt(name)
                                 + ", which this pool does not support");
@@ -184,17 +184,17 @@ final class TemplateParser {
         }
     }
 
-    private boolean isUnderstood(String rule) {
-        return UNDERSTOOD.contains(rule) || rules.contains(rule);
+    private boolean isSupported(String rule) {
+        return SUPPORTED_RULES.contains(rule) || rules.contains(rule);
     }
 
     /** Returns the compact target, checking that it matches {@code target} if that is present. */
     private int bits() {
         int bits = fields.bits();
-        Target meant = Calls.parsed(() -> Target.ofCompact(bits))
-                .orElseThrow(() -> fields.wrong("bits", "is not a valid target: " + Hex.encode8(bits)));
-        if (fields.has("target") && !fields.hash("target").toString().equals(meant.toString())) {
-            throw fields.wrong("target", "does not match bits " + Hex.encode8(bits));
+        Target target = Calls.parsed(() -> Target.ofCompact(bits))
+                .orElseThrow(() -> fields.invalid("bits", "is not a valid target: " + Hex.encode8(bits)));
+        if (fields.has("target") && !fields.hash("target").toString().equals(target.toString())) {
+            throw fields.invalid("target", "does not match bits " + Hex.encode8(bits));
         }
         return bits;
     }
@@ -207,15 +207,15 @@ final class TemplateParser {
         String name = "default_witness_commitment";
         if (script == null) {
             if (transactions.stream().anyMatch(TemplateTransaction::hasWitness)) {
-                throw fields.wrong(name, "is missing although a transaction has a witness");
+                throw fields.invalid(name, "is missing although a transaction has a witness");
             }
             return;
         }
         if (!WitnessCommitment.isOne(script)) {
-            throw fields.wrong(name, "is not a witness commitment script");
+            throw fields.invalid(name, "is not a witness commitment script");
         }
         if (!Arrays.equals(Arrays.copyOf(script, WitnessCommitment.BYTES), WitnessCommitment.of(transactions))) {
-            throw fields.wrong(name, "does not commit to the transactions listed");
+            throw fields.invalid(name, "does not commit to the transactions listed");
         }
     }
 
@@ -227,12 +227,12 @@ final class TemplateParser {
         boolean carried = !transactions.isEmpty() && carriesMweb(transactions.get(transactions.size() - 1));
         if (mweb == null) {
             if (carried) {
-                throw fields.wrong("mweb", "is missing although the last transaction belongs to it");
+                throw fields.invalid("mweb", "is missing although the last transaction belongs to it");
             }
         } else if (mweb.length == 0) {
-            throw fields.wrong("mweb", "is empty");
+            throw fields.invalid("mweb", "is empty");
         } else if (!carried) {
-            throw fields.wrong("mweb", "is given but the last transaction does not belong to it");
+            throw fields.invalid("mweb", "is given but the last transaction does not belong to it");
         }
     }
 
@@ -245,9 +245,9 @@ final class TemplateParser {
         if (fields.has("weightlimit")) {
             return fields.number("weightlimit", 1, MAX_WEIGHT);
         }
-        boolean sizeCounts = fields.has("sizelimit") && !fields.has("default_witness_commitment");
-        return sizeCounts
-                ? fields.number("sizelimit", 1, MAX_WEIGHT / WEIGHT_OF_BYTE) * WEIGHT_OF_BYTE
+        boolean useSizeLimit = fields.has("sizelimit") && !fields.has("default_witness_commitment");
+        return useSizeLimit
+                ? fields.number("sizelimit", 1, MAX_WEIGHT / WEIGHT_PER_BYTE) * WEIGHT_PER_BYTE
                 : DEFAULT_WEIGHT_LIMIT;
     }
 
@@ -274,7 +274,7 @@ final class TemplateParser {
         if (tx.has("depends")) {
             for (JsonNode dependency : tx.array("depends")) {
                 if (!dependency.isInt() || dependency.intValue() < 1 || dependency.intValue() > index) {
-                    throw tx.wrong(
+                    throw tx.invalid(
                             "depends",
                             "names " + RpcMessage.excerpt(dependency.toString())
                                     + ", which is not an earlier transaction");
@@ -283,12 +283,12 @@ final class TemplateParser {
         }
         byte[] data = tx.bytes("data");
         // Dash has no txid field and reports the txid as hash.
-        Hash256 txid = tx.hash(oneId && !tx.has("txid") ? "hash" : "txid");
+        Hash256 txid = tx.hash(txidEqualsHash && !tx.has("txid") ? "hash" : "txid");
         return new TemplateTransaction(
                 data,
                 txid,
                 tx.has("hash") ? tx.hash("hash") : txid,
                 tx.number("fee", 0, Amount.MAX_UNITS),
-                tx.has("weight") ? tx.number("weight", 1, MAX_WEIGHT) : (long) data.length * WEIGHT_OF_BYTE);
+                tx.has("weight") ? tx.number("weight", 1, MAX_WEIGHT) : (long) data.length * WEIGHT_PER_BYTE);
     }
 }

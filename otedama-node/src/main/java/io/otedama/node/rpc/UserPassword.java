@@ -16,13 +16,13 @@ final class UserPassword implements Credentials {
     /** @param written {@code user:password} exactly as it appears in the URL */
     UserPassword(String user, String password, String written) {
         this.user = user;
-        this.decoded = basic(user + ":" + password);
-        this.asWritten = basic(written);
+        this.decoded = basicAuthorization(user + ":" + password);
+        this.asWritten = basicAuthorization(written);
         this.authorization = decoded;
     }
 
     /** Returns the HTTP Basic authorization value for {@code user:password}. */
-    static String basic(String userColonPassword) {
+    static String basicAuthorization(String userColonPassword) {
         return "Basic " + Base64.getEncoder().encodeToString(userColonPassword.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -32,10 +32,10 @@ final class UserPassword implements Credentials {
     }
 
     @Override
-    public boolean refresh(String refused) {
-        String other = refused.equals(decoded) ? asWritten : decoded;
+    public boolean refresh(String rejected) {
+        String other = rejected.equals(decoded) ? asWritten : decoded;
         authorization = other;
-        return !other.equals(refused);
+        return !other.equals(rejected);
     }
 
     @Override

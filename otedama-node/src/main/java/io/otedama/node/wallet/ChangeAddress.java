@@ -51,9 +51,9 @@ final class ChangeAddress {
      * @return empty if the daemon will not issue one; let it choose while funding, and pass the result to {@link #adopt}
      */
     Optional<Address> get() {
-        Address known = reserved();
-        if (known != null && rpc.isMine(known.toString()).orElse(isFromThisConnection)) {
-            return Optional.of(known);
+        Address current = reserved();
+        if (current != null && rpc.isMine(current.toString()).orElse(isFromThisConnection)) {
+            return Optional.of(current);
         }
         Optional<Address> issued = rpc.newChangeAddress().flatMap(text -> Address.tryParse(text, network));
         reserve(issued.orElse(null));
@@ -67,8 +67,8 @@ final class ChangeAddress {
 
     /** Releases the address if a broadcast transaction with these outputs pays it. */
     void onBroadcast(List<PaymentOutput> outputs) {
-        Address known = reserved();
-        if (known != null && outputs.stream().anyMatch(output -> Arrays.equals(output.script(), known.script()))) {
+        Address current = reserved();
+        if (current != null && outputs.stream().anyMatch(output -> Arrays.equals(output.script(), current.script()))) {
             reserve(null);
         }
     }

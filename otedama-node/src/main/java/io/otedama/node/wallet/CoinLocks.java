@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * accept anything, so this class first asks them what is locked and what is spent. Not thread-safe.
  */
 final class CoinLocks {
-    private static final String SPENT = "expected unspent output";
-    private static final String LOCKED = "already locked";
+    private static final String SPENT_MESSAGE = "expected unspent output";
+    private static final String LOCKED_MESSAGE = "already locked";
 
     private final WalletRpc rpc;
-    private final LockNotes notes;
+    private final LockNotes lockFile;
 
     /** UTXOs that this process locked; some may have been spent since. */
-    private final Set<TxOutPoint> ours = new HashSet<>();
+    private final Set<TxOutPoint> lockedByPool = new HashSet<>();
 
     /**
      * UTXOs that should be unlocked, kept until the daemon has confirmed it. The daemon holds a lock for as long as it
@@ -30,28 +30,28 @@ final class CoinLocks {
      */
     private final Set<TxOutPoint> toUnlock = new HashSet<>();
 
-    CoinLocks(WalletRpc rpc, @Nullable Path notes) {
+    CoinLocks(WalletRpc rpc, @Nullable Path lockFile) {
         this.rpc = rpc;
-        this.notes = new LockNotes(notes);
+        this.lockFile = new LockNotes(lockFile);
     }
 
     void lock(List<TxOutPoint> coins) {
         Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
-        ours.addAll(coins);
-        List<TxOutPoint> open = new ArrayList<>(coins);
-        open.removeAll(locked);
-        if (!rpc.abilities().testsMempoolAccept()) {
-            lockUnspent(open);
+        lockedByPool.addAll(coins);
+        List<TxOutPoint> toLock = new ArrayList<>(coins);
+        toLock.removeAll(locked);
+        if (!rpc.capabilities().testsMempoolAccept()) {
+            lockUnspent(toLock);
             coins.stream()
                     .filter(locked::contains)
                     .filter(rpc::isSpent)
                     .forEach(coin ->
-                            tryChange(true, List.of(coin))); // An older daemon would keep spent UTXOs locked forever.
+                            trySetLock(true, List.of(coin))); // An older daemon would keep spent UTXOs locked forever.
             return;
         }
-        if (!open.isEmpty() && !tryChange(false, open)) {
+        if (!toLock.isEmpty() && !trySetLock(false, toLock)) {
             // One spent UTXO fails the whole call, so lock them individually.
-            open.forEach(coin -> tryChange(false, List.of(coin)));
+            toLock.forEach(coin -> trySetLock(false, List.of(coin)));
         }
     }
 
@@ -60,29 +60,30 @@ final class CoinLocks {
      *
      * @return false if one of them is already locked or spent
      */
-    boolean take(List<TxOutPoint> coins) {
+    boolean tryLock(List<TxOutPoint> coins) {
         if (coins.isEmpty()) {
             return true;
         }
-        notes.write(coins);
-        if (takeAll(coins)) {
-            ours.addAll(coins);
+        lockFile.write(coins);
+        if (tryLockAll(coins)) {
+            lockedByPool.addAll(coins);
             return true;
         }
-        notes.clear();
+        lockFile.clear();
         return false;
     }
 
-    private boolean takeAll(List<TxOutPoint> coins) {
-        if (!rpc.abilities().testsMempoolAccept()) {
-            return takeFree(coins);
+    private boolean tryLockAll(List<TxOutPoint> coins) {
+        if (!rpc.capabilities().testsMempoolAccept()) {
+            return tryLockLegacy(coins);
         }
         try {
             rpc.lockOnce(coins);
             return true;
         } catch (RpcException e) {
-            String words = e.nodeMessage();
-            if (e.code() == RpcException.BAD_PARAMETER && (words.contains(LOCKED) || words.contains(SPENT))) {
+            String message = e.nodeMessage();
+            if (e.code() == RpcException.BAD_PARAMETER
+                    && (message.contains(LOCKED_MESSAGE) || message.contains(SPENT_MESSAGE))) {
                 return false;
             }
             throw e;
@@ -93,7 +94,7 @@ final class CoinLocks {
      * Locks the UTXOs on an older daemon. Two programs can both lock a UTXO here; the second transaction is then
      * rejected on broadcast.
      */
-    private boolean takeFree(List<TxOutPoint> coins) {
+    private boolean tryLockLegacy(List<TxOutPoint> coins) {
         if (!Collections.disjoint(rpc.locked(), coins)) {
             return false;
         }
@@ -106,46 +107,46 @@ final class CoinLocks {
     }
 
     private void lockUnspent(List<TxOutPoint> coins) {
-        List<TxOutPoint> open =
+        List<TxOutPoint> toLock =
                 coins.stream().filter(coin -> !rpc.isSpent(coin)).toList();
-        if (!open.isEmpty()) {
-            rpc.lockUnspent(false, open);
+        if (!toLock.isEmpty()) {
+            rpc.lockUnspent(false, toLock);
         }
     }
 
     /** Returns the unspent UTXOs that another program has locked. */
-    Set<TxOutPoint> others() {
+    Set<TxOutPoint> lockedByOthers() {
         Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
-        ours.retainAll(locked);
-        locked.removeAll(ours);
-        if (!rpc.abilities().testsMempoolAccept()) {
+        lockedByPool.retainAll(locked);
+        locked.removeAll(lockedByPool);
+        if (!rpc.capabilities().testsMempoolAccept()) {
             locked.removeIf(rpc::isSpent);
         }
         return locked;
     }
 
-    /** Unlocks the UTXOs. If this fails, the next {@link #freeLeftovers} retries. */
+    /** Unlocks the UTXOs. If this fails, the next {@link #unlockLeftovers} retries. */
     void unlock(List<TxOutPoint> coins) {
         unlockLater(coins);
-        freeLeftovers();
+        unlockLeftovers();
     }
 
-    /** Queues these UTXOs for the next {@link #freeLeftovers}. Makes no RPC call. */
+    /** Queues these UTXOs for the next {@link #unlockLeftovers}. Makes no RPC call. */
     void unlockLater(List<TxOutPoint> coins) {
-        coins.forEach(ours::remove); // any later lock on them is another program's
+        coins.forEach(lockedByPool::remove); // any later lock on them is another program's
         toUnlock.addAll(coins);
     }
 
     /** Unlocks the UTXOs that a failed call, or a previous process that was killed, left locked. */
-    void freeLeftovers() {
-        toUnlock.addAll(notes.take());
+    void unlockLeftovers() {
+        toUnlock.addAll(lockFile.takeLeftovers());
         if (toUnlock.isEmpty()) {
             return;
         }
         toUnlock.retainAll(new HashSet<>(rpc.locked()));
-        toUnlock.forEach(coin -> tryChange(true, List.of(coin)));
+        toUnlock.forEach(coin -> trySetLock(true, List.of(coin)));
         toUnlock.clear();
-        notes.clear();
+        lockFile.clear();
     }
 
     /**
@@ -153,8 +154,8 @@ final class CoinLocks {
      *
      * @return false if one of them is spent, already in that state, or belongs to another wallet
      */
-    private boolean tryChange(boolean unlock, List<TxOutPoint> coins) {
-        return WalletRpc.unless(RpcException.BAD_PARAMETER, () -> rpc.lockUnspent(unlock, coins))
+    private boolean trySetLock(boolean unlock, List<TxOutPoint> coins) {
+        return WalletRpc.emptyOnError(RpcException.BAD_PARAMETER, () -> rpc.lockUnspent(unlock, coins))
                 .isPresent();
     }
 }

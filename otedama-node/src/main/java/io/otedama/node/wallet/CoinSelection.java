@@ -22,8 +22,8 @@ final class CoinSelection {
     /** An upper bound on the size of an input of any common address type. */
     static final int INPUT_BYTES = 150;
 
-    private final List<UnspentCoin> left;
-    private final List<UnspentCoin> chosen = new ArrayList<>();
+    private final List<UnspentCoin> remaining;
+    private final List<UnspentCoin> selected = new ArrayList<>();
     private long value;
 
     CoinSelection(List<UnspentCoin> coins) {
@@ -34,15 +34,15 @@ final class CoinSelection {
      * @param spendFirst UTXOs to select whether or not they are needed
      */
     CoinSelection(List<UnspentCoin> coins, Set<TxOutPoint> spendFirst) {
-        left = new ArrayList<>(coins);
-        left.sort(Comparator.comparing((UnspentCoin coin) -> !spendFirst.contains(coin.outPoint()))
+        remaining = new ArrayList<>(coins);
+        remaining.sort(Comparator.comparing((UnspentCoin coin) -> !spendFirst.contains(coin.outPoint()))
                 .thenComparing(Comparator.comparingLong(UnspentCoin::amount).reversed())
                 .thenComparing(coin -> coin.outPoint().txid())
                 .thenComparingInt(coin -> coin.outPoint().index()));
-        while (!left.isEmpty()
-                && chosen.size() < MAX_INPUTS
-                && spendFirst.contains(left.get(0).outPoint())) {
-            takeOne();
+        while (!remaining.isEmpty()
+                && selected.size() < MAX_INPUTS
+                && spendFirst.contains(remaining.get(0).outPoint())) {
+            selectNext();
         }
     }
 
@@ -52,11 +52,11 @@ final class CoinSelection {
      * @param unitsPerKilobyte the fee rate; 0 if the outputs pay the fee
      */
     void cover(long amount, long unitsPerKilobyte) {
-        while (!left.isEmpty() && value < amount + chosen.size() * (INPUT_BYTES * unitsPerKilobyte / 1_000)) {
-            takeOne();
+        while (!remaining.isEmpty() && value < amount + selected.size() * (INPUT_BYTES * unitsPerKilobyte / 1_000)) {
+            selectNext();
         }
-        if (chosen.isEmpty()) {
-            takeOne();
+        if (selected.isEmpty()) {
+            selectNext();
         }
     }
 
@@ -65,24 +65,24 @@ final class CoinSelection {
      *
      * @throws WalletException if none is left
      */
-    void takeOne() {
-        if (left.isEmpty()) {
+    void selectNext() {
+        if (remaining.isEmpty()) {
             throw new WalletException(
                     Reason.INSUFFICIENT_FUNDS,
                     "insufficient funds: the wallet's confirmed, unlocked UTXOs total " + value
                             + " base units, which does not cover the payment and its fee; fund the wallet");
         }
-        if (chosen.size() == MAX_INPUTS) {
+        if (selected.size() == MAX_INPUTS) {
             throw new PaymentTooLargeException(
                     "the payment needs more than " + MAX_INPUTS + " inputs; consolidate the wallet's UTXOs");
         }
-        UnspentCoin coin = left.remove(0);
-        chosen.add(coin);
+        UnspentCoin coin = remaining.remove(0);
+        selected.add(coin);
         value = Math.addExact(value, coin.amount());
     }
 
     List<TxOutPoint> inputs() {
-        return chosen.stream().map(UnspentCoin::outPoint).toList();
+        return selected.stream().map(UnspentCoin::outPoint).toList();
     }
 
     /** Returns the total of the selected UTXOs, in base units. */

@@ -61,7 +61,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final WalletRpc rpc;
     private final CoinLocks locks;
     private final ChangeAddress changeAddress;
-    private final TransactionMaker maker;
+    private final TransactionMaker transactionBuilder;
     private final SendHistory history;
     private final ReceiptHistory receipts;
     private final WalletLag lag;
@@ -87,7 +87,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.rpc = new WalletRpc(client, network.rules());
         this.locks = new CoinLocks(rpc, lockNotes);
         this.changeAddress = new ChangeAddress(rpc, network, changeAddressFile);
-        this.maker = new TransactionMaker(rpc, locks, changeAddress, passphrase);
+        this.transactionBuilder = new TransactionMaker(rpc, locks, changeAddress, passphrase);
         this.history = new SendHistory(rpc, network);
         this.receipts = new ReceiptHistory(rpc, network);
         this.lag = new WalletLag(rpc);
@@ -101,18 +101,19 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public long spendable() {
-        return ask(() -> rpc.unspent().stream().mapToLong(UnspentCoin::amount).sum());
+        return execute(
+                () -> rpc.unspent().stream().mapToLong(UnspentCoin::amount).sum());
     }
 
     @Override
     public long funds() {
-        return ask(() ->
+        return execute(() ->
                 rpc.unspentWithChange().stream().mapToLong(UnspentCoin::amount).sum());
     }
 
     @Override
     public void lock(List<TxOutPoint> inputs) {
-        ask(() -> {
+        execute(() -> {
             locks.lock(inputs);
             return true;
         });
@@ -121,7 +122,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     @Override
     public void unlock(List<TxOutPoint> inputs) {
         locks.unlockLater(inputs);
-        ask(() -> true); // Every operation starts by unlocking, so this is retried until it succeeds.
+        execute(() -> true); // Every operation starts by unlocking, so this is retried until it succeeds.
     }
 
     @Override
@@ -131,66 +132,66 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
-        return ask(() -> {
-            Set<TxOutPoint> first = history.abandonedInputs();
-            first.addAll(spendFirst);
-            return maker.make(plan, first);
+        return execute(() -> {
+            Set<TxOutPoint> inputsToSpendFirst = history.abandonedInputs();
+            inputsToSpendFirst.addAll(spendFirst);
+            return transactionBuilder.make(plan, inputsToSpendFirst);
         });
     }
 
     @Override
     public BroadcastResult broadcast(byte[] raw, Hash256 txid) {
-        return ask(() -> send(raw, txid));
+        return execute(() -> send(raw, txid));
     }
 
     @Override
     public TransactionState state(Hash256 txid, List<TxOutPoint> inputs) {
-        return ask(() -> tracker.find(txid, inputs));
+        return execute(() -> tracker.find(txid, inputs));
     }
 
     @Override
     public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
-        return ask(() -> maker.raise(plan, raw, fee));
+        return execute(() -> transactionBuilder.bumpFee(plan, raw, fee));
     }
 
     @Override
     public Optional<WalletTransaction> find(Hash256 txid) {
-        return ask(() -> history.find(txid));
+        return execute(() -> history.find(txid));
     }
 
     @Override
     public Origin origin(Hash256 txid) {
-        return ask(() -> history.origin(txid));
+        return execute(() -> history.origin(txid));
     }
 
     @Override
     public List<WalletSend> sentSince(long epochMillis) {
-        return ask(() -> history.sentSince(epochMillis));
+        return execute(() -> history.sentSince(epochMillis));
     }
 
     @Override
     public List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
-        return ask(() -> history.sentSince(isKnown));
+        return execute(() -> history.sentSince(isKnown));
     }
 
     @Override
     public List<PaymentOutput> sentBy(Hash256 txid) {
-        return ask(() -> history.sentBy(txid));
+        return execute(() -> history.sentBy(txid));
     }
 
     @Override
     public boolean isMissing(Hash256 txid, List<TxOutPoint> inputs) {
-        return ask(() -> history.isMissing(txid, inputs));
+        return execute(() -> history.isMissing(txid, inputs));
     }
 
     @Override
     public List<WalletReceipt> receipts(Set<String> addresses, int depth) {
-        return ask(() -> receipts.read(addresses, depth));
+        return execute(() -> receipts.read(addresses, depth));
     }
 
     @Override
     public void abandon(Hash256 txid) {
-        ask(() -> {
+        execute(() -> {
             history.abandon(txid);
             return true;
         });
@@ -198,62 +199,62 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public boolean isAbandoned(Hash256 txid) {
-        return ask(() -> history.isAbandoned(txid));
+        return execute(() -> history.isAbandoned(txid));
     }
 
     @Override
     public List<WalletTransaction> abandoned() {
-        return ask(history::abandoned);
+        return execute(history::abandoned);
     }
 
     @Override
     public Optional<String> lag(@Nullable Hash256 newest, int height) {
         poolHeight = height;
-        return ask(() -> lag.explain(newest, height));
+        return execute(() -> lag.explain(newest, height));
     }
 
     @Override
     public boolean isOrphaned(Hash256 block) {
-        return ask(() -> rpc.isOrphaned(block));
+        return execute(() -> rpc.isOrphaned(block));
     }
 
     @Override
     public boolean isOrphaned(Hash256 block, int height) {
-        return ask(() -> rpc.isOrphaned(block) || (lag.hasReached(height) && !rpc.knowsBlock(block)));
+        return execute(() -> rpc.isOrphaned(block) || (lag.hasReached(height) && !rpc.knowsBlock(block)));
     }
 
     @Override
     public Set<TxOutPoint> lockedByOthers() {
-        return ask(locks::others);
+        return execute(locks::lockedByOthers);
     }
 
     @Override
     public boolean owns(List<TxOutPoint> coins) {
-        return ask(() -> history.owns(coins));
+        return execute(() -> history.owns(coins));
     }
 
     @Override
     public Optional<Hash256> settledBlock() {
-        return ask(rpc::settledBlock);
+        return execute(rpc::settledBlock);
     }
 
-    private <T> T ask(Supplier<T> call) {
+    private <T> T execute(Supplier<T> call) {
         try {
             return circuit.pass(Kind.USUAL, () -> {
                 verify();
-                locks.freeLeftovers();
+                locks.unlockLeftovers();
                 return call.get();
             });
         } catch (CircuitOpenException e) {
             throw new WalletException(Reason.NOT_ASKED, "nothing was sent: " + e.getMessage(), e);
         } catch (RpcException e) {
-            throw noted(WalletErrors.meaning(e));
+            throw recordFailure(WalletErrors.translate(e));
         } catch (WalletException e) {
-            throw noted(e);
+            throw recordFailure(e);
         }
     }
 
-    private WalletException noted(WalletException failure) {
+    private WalletException recordFailure(WalletException failure) {
         verified = verified && failure.reason() != Reason.UNREACHABLE;
         return failure;
     }
@@ -264,9 +265,9 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         }
         Hash256 genesis = rpc.blockAt(0);
         Landmark landmark = network.rules().landmark();
-        boolean ours = genesis.equals(network.genesis())
+        boolean onExpectedNetwork = genesis.equals(network.genesis())
                 && (landmark == null || blockAt(landmark.height()).equals(landmark.hash()));
-        if (!ours) {
+        if (!onExpectedNetwork) {
             String found = Network.ofGenesis(genesis)
                     .filter(other -> !other.equals(network))
                     .map(Network::name)
@@ -276,7 +277,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                     "the wallet at " + rpc.name() + " is on " + found + ", not on " + network.name()
                             + "; correct the wallet URL");
         }
-        rpc.learn();
+        rpc.detectCapabilities();
         changeAddress.onReconnect();
         age = DaemonAge.of(new CoinRpc(client), network);
         verified = true;
@@ -286,10 +287,10 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         try {
             return rpc.blockAt(height);
         } catch (RpcException e) {
-            String early = "the wallet's daemon " + rpc.name()
+            String syncingMessage = "the wallet's daemon " + rpc.name()
                     + " is still syncing the block chain (initial block download) and does not have block " + height
                     + " yet";
-            throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, early, e) : e;
+            throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, syncingMessage, e) : e;
         }
     }
 
@@ -300,11 +301,13 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         ComponentHealth health = state.isClosed()
                 ? ComponentHealth.up(NAME, "at " + rpc.name())
                 : ComponentHealth.degraded(NAME, "calls are suspended after repeated failures: " + state.lastError());
-        DaemonAge known = age;
-        DaemonAge.Doubt doubt = known == null ? null : known.at(poolHeight, clock);
-        if (doubt != null && state.isClosed()) {
-            health = doubt.kind()
-                    .explain(ComponentHealth.degraded(NAME, "its daemon " + rpc.name() + " " + doubt.problem()));
+        DaemonAge currentAge = age;
+        DaemonAge.Doubt versionProblem = currentAge == null ? null : currentAge.at(poolHeight, clock);
+        if (versionProblem != null && state.isClosed()) {
+            health = versionProblem
+                    .kind()
+                    .explain(ComponentHealth.degraded(
+                            NAME, "its daemon " + rpc.name() + " " + versionProblem.problem()));
         }
         return state.addTo(health, clock.nanoTime())
                 .with("retriesLeft", client.retries().left());
@@ -340,40 +343,40 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             rpc.send(raw, transaction.txid());
             return BroadcastResult.ACCEPTED;
         } catch (RpcException e) {
-            return refused(e, transaction);
+            return onRejected(e, transaction);
         } catch (WalletException e) {
-            if (e.reason() == Reason.UNREACHABLE && arrivedAllTheSame(transaction, e)) {
+            if (e.reason() == Reason.UNREACHABLE && wasAcceptedAnyway(transaction, e)) {
                 return BroadcastResult.KNOWN;
             }
             throw e;
         }
     }
 
-    private BroadcastResult refused(RpcException e, PaymentTransaction transaction) {
+    private BroadcastResult onRejected(RpcException e, PaymentTransaction transaction) {
         return switch (e.code()) {
             case WalletErrors.ALREADY_IN_CHAIN -> BroadcastResult.KNOWN;
-            case WalletErrors.VERIFY, WalletErrors.VERIFY_REJECTED -> judge(e.nodeMessage(), transaction);
+            case WalletErrors.VERIFY, WalletErrors.VERIFY_REJECTED -> classify(e.nodeMessage(), transaction);
             case RpcException.DECODE_FAILED -> new BroadcastResult(Outcome.REJECTED, e.nodeMessage());
             default -> throw e;
         };
     }
 
-    private BroadcastResult judge(String reason, PaymentTransaction transaction) {
+    private BroadcastResult classify(String reason, PaymentTransaction transaction) {
         TransactionState state = tracker.find(transaction.txid(), transaction.inputs());
         return switch (state.status()) {
             case CONFIRMED, IN_MEMPOOL -> BroadcastResult.KNOWN;
             case CONFLICTED -> {
-                String by = state.conflict() == null ? "" : ", spent by " + state.conflict();
-                yield new BroadcastResult(Outcome.CONFLICT, reason + by);
+                String spentBy = state.conflict() == null ? "" : ", spent by " + state.conflict();
+                yield new BroadcastResult(Outcome.CONFLICT, reason + spentBy);
             }
             case UNKNOWN -> new BroadcastResult(Outcome.REJECTED, reason);
         };
     }
 
     /** After a timeout or a broken connection, checks whether the daemon accepted the transaction anyway. */
-    private boolean arrivedAllTheSame(PaymentTransaction transaction, WalletException cause) {
+    private boolean wasAcceptedAnyway(PaymentTransaction transaction, WalletException cause) {
         try {
-            return judge("", transaction).isSuccess();
+            return classify("", transaction).isSuccess();
         } catch (RpcException | WalletException e) {
             cause.addSuppressed(e);
             return false;

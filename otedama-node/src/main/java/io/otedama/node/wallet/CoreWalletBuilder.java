@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Configures a {@link CoreWallet}. {@link #build} reports all invalid settings at once. Not thread-safe. */
 public final class CoreWalletBuilder {
-    private static final Duration SHORTEST = Duration.ofMillis(100);
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
 
     private @Nullable NodeEndpoint endpoint;
     private @Nullable Network network;
@@ -80,14 +80,14 @@ public final class CoreWalletBuilder {
     }
 
     /** Sets how long to wait for the response to one RPC call. The default is 15 seconds. */
-    public CoreWalletBuilder timeout(Duration silence) {
-        timeout = silence;
+    public CoreWalletBuilder timeout(Duration timeout) {
+        this.timeout = timeout;
         return this;
     }
 
     /** Sets the clock of the circuit breaker, for tests. */
-    public CoreWalletBuilder clock(PoolClock time) {
-        clock = Objects.requireNonNull(time, "time");
+    public CoreWalletBuilder clock(PoolClock clock) {
+        this.clock = Objects.requireNonNull(clock, "time");
         return this;
     }
 
@@ -97,7 +97,7 @@ public final class CoreWalletBuilder {
      * @throws ConfigurationException listing every invalid setting
      */
     public CoreWallet build() {
-        String least = "Use at least " + SHORTEST.toMillis() + " ms";
+        String timeoutRemedy = "Use at least " + MIN_TIMEOUT.toMillis() + " ms";
         ConfigChecks checks = new ConfigChecks("")
                 .require(
                         endpoint != null,
@@ -105,7 +105,11 @@ public final class CoreWalletBuilder {
                         "no wallet endpoint is set",
                         "Set it to http://user:password@host:port/wallet/NAME")
                 .require(network != null, "wallet", "no network is set", "Set the network that the pool mines")
-                .require(timeout.compareTo(SHORTEST) >= 0, "wallet timeout", timeout + " is too short", least);
+                .require(
+                        timeout.compareTo(MIN_TIMEOUT) >= 0,
+                        "wallet timeout",
+                        timeout + " is too short",
+                        timeoutRemedy);
         if (endpoint == null || network == null || !checks.problems().isEmpty()) {
             throw new ConfigurationException(checks.problems());
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 final class FeeRules {
     /** The highest default incremental relay fee of any supported node. */
-    private static final long DEFAULT_STEP = 10_000;
+    private static final long DEFAULT_INCREMENTAL_FEE = 10_000;
 
     private final WalletRpc rpc;
 
@@ -35,7 +35,7 @@ final class FeeRules {
     /** Returns the lowest rate that the node's mempool currently accepts; 0 if unknown. */
     long relayRate() {
         long rate = rate("getmempoolinfo", "mempoolminfee", 0);
-        return rpc.abilities().testsMempoolAccept() ? rate : Math.max(rate, rate("getnetworkinfo", "relayfee", 0));
+        return rpc.capabilities().testsMempoolAccept() ? rate : Math.max(rate, rate("getnetworkinfo", "relayfee", 0));
     }
 
     /** Returns the wallet's {@code paytxfee}; 0 if unknown. */
@@ -47,25 +47,25 @@ final class FeeRules {
      * Returns the smallest output to create, in base units. Dogecoin reports its own limit, below which an output costs
      * an extra fee.
      */
-    long leastOutput() {
+    long minOutput() {
         return rate("getnetworkinfo", "softdustlimit", ChainRules.Fees.USUAL.dust());
     }
 
     /** Returns the incremental relay fee: the rate by which a replacement must outbid the original (BIP 125). */
-    long replacementStep() {
-        return rate("getnetworkinfo", "incrementalfee", DEFAULT_STEP);
+    long incrementalFee() {
+        return rate("getnetworkinfo", "incrementalfee", DEFAULT_INCREMENTAL_FEE);
     }
 
-    private long rate(String method, String field, long otherwise) {
+    private long rate(String method, String field, long fallback) {
         try {
-            return WalletRpc.unlessRefused(() -> told(method, field, otherwise), otherwise);
+            return WalletRpc.withFallback(() -> readRate(method, field, fallback), fallback);
         } catch (RpcException e) {
-            return otherwise;
+            return fallback;
         }
     }
 
-    private long told(String method, String field, long otherwise) {
+    private long readRate(String method, String field, long fallback) {
         JsonNode rate = rpc.call(method).path(field);
-        return rate.isNumber() ? rpc.units(method, rate) : otherwise;
+        return rate.isNumber() ? rpc.units(method, rate) : fallback;
     }
 }

@@ -34,15 +34,16 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
     static FundedPlan of(
             TransactionPlan plan, List<PaymentOutput> requested, CoinSelection coins, PaymentTransaction funded) {
         int count = plan.outputs().size();
-        int greatest = plan.feePayer() == FeePayer.OUTPUTS ? greatest(plan) : -1;
-        boolean same = funded.inputs().equals(coins.inputs())
+        int feeOutputIndex = plan.feePayer() == FeePayer.OUTPUTS ? largestOutputIndex(plan) : -1;
+        boolean matchesRequest = funded.inputs().equals(coins.inputs())
                 && (funded.outputs().size() == count || funded.outputs().size() == count + 1);
-        for (int i = 0; same && i < count; i++) {
-            PaymentOutput found = funded.outputs().get(i);
+        for (int i = 0; matchesRequest && i < count; i++) {
+            PaymentOutput actual = funded.outputs().get(i);
             PaymentOutput planned = requested.get(i);
-            same = found.equals(i == greatest ? new PaymentOutput(planned.script(), found.amount()) : planned);
+            matchesRequest =
+                    actual.equals(i == feeOutputIndex ? new PaymentOutput(planned.script(), actual.amount()) : planned);
         }
-        if (!same) {
+        if (!matchesRequest) {
             throw new WalletException(
                     Reason.REFUSED,
                     "fundrawtransaction returned a different transaction than requested; nothing was sent");
@@ -63,7 +64,7 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
         if (fee + surplus > plan.maxFee()) {
             throw new PaymentTooDearException(fee + surplus, plan.maxFee());
         }
-        return new FundedPlan(funded.inputs(), share(plan, plan.total() + surplus - paid), change, fee + surplus);
+        return new FundedPlan(funded.inputs(), deductFee(plan, plan.total() + surplus - paid), change, fee + surplus);
     }
 
     /**
@@ -71,29 +72,29 @@ record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<Pa
      * transaction has the same size, and so the same fee, but the daemon can now deduct a fee that no single payee
      * could cover.
      */
-    static List<PaymentOutput> concentrated(TransactionPlan plan, long least) {
+    static List<PaymentOutput> concentrateOutputs(TransactionPlan plan, long minOutput) {
         List<PaymentOutput> outputs = new ArrayList<>(plan.outputs());
-        outputs.replaceAll(output -> new PaymentOutput(output.script(), Math.min(output.amount(), least)));
+        outputs.replaceAll(output -> new PaymentOutput(output.script(), Math.min(output.amount(), minOutput)));
         long moved =
                 plan.total() - outputs.stream().mapToLong(PaymentOutput::amount).sum();
-        PaymentOutput largest = outputs.get(greatest(plan));
-        outputs.set(greatest(plan), new PaymentOutput(largest.script(), largest.amount() + moved));
+        PaymentOutput largest = outputs.get(largestOutputIndex(plan));
+        outputs.set(largestOutputIndex(plan), new PaymentOutput(largest.script(), largest.amount() + moved));
         return outputs;
     }
 
-    private static List<PaymentOutput> share(TransactionPlan plan, long borne) {
+    private static List<PaymentOutput> deductFee(TransactionPlan plan, long payeeFee) {
         try {
-            return plan.afterFee(borne);
+            return plan.afterFee(payeeFee);
         } catch (IllegalArgumentException e) {
             throw new PaymentRefusedException(
-                    "an output is too small to pay its share of the " + borne
+                    "an output is too small to pay its share of the " + payeeFee
                             + " base unit fee; raise the payout threshold or wait for lower fees",
                     e);
         }
     }
 
     /** Returns the index of the largest output; the first one if several are equal. */
-    static int greatest(TransactionPlan plan) {
+    static int largestOutputIndex(TransactionPlan plan) {
         int best = 0;
         for (int i = 1; i < plan.outputs().size(); i++) {
             if (plan.outputs().get(i).amount() > plan.outputs().get(best).amount()) {

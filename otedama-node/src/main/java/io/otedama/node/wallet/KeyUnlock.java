@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeyUnlock {
     /** The wallet locks itself after this time if the process dies during the call. */
-    static final int SECONDS = 10;
+    static final int UNLOCK_SECONDS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreWallet.class);
 
@@ -44,7 +44,7 @@ final class KeyUnlock {
         }
         char[] secret = passphrase.get();
         try {
-            rpc.call("walletpassphrase", new String(secret), SECONDS);
+            rpc.call("walletpassphrase", new String(secret), UNLOCK_SECONDS);
             return true;
         } catch (RpcException e) {
             if (e.code() == WalletErrors.WRONG_ENCRYPTION_STATE) {
@@ -63,7 +63,7 @@ final class KeyUnlock {
         try {
             rpc.call("walletlock");
         } catch (RpcException | WalletException e) {
-            LOG.warn("walletlock failed; the wallet will lock itself within {} s: {}", SECONDS, e.getMessage());
+            LOG.warn("walletlock failed; the wallet will lock itself within {} s: {}", UNLOCK_SECONDS, e.getMessage());
         }
     }
 }

@@ -28,7 +28,7 @@ final class LockNotes {
     private static final int MAX_FILE_BYTES = 16 * BoundedFile.MIB;
 
     private final @Nullable Path file;
-    private boolean isTaken;
+    private boolean leftoversRead;
 
     /** @param file null to keep no record */
     LockNotes(@Nullable Path file) {
@@ -44,7 +44,7 @@ final class LockNotes {
             return;
         }
         try {
-            List<String> lines = new ArrayList<>(List.of(place(file)));
+            List<String> lines = new ArrayList<>(List.of(directoryId(file)));
             coins.forEach(coin -> lines.add(coin.txid() + " " + Integer.toUnsignedString(coin.index())));
             Files.write(file, lines);
         } catch (IOException e) {
@@ -61,7 +61,7 @@ final class LockNotes {
     }
 
     /** Returns an identifier of the file's directory that a copy of the directory does not share. */
-    private static String place(Path file) throws IOException {
+    private static String directoryId(Path file) throws IOException {
         Path directory = file.toAbsolutePath().resolveSibling("").toRealPath();
         return Files.readAttributes(directory, BasicFileAttributes.class).fileKey() + " " + directory;
     }
@@ -78,28 +78,28 @@ final class LockNotes {
     }
 
     /** Returns the UTXOs that a previous process left locked. Later calls return an empty list. */
-    List<TxOutPoint> take() {
-        List<TxOutPoint> left = new ArrayList<>();
+    List<TxOutPoint> takeLeftovers() {
+        List<TxOutPoint> leftovers = new ArrayList<>();
         try {
-            if (file == null || isTaken || !Files.exists(file)) {
-                return left;
+            if (file == null || leftoversRead || !Files.exists(file)) {
+                return leftovers;
             }
             List<String> lines = new String(BoundedFile.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            if (!lines.isEmpty() && lines.get(0).equals(place(file))) {
+            if (!lines.isEmpty() && lines.get(0).equals(directoryId(file))) {
                 for (String line : lines.subList(1, lines.size())) {
-                    String[] words = line.split(" ", 2);
-                    left.add(new TxOutPoint(Hash256.ofDisplay(words[0]), Integer.parseUnsignedInt(words[1])));
+                    String[] fields = line.split(" ", 2);
+                    leftovers.add(new TxOutPoint(Hash256.ofDisplay(fields[0]), Integer.parseUnsignedInt(fields[1])));
                 }
             }
-            return left;
+            return leftovers;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            return left; // truncated by a power failure, which also cleared the daemon's locks
+            return leftovers; // truncated by a power failure, which also cleared the daemon's locks
         } finally {
-            isTaken = true;
+            leftoversRead = true;
         }
     }
 }

@@ -32,30 +32,30 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
 
     /** @throws IllegalArgumentException if the bytes are not a transaction, or contain MWEB data */
     static PaymentTransaction parse(byte[] bytes) {
-        TemplateTransaction whole = RawTransaction.ofTemplate(bytes, new Sha256d());
+        TemplateTransaction parsed = RawTransaction.ofTemplate(bytes, new Sha256d());
         ByteBuffer body = RawTransaction.parse(bytes, 0).body();
         List<TxOutPoint> inputs = new ArrayList<>();
-        for (long left = CompactSize.read(body); left > 0; left--) {
+        for (long remaining = CompactSize.read(body); remaining > 0; remaining--) {
             inputs.add(new TxOutPoint(Hash256.ofInternal(ByteArrays.take(body, Hash256.BYTES)), body.getInt()));
             ByteArrays.take(body, CompactSize.read(body)); // skip the script
             body.getInt(); // skip the sequence number
         }
         List<PaymentOutput> outputs = new ArrayList<>();
-        for (long left = CompactSize.read(body); left > 0; left--) {
+        for (long remaining = CompactSize.read(body); remaining > 0; remaining--) {
             long amount = body.getLong();
             outputs.add(new PaymentOutput(ByteArrays.take(body, CompactSize.read(body)), amount));
         }
-        return new PaymentTransaction(whole.txid(), inputs, outputs, (int) whole.weight());
+        return new PaymentTransaction(parsed.txid(), inputs, outputs, (int) parsed.weight());
     }
 
     /**
      * Returns whether a transaction has the version, sequence numbers and lock time that {@link #serialise} writes. The
      * wallet's {@code sendtoaddress} and {@code sendmany} set the lock time to a recent height, against fee sniping.
      */
-    static boolean hasOwnForm(byte[] bytes) {
+    static boolean hasPoolFormat(byte[] bytes) {
         try {
             ByteBuffer body = RawTransaction.parse(bytes, 0).body();
-            for (long left = CompactSize.read(body); left > 0; left--) {
+            for (long remaining = CompactSize.read(body); remaining > 0; remaining--) {
                 ByteArrays.take(body, Hash256.BYTES + Integer.BYTES); // skip the outpoint
                 ByteArrays.take(body, CompactSize.read(body)); // skip the script
                 if (body.getInt() != SEQUENCE) {
@@ -65,8 +65,8 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         } catch (IllegalArgumentException e) {
             return false; // such as MWEB data, which the pool never sends
         }
-        ByteBuffer whole = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        return whole.getInt(0) == VERSION && whole.getInt(bytes.length - Integer.BYTES) == LOCK_TIME;
+        ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        return buffer.getInt(0) == VERSION && buffer.getInt(bytes.length - Integer.BYTES) == LOCK_TIME;
     }
 
     /** Serialises an unsigned transaction that signals RBF. */
@@ -91,7 +91,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     }
 
     /** Returns the virtual size, to which fee rates apply. */
-    int bytes() {
+    int virtualBytes() {
         return (weight + BASE_WEIGHT) / (BASE_WEIGHT + 1);
     }
 

@@ -21,8 +21,8 @@ final class ReceiptHistory {
 
     private final WalletRpc rpc;
     private final Network network;
-    private final Map<Hash256, Boolean> isOwn = RecentMap.byUse(2 * SendHistory.PAGE);
-    private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * SendHistory.PAGE);
+    private final Map<Hash256, Boolean> sentByWallet = RecentMap.byUse(2 * SendHistory.PAGE_SIZE);
+    private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * SendHistory.PAGE_SIZE);
 
     private record Key(Hash256 txid, String address) {}
 
@@ -35,8 +35,8 @@ final class ReceiptHistory {
     List<WalletReceipt> read(Set<String> addresses, int depth) {
         Map<Key, WalletReceipt> receipts = new LinkedHashMap<>();
         Set<TxOutPoint> seen = new HashSet<>(); // an entry appears twice if a new transaction shifts the pages
-        for (int skip = 0; ; skip += SendHistory.PAGE) {
-            JsonNode page = rpc.call(METHOD, "*", SendHistory.PAGE, skip);
+        for (int skip = 0; ; skip += SendHistory.PAGE_SIZE) {
+            JsonNode page = rpc.call(METHOD, "*", SendHistory.PAGE_SIZE, skip);
             for (JsonNode entry : page) {
                 String address = payee(entry);
                 if (addresses.contains(address) && seen.add(rpc.outPoint(METHOD, entry))) {
@@ -44,13 +44,13 @@ final class ReceiptHistory {
                     receipts.merge(new Key(output.txid(), address), output, ReceiptHistory::sum);
                 }
             }
-            boolean isComplete = page.size() < SendHistory.PAGE;
+            boolean isComplete = page.size() < SendHistory.PAGE_SIZE;
             JsonNode oldest = page.path(0);
             if (isComplete || oldest.path("confirmations").asInt(0) > depth) {
                 // The page may end in the middle of its oldest transaction's outputs.
-                String partial = isComplete ? "" : oldest.path("txid").asText();
+                String partialTxid = isComplete ? "" : oldest.path("txid").asText();
                 return receipts.values().stream()
-                        .filter(receipt -> !receipt.txid().toString().equals(partial))
+                        .filter(receipt -> !receipt.txid().toString().equals(partialTxid))
                         .filter(receipt -> receipt.amount() > 0 && isFromOthers(receipt))
                         .toList();
             }
@@ -104,7 +104,7 @@ final class ReceiptHistory {
      */
     private boolean isFromOthers(WalletReceipt receipt) {
         return receipt.coinbase()
-                || !isOwn.computeIfAbsent(
+                || !sentByWallet.computeIfAbsent(
                         receipt.txid(),
                         txid -> rpc.call("gettransaction", txid.toString()).has("fee"));
     }

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 
 /** Reads the wallet's outgoing transactions, whether the pool or somebody else made them. Not thread-safe. */
 final class SendHistory {
-    static final int PAGE = 5_000;
+    static final int PAGE_SIZE = 5_000;
 
     private static final String SEND = "send";
 
@@ -40,7 +40,7 @@ final class SendHistory {
     private final Network network;
 
     /** Heights by block hash, for daemons whose history omits them. Saves thousands of calls on each read. */
-    private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * PAGE);
+    private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * PAGE_SIZE);
 
     /** The abandoned sends found by the last read of the history. */
     private final Set<Hash256> abandoned = new HashSet<>();
@@ -55,28 +55,28 @@ final class SendHistory {
 
     /** Looks up a wallet transaction. One that cannot be decoded is returned without its bytes, inputs and outputs. */
     Optional<WalletTransaction> find(Hash256 txid) {
-        return rpc.find(txid).map(known -> {
-            String hex = known.path("hex").asText();
+        return rpc.find(txid).map(walletTx -> {
+            String hex = walletTx.path("hex").asText();
             // The daemon decodes it, because our parser lacks MWEB
-            return WalletRpc.unless(RpcException.DECODE_FAILED, () -> rpc.call("decoderawtransaction", hex))
-                    .flatMap(decoded -> WalletRpc.decoded(() -> transaction(txid, known, decoded)))
+            return WalletRpc.emptyOnError(RpcException.DECODE_FAILED, () -> rpc.call("decoderawtransaction", hex))
+                    .flatMap(decoded -> WalletRpc.tryDecode(() -> transaction(txid, walletTx, decoded)))
                     .orElseGet(() -> new WalletTransaction(txid, new byte[0], List.of(), List.of(), 0));
         });
     }
 
-    private WalletTransaction transaction(Hash256 txid, JsonNode known, JsonNode decoded) {
+    private WalletTransaction transaction(Hash256 txid, JsonNode walletTx, JsonNode decoded) {
         List<TxOutPoint> inputs = rpc.outPoints("decoderawtransaction", decoded.path("vin"));
         List<PaymentOutput> outputs = new ArrayList<>();
-        decoded.path("vout").forEach(one -> {
-            JsonNode script = one.path("scriptPubKey").path("hex");
-            long amount = one.path("value").isNumber() ? rpc.units("decoderawtransaction", one.path("value")) : 0;
+        decoded.path("vout").forEach(output -> {
+            JsonNode script = output.path("scriptPubKey").path("hex");
+            long amount = output.path("value").isNumber() ? rpc.units("decoderawtransaction", output.path("value")) : 0;
             if (amount > 0 && !script.asText().isEmpty()) {
                 outputs.add(new PaymentOutput(rpc.bytes("decoderawtransaction", script), amount));
             }
         });
-        JsonNode fee = known.path("fee");
-        long paid = fee.isNumber() ? Math.abs(rpc.units("gettransaction", fee)) : 0;
-        return new WalletTransaction(txid, rpc.bytes("gettransaction", known.path("hex")), inputs, outputs, paid);
+        JsonNode fee = walletTx.path("fee");
+        long feePaid = fee.isNumber() ? Math.abs(rpc.units("gettransaction", fee)) : 0;
+        return new WalletTransaction(txid, rpc.bytes("gettransaction", walletTx.path("hex")), inputs, outputs, feePaid);
     }
 
     /**
@@ -87,12 +87,12 @@ final class SendHistory {
         return rpc.find(txid).map(this::origin).orElse(Origin.UNKNOWN);
     }
 
-    private Origin origin(JsonNode known) {
-        if (known.hasNonNull("replaces_txid")) {
-            return origin(rpc.hash("gettransaction", known.path("replaces_txid")));
+    private Origin origin(JsonNode walletTx) {
+        if (walletTx.hasNonNull("replaces_txid")) {
+            return origin(rpc.hash("gettransaction", walletTx.path("replaces_txid")));
         }
-        return WalletRpc.decoded(() -> rpc.bytes("gettransaction", known.path("hex")))
-                .map(raw -> PaymentTransaction.hasOwnForm(raw) ? Origin.POOL : Origin.OTHER)
+        return WalletRpc.tryDecode(() -> rpc.bytes("gettransaction", walletTx.path("hex")))
+                .map(raw -> PaymentTransaction.hasPoolFormat(raw) ? Origin.POOL : Origin.OTHER)
                 .orElse(Origin.UNKNOWN);
     }
 
@@ -102,7 +102,7 @@ final class SendHistory {
      * @throws WalletException also if the history is too long to read
      */
     List<WalletSend> sentSince(long epochMillis) {
-        return read(one -> millis(one) < epochMillis).stream()
+        return read(entry -> millis(entry) < epochMillis).stream()
                 .filter(send -> send.epochMillis() >= epochMillis)
                 .toList();
     }
@@ -112,8 +112,8 @@ final class SendHistory {
      * depends on no clock.
      */
     List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
-        return read(one -> one.path("confirmations").asInt(0) >= WalletRpc.SETTLED
-                && WalletRpc.decoded(() -> txid(one)).filter(isKnown).isPresent());
+        return read(entry -> entry.path("confirmations").asInt(0) >= WalletRpc.SETTLED_DEPTH
+                && WalletRpc.tryDecode(() -> txid(entry)).filter(isKnown).isPresent());
     }
 
     /**
@@ -122,37 +122,37 @@ final class SendHistory {
      * @param isLast matches an entry whose page is the last one that must be read
      */
     private List<WalletSend> read(Predicate<JsonNode> isLast) {
-        Map<Hash256, Draft> sends = new LinkedHashMap<>();
+        Map<Hash256, SendBuilder> sends = new LinkedHashMap<>();
         abandoned.clear();
         int page = 0;
         while (readPage(page, sends, isLast)) {
             if (++page == MAX_PAGES) {
                 throw new WalletException(
                         Reason.REFUSED,
-                        "the wallet at " + rpc.name() + " has more than " + PAGE * MAX_PAGES
+                        "the wallet at " + rpc.name() + " has more than " + PAGE_SIZE * MAX_PAGES
                                 + " outputs since the pool's last known payment, too many to check for unrecorded payments;"
                                 + " give the pool a dedicated wallet");
             }
         }
         List<WalletSend> all = new ArrayList<>();
-        sends.forEach((txid, draft) -> all.add(draft.toSend(txid)));
+        sends.forEach((txid, send) -> all.add(send.toSend(txid)));
         Collections.reverse(all);
         return all;
     }
 
     /** Returns whether older pages must be read too. */
-    private boolean readPage(int page, Map<Hash256, Draft> sends, Predicate<JsonNode> isLast) {
-        JsonNode entries = rpc.call("listtransactions", "*", PAGE, page * PAGE);
-        boolean isOver = entries.size() < PAGE;
+    private boolean readPage(int page, Map<Hash256, SendBuilder> sends, Predicate<JsonNode> isLast) {
+        JsonNode entries = rpc.call("listtransactions", "*", PAGE_SIZE, page * PAGE_SIZE);
+        boolean isLastPage = entries.size() < PAGE_SIZE;
         for (int i = entries.size() - 1; i >= 0; i--) {
             add(sends, entries.get(i));
-            isOver = isOver || isLast.test(entries.get(i));
+            isLastPage = isLastPage || isLast.test(entries.get(i));
         }
-        return !isOver;
+        return !isLastPage;
     }
 
     /** An outgoing wallet transaction that is being assembled from the entries of the wallet's history. */
-    private static final class Draft {
+    private static final class SendBuilder {
         private final long millis;
         private final int height;
 
@@ -165,7 +165,7 @@ final class SendHistory {
         /** Whether one of its entries could not be decoded. */
         private boolean payeesUnknown;
 
-        Draft(long millis, int height) {
+        SendBuilder(long millis, int height) {
             this.millis = millis;
             this.height = height;
         }
@@ -175,22 +175,23 @@ final class SendHistory {
         }
     }
 
-    private void add(Map<Hash256, Draft> sends, JsonNode one) {
-        if (isSend(one)
-                && one.path("abandoned").asBoolean(false)
-                && one.path("confirmations").asInt(0) == 0) {
-            abandoned.add(txid(one));
+    private void add(Map<Hash256, SendBuilder> sends, JsonNode entry) {
+        if (isSend(entry)
+                && entry.path("abandoned").asBoolean(false)
+                && entry.path("confirmations").asInt(0) == 0) {
+            abandoned.add(txid(entry));
         }
-        boolean counts = isSend(one)
-                && one.path("confirmations").asInt(0) >= 0 // negative: a conflicting transaction was mined
-                && !one.path("abandoned").asBoolean(false)
-                && !isReplaced(one);
-        if (!counts) {
+        boolean isActiveSend = isSend(entry)
+                && entry.path("confirmations").asInt(0) >= 0 // negative: a conflicting transaction was mined
+                && !entry.path("abandoned").asBoolean(false)
+                && !isReplaced(entry);
+        if (!isActiveSend) {
             return;
         }
-        Draft draft = sends.computeIfAbsent(txid(one), txid -> new Draft(millis(one), height(one)));
-        draft.payeesUnknown |= amount(one).isEmpty();
-        output(one).ifPresent(output -> draft.outputs.put(one.path("vout").asLong(-1 - draft.outputs.size()), output));
+        SendBuilder send = sends.computeIfAbsent(txid(entry), txid -> new SendBuilder(millis(entry), height(entry)));
+        send.payeesUnknown |= amount(entry).isEmpty();
+        output(entry)
+                .ifPresent(output -> send.outputs.put(entry.path("vout").asLong(-1 - send.outputs.size()), output));
     }
 
     /**
@@ -215,13 +216,13 @@ final class SendHistory {
     }
 
     private Optional<Long> amount(JsonNode entry) {
-        return WalletRpc.decoded(() -> Math.abs(rpc.units("listtransactions", entry.path("amount"))));
+        return WalletRpc.tryDecode(() -> Math.abs(rpc.units("listtransactions", entry.path("amount"))));
     }
 
     /** Returns the outputs of one transaction that leave the wallet. Takes one call, however long the history is. */
     List<PaymentOutput> sentBy(Hash256 txid) {
         return rpc.find(txid).stream()
-                .flatMap(known -> known.path("details").valueStream())
+                .flatMap(walletTx -> walletTx.path("details").valueStream())
                 .filter(SendHistory::isSend)
                 .flatMap(entry -> output(entry).stream())
                 .toList();
@@ -268,19 +269,19 @@ final class SendHistory {
                 .isPresent();
     }
 
-    private int height(JsonNode one) {
-        if (one.path("confirmations").asInt(0) == 0) {
+    private int height(JsonNode entry) {
+        if (entry.path("confirmations").asInt(0) == 0) {
             return WalletSend.WAITS;
         }
-        return one.has("blockheight")
-                ? one.path("blockheight").asInt()
-                : WalletRpc.decoded(() -> rpc.hash("listtransactions", one.path("blockhash")))
+        return entry.has("blockheight")
+                ? entry.path("blockheight").asInt()
+                : WalletRpc.tryDecode(() -> rpc.hash("listtransactions", entry.path("blockhash")))
                         .map(block -> heights.computeIfAbsent(block, rpc::height))
                         .orElse(WalletSend.UNTOLD);
     }
 
-    private Hash256 txid(JsonNode one) {
-        return rpc.hash("listtransactions", one.path("txid"));
+    private Hash256 txid(JsonNode entry) {
+        return rpc.hash("listtransactions", entry.path("txid"));
     }
 
     /**
@@ -289,10 +290,10 @@ final class SendHistory {
      */
     void abandon(Hash256 txid) {
         boolean isUnconfirmed = rpc.find(txid)
-                .filter(known -> known.path("confirmations").asInt(0) == 0)
+                .filter(walletTx -> walletTx.path("confirmations").asInt(0) == 0)
                 .isPresent();
         if (isUnconfirmed && !isAbandoned(txid)) {
-            var unused = WalletRpc.unless(
+            var unused = WalletRpc.emptyOnError(
                     RpcException.UNKNOWN_METHOD, () -> rpc.call("abandontransaction", txid.toString()));
         }
     }
@@ -300,15 +301,15 @@ final class SendHistory {
     /** Returns whether {@code abandontransaction} was called for the transaction and it has not reappeared since. */
     boolean isAbandoned(Hash256 txid) {
         return rpc.find(txid)
-                .filter(known -> known.path("details")
+                .filter(walletTx -> walletTx.path("details")
                         .valueStream()
-                        .anyMatch(one -> one.path("abandoned").asBoolean(false)))
+                        .anyMatch(entry -> entry.path("abandoned").asBoolean(false)))
                 .isPresent();
     }
 
-    private static long millis(JsonNode one) {
+    private static long millis(JsonNode entry) {
         return TimeUnit.SECONDS.toMillis(
-                one.path("time").asLong(one.path("blocktime").asLong()));
+                entry.path("time").asLong(entry.path("blocktime").asLong()));
     }
 
     /** Returns whether the wallet knows the transactions that created all of these UTXOs. */

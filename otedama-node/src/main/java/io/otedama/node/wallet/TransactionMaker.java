@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionMaker {
     /** How many UTXOs to add when the daemon finds the selection insufficient. */
-    private static final int MAX_MORE_COINS = 10;
+    private static final int MAX_EXTRA_INPUTS = 10;
 
     /** How often to select again when another program locks a selected UTXO first. */
     private static final int MAX_ATTEMPTS = 20;
@@ -54,7 +54,7 @@ final class TransactionMaker {
     private final WalletRpc rpc;
     private final CoinLocks locks;
     private final ChangeAddress changeAddress;
-    private final KeyUnlock keys;
+    private final KeyUnlock keyUnlock;
     private final FeeRules fees;
 
     TransactionMaker(
@@ -62,19 +62,19 @@ final class TransactionMaker {
         this.rpc = rpc;
         this.locks = locks;
         this.changeAddress = changeAddress;
-        this.keys = new KeyUnlock(rpc, passphrase);
+        this.keyUnlock = new KeyUnlock(rpc, passphrase);
         this.fees = new FeeRules(rpc);
     }
 
     PreparedTransaction make(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
-        long rate = rate(plan.feeRate());
+        long rate = feeRate(plan.feeRate());
         if (!plan.allowsFeeRate(rate)) {
             throw new PaymentTooDearException(
                     "the fee rate of " + rate + " base units per 1,000 vB exceeds the limit of " + plan.maxFeeRate()
                             + "; wait for lower fees or raise maxFeeRate");
         }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            FundedPlan funded = choose(plan, spendFirst, rate);
+            FundedPlan funded = selectAndFund(plan, spendFirst, rate);
             Optional<PreparedTransaction> signed = lockAndSign(funded, funded.inputs());
             if (signed.isPresent()) {
                 return signed.get();
@@ -86,15 +86,18 @@ final class TransactionMaker {
                         + "; nothing was sent. Give the pool a dedicated wallet");
     }
 
-    private FundedPlan choose(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {
+    private FundedPlan selectAndFund(TransactionPlan plan, Set<TxOutPoint> spendFirst, long rate) {
         CoinSelection coins = new CoinSelection(rpc.unspent(), spendFirst);
         boolean walletPays = plan.feePayer() == FeePayer.WALLET;
-        int ownBytes = PaymentTransaction.serialise(List.of(), plan.outputs()).length;
-        coins.cover(Math.addExact(plan.total(), walletPays ? ownBytes * rate / 1_000 : 0), walletPays ? rate : 0);
-        long roughFee = (ownBytes + (long) coins.inputs().size() * CoinSelection.INPUT_BYTES) * rate / 1_000;
-        boolean largestCoversFee = plan.outputs().get(FundedPlan.greatest(plan)).amount() / 2 > roughFee;
+        int bytesWithoutInputs = PaymentTransaction.serialise(List.of(), plan.outputs()).length;
+        coins.cover(
+                Math.addExact(plan.total(), walletPays ? bytesWithoutInputs * rate / 1_000 : 0), walletPays ? rate : 0);
+        long estimatedFee =
+                (bytesWithoutInputs + (long) coins.inputs().size() * CoinSelection.INPUT_BYTES) * rate / 1_000;
+        boolean largestCoversFee =
+                plan.outputs().get(FundedPlan.largestOutputIndex(plan)).amount() / 2 > estimatedFee;
         List<PaymentOutput> requested =
-                walletPays || largestCoversFee ? plan.outputs() : FundedPlan.concentrated(plan, fees.leastOutput());
+                walletPays || largestCoversFee ? plan.outputs() : FundedPlan.concentrateOutputs(plan, fees.minOutput());
         Optional<Address> change = changeAddress.get();
         PaymentTransaction transaction = fund(requested, coins, options(plan, rate, change));
         if (change.isEmpty() && transaction.outputs().size() == requested.size() + 1) {
@@ -107,13 +110,13 @@ final class TransactionMaker {
      * Returns the fee rate in base units per 1,000 virtual bytes. An estimate is raised to the node's mempool minimum;
      * a fixed rate is not.
      */
-    private long rate(FeeRate wanted) {
-        if (!wanted.isEstimated()) {
-            return wanted.unitsPerKilobyte();
+    private long feeRate(FeeRate requested) {
+        if (!requested.isEstimated()) {
+            return requested.unitsPerKilobyte();
         }
-        long estimate = fees.estimateFee(wanted.targetBlocks()).orElse(wanted.unitsPerKilobyte());
+        long estimate = fees.estimateFee(requested.targetBlocks()).orElse(requested.unitsPerKilobyte());
         long relayRate = fees.relayRate();
-        if (!rpc.abilities().testsMempoolAccept()) {
+        if (!rpc.capabilities().testsMempoolAccept()) {
             return Math.max(Math.max(estimate, fees.walletRate()), relayRate);
         }
         return Math.max(estimate, relayRate > 0 ? relayRate : FeeRate.MIN_UNITS_PER_KILOBYTE);
@@ -123,41 +126,41 @@ final class TransactionMaker {
         for (int attempt = 0; ; attempt++) {
             String raw = Hex.encode(PaymentTransaction.serialise(coins.inputs(), outputs));
             try {
-                JsonNode answer = rpc.call("fundrawtransaction", raw, options);
+                JsonNode response = rpc.call("fundrawtransaction", raw, options);
                 PaymentTransaction funded =
-                        rpc.transaction("fundrawtransaction", rpc.bytes("fundrawtransaction", answer.path("hex")));
+                        rpc.transaction("fundrawtransaction", rpc.bytes("fundrawtransaction", response.path("hex")));
                 boolean added = funded.inputs().size() > coins.inputs().size();
-                if (rpc.abilities().canFixInputs() || !added || attempt == MAX_MORE_COINS) {
+                if (rpc.capabilities().canFixInputs() || !added || attempt == MAX_EXTRA_INPUTS) {
                     return funded;
                 }
                 // An older wallet adds inputs of its own, even unconfirmed ones, if the selected ones are insufficient.
-                coins.takeOne();
+                coins.selectNext();
             } catch (RpcException e) {
-                if (!WalletErrors.isTooLittle(e)) {
-                    throw WalletErrors.isAboutPayment(e) ? WalletErrors.refused(e) : e;
+                if (!WalletErrors.isInsufficientFunds(e)) {
+                    throw WalletErrors.isPaymentSpecific(e) ? WalletErrors.toPaymentRejection(e) : e;
                 }
-                if (attempt == MAX_MORE_COINS) {
+                if (attempt == MAX_EXTRA_INPUTS) {
                     throw new WalletException(Reason.INSUFFICIENT_FUNDS, String.valueOf(e.getMessage()), e);
                 }
-                coins.takeOne();
+                coins.selectNext();
             }
         }
     }
 
     private Map<String, Object> options(TransactionPlan plan, long rate, Optional<Address> change) {
         Map<String, Object> options = new LinkedHashMap<>();
-        if (rpc.abilities().canFixInputs()) {
+        if (rpc.capabilities().canFixInputs()) {
             options.put("add_inputs", false);
         }
-        options.put("feeRate", rpc.coins(rate));
+        options.put("feeRate", rpc.formatAmount(rate));
         options.put("changePosition", plan.outputs().size());
         if (change.isPresent()) {
             options.put("changeAddress", change.get().toString());
-        } else if (rpc.choosesAddressType()) {
+        } else if (rpc.supportsChangeType()) {
             options.put("change_type", "bech32"); // never Litecoin's extension block
         }
         if (plan.feePayer() == FeePayer.OUTPUTS) {
-            options.put("subtractFeeFromOutputs", List.of(FundedPlan.greatest(plan)));
+            options.put("subtractFeeFromOutputs", List.of(FundedPlan.largestOutputIndex(plan)));
         }
         return options;
     }
@@ -167,48 +170,49 @@ final class TransactionMaker {
      * small, the change is dropped or another UTXO is added. The daemon's {@code bumpfee} is not used because it
      * broadcasts before the transaction can be journaled.
      */
-    PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
-        PaymentTransaction last = PaymentTransaction.parse(raw);
-        List<PaymentOutput> change = new ArrayList<>(last.outputs());
-        boolean same = plan.outputs().stream().allMatch(change::remove);
-        if (!same || change.size() > 1) {
+    PreparedTransaction bumpFee(TransactionPlan plan, byte[] raw, long fee) {
+        PaymentTransaction original = PaymentTransaction.parse(raw);
+        List<PaymentOutput> change = new ArrayList<>(original.outputs());
+        boolean outputsMatch = plan.outputs().stream().allMatch(change::remove);
+        if (!outputsMatch || change.size() > 1) {
             throw new PaymentRefusedException(
-                    "cannot bump transaction " + last.txid() + ": its outputs differ from the payment's");
+                    "cannot bump transaction " + original.txid() + ": its outputs differ from the payment's");
         }
         long relayRate = fees.relayRate();
-        long rate = Math.max(rate(plan.feeRate()), relayRate);
-        long step = fees.replacementStep();
-        long leastChange = fees.leastOutput();
-        int lastBytes = last.bytes();
-        int bytes = lastBytes + (change.isEmpty() ? OUTPUT_BYTES : 0);
-        long value = last.outputValue() + fee;
-        CoinSelection more = null;
+        long rate = Math.max(feeRate(plan.feeRate()), relayRate);
+        long incrementalFee = fees.incrementalFee();
+        long minChange = fees.minOutput();
+        int originalBytes = original.virtualBytes();
+        int bytes = originalBytes + (change.isEmpty() ? OUTPUT_BYTES : 0);
+        long value = original.outputValue() + fee;
+        CoinSelection extraCoins = null;
         List<TxOutPoint> added = List.of();
         while (true) {
-            long outbid = Math.max(fee, fee * bytes / lastBytes) + step * bytes / 1_000 + 1;
-            long least = Math.max(outbid, relayRate * bytes / 1_000);
-            long wanted = Math.max(Math.max(least, fee + fee / 4), rate * bytes / 1_000);
+            long minReplacementFee = Math.max(fee, fee * bytes / originalBytes) + incrementalFee * bytes / 1_000 + 1;
+            long minFee = Math.max(minReplacementFee, relayRate * bytes / 1_000);
+            long targetFee = Math.max(Math.max(minFee, fee + fee / 4), rate * bytes / 1_000);
             long limit =
                     plan.maxFeeRate() == 0 ? plan.maxFee() : Math.min(plan.maxFee(), feeAt(plan.maxFeeRate(), bytes));
-            long dearest = Math.min(wanted, limit);
-            if (dearest < least) {
+            long newFee = Math.min(targetFee, limit);
+            if (newFee < minFee) {
                 throw new PaymentTooDearException(
-                        "the replacement needs a fee of " + least + " base units, more than the " + limit
+                        "the replacement needs a fee of " + minFee + " base units, more than the " + limit
                                 + " allowed; raise " + (limit == plan.maxFee() ? "maxFee" : "maxFeeRate"));
             }
-            long left = value - plan.total() - dearest;
-            if (left >= leastChange || (left >= 0 && dearest + left <= plan.maxFee())) {
-                List<PaymentOutput> rest = left < leastChange ? List.of() : List.of(change(change, left));
-                List<TxOutPoint> inputs = new ArrayList<>(last.inputs());
+            long changeAmount = value - plan.total() - newFee;
+            if (changeAmount >= minChange || (changeAmount >= 0 && newFee + changeAmount <= plan.maxFee())) {
+                List<PaymentOutput> changeOutputs =
+                        changeAmount < minChange ? List.of() : List.of(changeOutput(change, changeAmount));
+                List<TxOutPoint> inputs = new ArrayList<>(original.inputs());
                 inputs.addAll(added);
-                long paid = rest.isEmpty() ? dearest + left : dearest;
-                return lockAndSign(new FundedPlan(inputs, plan.outputs(), rest, paid), added)
-                        .orElseThrow(TransactionMaker::coinsTaken);
+                long feePaid = changeOutputs.isEmpty() ? newFee + changeAmount : newFee;
+                return lockAndSign(new FundedPlan(inputs, plan.outputs(), changeOutputs, feePaid), added)
+                        .orElseThrow(TransactionMaker::inputsLockedError);
             }
-            more = more == null ? new CoinSelection(rpc.unspent()) : more;
-            more.takeOne();
-            added = more.inputs();
-            value = last.outputValue() + fee + more.value();
+            extraCoins = extraCoins == null ? new CoinSelection(rpc.unspent()) : extraCoins;
+            extraCoins.selectNext();
+            added = extraCoins.inputs();
+            value = original.outputValue() + fee + extraCoins.value();
             bytes += CoinSelection.INPUT_BYTES;
         }
     }
@@ -218,15 +222,15 @@ final class TransactionMaker {
         return Math.min(unitsPerKilobyte, Long.MAX_VALUE / bytes) * bytes / 1_000;
     }
 
-    private static WalletException coinsTaken() {
+    private static WalletException inputsLockedError() {
         return new WalletException(
                 Reason.REFUSED, "another program locked the selected UTXOs first; nothing was sent, try again");
     }
 
-    private PaymentOutput change(List<PaymentOutput> before, long amount) {
-        byte[] script = before.isEmpty()
+    private PaymentOutput changeOutput(List<PaymentOutput> previousChange, long amount) {
+        byte[] script = previousChange.isEmpty()
                 ? changeAddress.get().orElseThrow(this::noChangeAddress).script()
-                : before.get(0).script();
+                : previousChange.get(0).script();
         return new PaymentOutput(script, amount);
     }
 
@@ -246,7 +250,7 @@ final class TransactionMaker {
     private Optional<PreparedTransaction> lockAndSign(FundedPlan funded, List<TxOutPoint> added) {
         boolean areLocked = false;
         try {
-            areLocked = locks.take(added);
+            areLocked = locks.tryLock(added);
             return areLocked ? Optional.of(sign(funded)) : Optional.empty();
         } catch (RuntimeException | Error e) {
             if (areLocked || e instanceof WalletException) { // If there was no response, the inputs may be locked.
@@ -266,19 +270,20 @@ final class TransactionMaker {
 
     private PreparedTransaction sign(FundedPlan funded) {
         String unsigned = Hex.encode(PaymentTransaction.serialise(funded.inputs(), funded.allOutputs()));
-        String method = rpc.abilities().sign();
-        JsonNode answer = keys.whileUnlocked(() -> rpc.call(method, unsigned));
-        if (!answer.path("complete").asBoolean(false)) {
-            String why = answer.path("errors").path(0).path("error").asText("no reason given");
+        String method = rpc.capabilities().signMethod();
+        JsonNode response = keyUnlock.whileUnlocked(() -> rpc.call(method, unsigned));
+        if (!response.path("complete").asBoolean(false)) {
+            String reason = response.path("errors").path(0).path("error").asText("no reason given");
             throw new WalletException(
-                    Reason.REFUSED, "the wallet at " + rpc.name() + " cannot sign all inputs of the payment: " + why);
+                    Reason.REFUSED,
+                    "the wallet at " + rpc.name() + " cannot sign all inputs of the payment: " + reason);
         }
-        byte[] raw = rpc.bytes(method, answer.path("hex"));
+        byte[] raw = rpc.bytes(method, response.path("hex"));
         PaymentTransaction signed = rpc.transaction(method, raw);
         if (!signed.inputs().equals(funded.inputs()) || !signed.outputs().equals(funded.allOutputs())) {
             throw rpc.invalidResponse(method, "a different transaction than it was given");
         }
-        rpc.requireId(raw, signed.txid());
+        rpc.requireTxid(raw, signed.txid());
         requireRelay(signed, raw, funded.fee());
         return new PreparedTransaction(
                 signed.txid(),
@@ -299,7 +304,7 @@ final class TransactionMaker {
      * @throws WalletException if it would not be relayed
      */
     private void requireRelay(PaymentTransaction signed, byte[] raw, long fee) {
-        String reason = rpc.abilities().testsMempoolAccept() ? askRelay(raw) : judgeRelay(signed, fee);
+        String reason = rpc.capabilities().testsMempoolAccept() ? testMempoolAccept(raw) : checkRelayRules(signed, fee);
         if (reason.isEmpty()) {
             return;
         }
@@ -328,7 +333,7 @@ final class TransactionMaker {
         };
     }
 
-    private String askRelay(byte[] raw) {
+    private String testMempoolAccept(byte[] raw) {
         JsonNode verdict =
                 rpc.call("testmempoolaccept", List.of(Hex.encode(raw))).path(0);
         return verdict.path("allowed").asBoolean(false)
@@ -339,14 +344,14 @@ final class TransactionMaker {
     /**
      * Checks size, dust and fee. The inputs were verified when they were locked, and the scripts when they were signed.
      */
-    private String judgeRelay(PaymentTransaction signed, long fee) {
+    private String checkRelayRules(PaymentTransaction signed, long fee) {
         if (signed.weight() >= PaymentPlanner.MAX_WEIGHT) {
             return TOO_LARGE;
         }
-        long least = fees.leastOutput();
-        if (signed.outputs().stream().mapToLong(PaymentOutput::amount).anyMatch(amount -> amount < least)) {
-            return "dust, less than " + least;
+        long minOutput = fees.minOutput();
+        if (signed.outputs().stream().mapToLong(PaymentOutput::amount).anyMatch(amount -> amount < minOutput)) {
+            return "dust, less than " + minOutput;
         }
-        return fee * 1_000 < fees.relayRate() * signed.bytes() ? "min relay " + FEE_TOO_LOW : "";
+        return fee * 1_000 < fees.relayRate() * signed.virtualBytes() ? "min relay " + FEE_TOO_LOW : "";
     }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal")
 final class TransactionTracker {
     /** How many outputs to probe in the UTXO set for a transaction that the wallet does not know. */
-    private static final int MAX_OUTPUTS_ASKED = 16;
+    private static final int MAX_OUTPUTS_PROBED = 16;
 
     /** How many unconfirmed ancestors to follow; the mempool allows no longer chain. */
     private static final int MAX_GENERATIONS = 25;
@@ -43,52 +43,54 @@ final class TransactionTracker {
     }
 
     TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {
-        TransactionState before = inBlock(rpc.find(txid));
+        TransactionState before = confirmedState(rpc.find(txid));
         if (before != null) {
             return before;
         }
         if (rpc.isInMempool(txid)) {
             return TransactionState.IN_MEMPOOL;
         }
-        List<TxOutPoint> gone = inputs.stream().filter(rpc::isSpent).toList();
-        if (gone.isEmpty()) {
+        List<TxOutPoint> spentInputs = inputs.stream().filter(rpc::isSpent).toList();
+        if (spentInputs.isEmpty()) {
             return TransactionState.UNKNOWN;
         }
-        Optional<JsonNode> again = rpc.find(txid);
-        TransactionState after = again.isPresent() ? inBlock(again) : inBlock(txid);
+        Optional<JsonNode> walletTx = rpc.find(txid);
+        TransactionState after = walletTx.isPresent() ? confirmedState(walletTx) : confirmedState(txid);
         if (after != null) {
             return after;
         }
         if (rpc.isInMempool(txid)) {
             return TransactionState.IN_MEMPOOL;
         }
-        if (gone.stream().allMatch(this::isYetToCome) && lag.lacksBlocks()) {
+        if (spentInputs.stream().allMatch(this::hasUnconfirmedParent) && lag.lacksBlocks()) {
             throw new WalletException(
                     Reason.UNREACHABLE,
                     "the wallet's daemon " + rpc.name()
                             + " is still syncing or reindexing and does not have the inputs of transaction " + txid
                             + " yet");
         }
-        Hash256 rival = rival(txid, again, inputs);
-        return rival == null ? TransactionState.lost(depthOfLost(gone)) : TransactionState.conflicted(rival);
+        Hash256 conflict = findConflict(txid, walletTx, inputs);
+        return conflict == null
+                ? TransactionState.lost(reorgDepth(spentInputs))
+                : TransactionState.conflicted(conflict);
     }
 
     /**
      * Returns whether the wallet knows the transaction that created this UTXO but has it in no block of the chain. That
      * is temporary during a reindex, and permanent if its block was orphaned.
      */
-    private boolean isYetToCome(TxOutPoint coin) {
+    private boolean hasUnconfirmedParent(TxOutPoint coin) {
         return rpc.find(coin.txid())
-                .filter(payer -> payer.path("confirmations").asInt(-1) == 0)
+                .filter(parent -> parent.path("confirmations").asInt(-1) == 0)
                 .isPresent();
     }
 
     /** Returns the confirmed state, or null unless the wallet reports the transaction in a block of the best chain. */
-    private @Nullable TransactionState inBlock(Optional<JsonNode> known) {
-        if (known.isEmpty() || known.get().path("confirmations").asInt(0) < 1) {
+    private @Nullable TransactionState confirmedState(Optional<JsonNode> walletTx) {
+        if (walletTx.isEmpty() || walletTx.get().path("confirmations").asInt(0) < 1) {
             return null;
         }
-        JsonNode transaction = known.get();
+        JsonNode transaction = walletTx.get();
         Hash256 block = rpc.hash("gettransaction", transaction.path("blockhash"));
         int height = transaction.path("blockheight").asInt(-1);
         return TransactionState.confirmed(
@@ -96,8 +98,8 @@ final class TransactionTracker {
     }
 
     /** Locates another wallet's transaction through one of its unspent outputs; null if it has none. */
-    private @Nullable TransactionState inBlock(Hash256 txid) {
-        for (int index = 0; index < MAX_OUTPUTS_ASKED; index++) {
+    private @Nullable TransactionState confirmedState(Hash256 txid) {
+        for (int index = 0; index < MAX_OUTPUTS_PROBED; index++) {
             Optional<JsonNode> output = rpc.unspentOutput(txid, index);
             if (output.isPresent() && output.get().path("confirmations").asInt(0) > 0) {
                 int confirmations = output.get().path("confirmations").asInt();
@@ -112,37 +114,37 @@ final class TransactionTracker {
     /**
      * Finds the transaction that spent an input, among the conflicts that the wallet reports and then its latest sends.
      */
-    private @Nullable Hash256 rival(Hash256 txid, Optional<JsonNode> known, List<TxOutPoint> inputs) {
-        if (known.isPresent()) {
-            for (JsonNode conflict : known.get().path("walletconflicts")) {
+    private @Nullable Hash256 findConflict(Hash256 txid, Optional<JsonNode> walletTx, List<TxOutPoint> inputs) {
+        if (walletTx.isPresent()) {
+            for (JsonNode conflict : walletTx.get().path("walletconflicts")) {
                 Hash256 other = rpc.hash("gettransaction", conflict);
-                if (isAlive(other)) {
+                if (isConfirmedOrInMempool(other)) {
                     return other;
                 }
             }
         }
-        List<Hash256> recent = rpc.recent();
+        List<Hash256> recent = rpc.recentSends();
         for (int i = recent.size() - 1; i >= 0; i--) {
             Hash256 other = recent.get(i);
-            if (!other.equals(txid) && spendsAny(other, inputs) && isAlive(other)) {
+            if (!other.equals(txid) && spendsAny(other, inputs) && isConfirmedOrInMempool(other)) {
                 return other;
             }
         }
         return null;
     }
 
-    private boolean isAlive(Hash256 txid) {
-        return inBlock(rpc.find(txid)) != null || rpc.isInMempool(txid);
+    private boolean isConfirmedOrInMempool(Hash256 txid) {
+        return confirmedState(rpc.find(txid)) != null || rpc.isInMempool(txid);
     }
 
     private boolean spendsAny(Hash256 txid, List<TxOutPoint> inputs) {
-        Optional<JsonNode> known = rpc.find(txid);
-        if (known.isEmpty()) {
+        Optional<JsonNode> walletTx = rpc.find(txid);
+        if (walletTx.isEmpty()) {
             return false;
         }
         try {
             PaymentTransaction transaction = PaymentTransaction.parse(
-                    rpc.bytes("gettransaction", known.get().path("hex")));
+                    rpc.bytes("gettransaction", walletTx.get().path("hex")));
             return transaction.inputs().stream().anyMatch(inputs::contains);
         } catch (IllegalArgumentException e) {
             return false; // MWEB data or zero-value outputs: not one of the pool's
@@ -153,23 +155,23 @@ final class TransactionTracker {
      * For UTXOs that a reorganisation removed, returns the depth of the blocks that replaced theirs; 0 if they may
      * still come back.
      */
-    private int depthOfLost(List<TxOutPoint> coins) {
+    private int reorgDepth(List<TxOutPoint> coins) {
         return coins.stream()
                 .map(TxOutPoint::txid)
                 .distinct()
-                .mapToInt(payer -> depth(payer, 0))
+                .mapToInt(parent -> depth(parent, 0))
                 .max()
                 .orElse(0);
     }
 
-    private int depth(Hash256 payer, int generation) {
-        Optional<JsonNode> known = rpc.find(payer);
-        int confirmations = known.map(one -> one.path("confirmations").asInt()).orElse(1);
+    private int depth(Hash256 parent, int generation) {
+        Optional<JsonNode> walletTx = rpc.find(parent);
+        int confirmations = walletTx.map(tx -> tx.path("confirmations").asInt()).orElse(1);
         if (confirmations != 0) {
             return Math.max(0, -confirmations); // negative: the depth of the conflicting transaction
         }
-        String raw = known.map(one -> one.path("hex").asText()).orElse("");
-        if (generation == MAX_GENERATIONS || raw.isEmpty() || rpc.isInMempool(payer)) {
+        String raw = walletTx.map(tx -> tx.path("hex").asText()).orElse("");
+        if (generation == MAX_GENERATIONS || raw.isEmpty() || rpc.isInMempool(parent)) {
             return 0;
         }
         int deepest = 0;

@@ -34,7 +34,7 @@ final class WalletErrors {
 
     private WalletErrors() {}
 
-    static WalletException meaning(RpcException e) {
+    static WalletException translate(RpcException e) {
         return switch (e.code()) {
             case RpcException.WARM_UP -> exception(Reason.UNREACHABLE, e, "the daemon is still starting");
             case WALLET -> exception(Reason.REFUSED, e, remedy(e.nodeMessage()));
@@ -56,9 +56,9 @@ final class WalletErrors {
         };
     }
 
-    /** Translates an error that {@link #isAboutPayment is specific to the payment}. */
-    static PaymentRefusedException refused(RpcException e) {
-        String message = String.valueOf(meaning(e).getMessage());
+    /** Translates an error that {@link #isPaymentSpecific is specific to the payment}. */
+    static PaymentRefusedException toPaymentRejection(RpcException e) {
+        String message = String.valueOf(translate(e).getMessage());
         if (isTooLarge(e.nodeMessage())) {
             return new PaymentTooLargeException(message, e);
         }
@@ -70,9 +70,10 @@ final class WalletErrors {
     /**
      * Returns whether the daemon rejected this particular transaction, as opposed to a problem with the whole wallet.
      */
-    static boolean isAboutPayment(RpcException e) {
+    static boolean isPaymentSpecific(RpcException e) {
         return switch (e.code()) {
-            case WALLET -> !isKeyless(e.nodeMessage()) && !e.nodeMessage().contains(FEE_POLICY);
+            case WALLET ->
+                !isKeyUnavailable(e.nodeMessage()) && !e.nodeMessage().contains(FEE_POLICY);
             case RpcException.NOT_FOUND,
                     RpcException.BAD_PARAMETER,
                     RpcException.DECODE_FAILED,
@@ -86,32 +87,32 @@ final class WalletErrors {
      * Returns whether the message reports an oversized transaction. Bitcoin Core has two wordings, depending on the
      * step that detects it.
      */
-    private static boolean isTooLarge(String words) {
-        return words.contains("too large") || words.contains("exceeds the maximum weight");
+    private static boolean isTooLarge(String message) {
+        return message.contains("too large") || message.contains("exceeds the maximum weight");
     }
 
-    private static boolean isKeyless(String words) {
-        return words.contains("change address") || words.contains("keypool") || words.contains("rivate keys");
+    private static boolean isKeyUnavailable(String message) {
+        return message.contains("change address") || message.contains("keypool") || message.contains("rivate keys");
     }
 
     /** Derives the remedy from the message text, because the daemon uses one code for all wallet errors. */
-    private static String remedy(String words) {
-        if (isKeyless(words)) {
+    private static String remedy(String message) {
+        if (isKeyUnavailable(message)) {
             return "the wallet cannot create a change address: unlock it and run keypoolrefill";
         }
-        if (words.contains(FEE_POLICY)) {
+        if (message.contains(FEE_POLICY)) {
             return "the fee rate is below the node's minimum: set a higher feeRate";
         }
-        if (isTooLarge(words)) {
+        if (isTooLarge(message)) {
             return "the transaction has too many inputs or outputs";
         }
-        if (words.contains(ABOVE_MAX_TX_FEE)) {
+        if (message.contains(ABOVE_MAX_TX_FEE)) {
             return "wait for lower fees, set a lower feeRate, or raise the node's maxtxfee";
         }
-        if (words.contains("too small") || words.contains("dust")) {
+        if (message.contains("too small") || message.contains("dust")) {
             return "an output is below the dust limit: raise the payout threshold";
         }
-        return words.contains("mempool chain") ? "wait for the next block" : "";
+        return message.contains("mempool chain") ? "wait for the next block" : "";
     }
 
     private static WalletException exception(Reason reason, RpcException e, String remedy) {
@@ -120,7 +121,7 @@ final class WalletErrors {
     }
 
     /** Returns whether the selected UTXOs do not cover the payment and its fee. */
-    static boolean isTooLittle(RpcException e) {
+    static boolean isInsufficientFunds(RpcException e) {
         String text = e.nodeMessage();
         return e.code() == INSUFFICIENT_FUNDS
                 || (e.code() == WALLET && (text.contains("nsufficient funds") || text.contains("preselected coins")));

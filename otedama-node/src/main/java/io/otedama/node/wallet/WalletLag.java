@@ -26,13 +26,13 @@ final class WalletLag {
      *     orphan
      */
     Optional<String> explain(@Nullable Hash256 newest, int height) {
-        JsonNode chain = ask("getblockchaininfo");
+        JsonNode chain = callIfPermitted("getblockchaininfo");
         int blocks = chain.path("blocks").asInt(Integer.MAX_VALUE);
-        if (lacksBlocks(chain) || (isPublic(chain) && isAlone())) {
+        if (lacksBlocks(chain) || (isPublic(chain) && hasNoPeers())) {
             return Optional.of(BEHIND + rpc.name() + " has synced; it has " + blocks + " of "
                     + Math.max(blocks, chain.path("headers").asInt()) + " blocks");
         }
-        JsonNode scan = ask("getwalletinfo").path("scanning");
+        JsonNode scan = callIfPermitted("getwalletinfo").path("scanning");
         if (scan.isObject()) {
             return Optional.of(BEHIND + rpc.name() + " has finished its wallet rescan, now at "
                     + (int) (100 * scan.path("progress").asDouble()) + " %");
@@ -48,12 +48,12 @@ final class WalletLag {
      * check.
      */
     boolean hasReached(int height) {
-        JsonNode chain = ask("getblockchaininfo");
+        JsonNode chain = callIfPermitted("getblockchaininfo");
         return chain.path("blocks").asInt(-1) >= height && !lacksBlocks(chain);
     }
 
     boolean lacksBlocks() {
-        return lacksBlocks(ask("getblockchaininfo"));
+        return lacksBlocks(callIfPermitted("getblockchaininfo"));
     }
 
     private boolean lacksBlocks(JsonNode chain) {
@@ -68,8 +68,8 @@ final class WalletLag {
     }
 
     /** Returns whether the daemon has no peers, in which case it cannot know whether newer blocks exist. */
-    private boolean isAlone() {
-        return ask("getnetworkinfo").path("connections").asInt(1) == 0;
+    private boolean hasNoPeers() {
+        return callIfPermitted("getnetworkinfo").path("connections").asInt(1) == 0;
     }
 
     /**
@@ -77,7 +77,7 @@ final class WalletLag {
      * invalid chains, which must not be waited for.
      */
     private boolean isLongerChainKnown(int blocks) {
-        JsonNode tips = ask("getchaintips");
+        JsonNode tips = callIfPermitted("getchaintips");
         boolean isLonger = tips.isEmpty();
         for (JsonNode tip : tips) {
             String status = tip.path("status").asText();
@@ -88,7 +88,7 @@ final class WalletLag {
     }
 
     /** Makes a call, returning a {@code MissingNode} if it is forbidden. */
-    private JsonNode ask(String method) {
-        return WalletRpc.unlessRefused(() -> rpc.call(method), MissingNode.getInstance());
+    private JsonNode callIfPermitted(String method) {
+        return WalletRpc.withFallback(() -> rpc.call(method), MissingNode.getInstance());
     }
 }

@@ -27,15 +27,15 @@ import java.util.function.Supplier;
  */
 final class WalletRpc {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
-    private static final int RECENT = 5_000;
+    private static final int RECENT_ENTRIES = 5_000;
 
     /** The depth at which a block is safe from ordinary reorganisations. */
-    static final int SETTLED = 6;
+    static final int SETTLED_DEPTH = 6;
 
     private final JsonRpcClient client;
     private final boolean segwit;
     private final int decimals;
-    private WalletAbilities abilities = WalletAbilities.TODAY;
+    private WalletCapabilities capabilities = WalletCapabilities.CURRENT;
 
     WalletRpc(JsonRpcClient client, ChainRules chain) {
         this.client = client;
@@ -44,18 +44,18 @@ final class WalletRpc {
     }
 
     /** Detects which RPC features the daemon has. */
-    void learn() {
-        abilities = WalletAbilities.ask(this);
+    void detectCapabilities() {
+        capabilities = WalletCapabilities.detect(this);
     }
 
-    /** Returns the features found by the last {@link #learn}. */
-    WalletAbilities abilities() {
-        return abilities;
+    /** Returns the features found by the last {@link #detectCapabilities}. */
+    WalletCapabilities capabilities() {
+        return capabilities;
     }
 
     /** Returns whether the type of a change address can be chosen. */
-    boolean choosesAddressType() {
-        return segwit && abilities.hasChangeType();
+    boolean supportsChangeType() {
+        return segwit && capabilities.hasChangeType();
     }
 
     /** Returns {@code host:port}. */
@@ -64,10 +64,10 @@ final class WalletRpc {
     }
 
     JsonNode call(String method, Object... params) {
-        return translated(() -> client.call(method, params));
+        return translateErrors(() -> client.call(method, params));
     }
 
-    private static JsonNode translated(Supplier<JsonNode> call) {
+    private static JsonNode translateErrors(Supplier<JsonNode> call) {
         try {
             return call.get();
         } catch (RpcException e) {
@@ -99,18 +99,21 @@ final class WalletRpc {
      * its own UTXOs.
      */
     private boolean isChange(JsonNode coin) {
-        return decoded(() -> hash("listunspent", coin.path("txid")))
+        return tryDecode(() -> hash("listunspent", coin.path("txid")))
                 .flatMap(this::find)
                 .filter(transaction -> transaction.has("fee"))
                 .isPresent();
     }
 
-    private List<UnspentCoin> spendable(JsonNode unspent, Predicate<JsonNode> counts) {
+    private List<UnspentCoin> spendable(JsonNode unspent, Predicate<JsonNode> filter) {
         List<UnspentCoin> coins = new ArrayList<>();
-        for (JsonNode one : unspent) {
+        for (JsonNode entry : unspent) {
             // A Litecoin MWEB coin has no output index.
-            if (one.path("vout").isIntegralNumber() && one.path("spendable").asBoolean(true) && counts.test(one)) {
-                decoded(() -> new UnspentCoin(outPoint("listunspent", one), units("listunspent", one.path("amount"))))
+            if (entry.path("vout").isIntegralNumber()
+                    && entry.path("spendable").asBoolean(true)
+                    && filter.test(entry)) {
+                tryDecode(() -> new UnspentCoin(
+                                outPoint("listunspent", entry), units("listunspent", entry.path("amount"))))
                         .ifPresent(coins::add);
             }
         }
@@ -123,8 +126,8 @@ final class WalletRpc {
      * @param value must make no RPC call, whose failure would be mistaken for a decoding error
      * @return empty if it cannot be decoded
      */
-    static <T> Optional<T> decoded(Supplier<T> value) {
-        return unlessRefused(() -> Optional.of(value.get()), Optional.empty());
+    static <T> Optional<T> tryDecode(Supplier<T> value) {
+        return withFallback(() -> Optional.of(value.get()), Optional.empty());
     }
 
     List<TxOutPoint> locked() {
@@ -134,8 +137,8 @@ final class WalletRpc {
     /** Decodes a list of outpoints, skipping Litecoin MWEB coins. */
     List<TxOutPoint> outPoints(String method, JsonNode list) {
         return list.valueStream()
-                .filter(one -> one.path("vout").isIntegralNumber())
-                .map(one -> outPoint(method, one))
+                .filter(entry -> entry.path("vout").isIntegralNumber())
+                .map(entry -> outPoint(method, entry))
                 .toList();
     }
 
@@ -145,7 +148,7 @@ final class WalletRpc {
 
     /** Locks without repeating the call, so that "already locked" can only mean that another program was first. */
     void lockOnce(List<TxOutPoint> coins) {
-        var unused = translated(() -> client.callOnce("lockunspent", false, parameters(coins)));
+        var unused = translateErrors(() -> client.callOnce("lockunspent", false, parameters(coins)));
     }
 
     private static List<Map<String, Object>> parameters(List<TxOutPoint> coins) {
@@ -158,12 +161,13 @@ final class WalletRpc {
     /** Returns the daemon's list of methods, or the help for one method; empty if it is unavailable or forbidden. */
     String help(String... call) {
         Supplier<String> help = () -> call("help", (Object[]) call).asText();
-        return unlessRefused(() -> unless(RpcException.UNKNOWN_METHOD, help).orElse(""), "");
+        return withFallback(
+                () -> emptyOnError(RpcException.UNKNOWN_METHOD, help).orElse(""), "");
     }
 
     /** Takes a change address from the keypool; empty if the call is forbidden or the keypool is exhausted. */
     Optional<String> newChangeAddress() {
-        Object[] type = choosesAddressType() ? new Object[] {"bech32"} : new Object[0]; // never a Litecoin MWEB address
+        Object[] type = supportsChangeType() ? new Object[] {"bech32"} : new Object[0]; // never a Litecoin MWEB address
         return Optional.of(callIfAvailable("getrawchangeaddress", type))
                 .filter(JsonNode::isTextual)
                 .map(JsonNode::asText);
@@ -183,7 +187,7 @@ final class WalletRpc {
     /** Makes a call, returning a {@code MissingNode} if the daemon forbids it or responds with an error. */
     private JsonNode callIfAvailable(String method, Object... params) {
         try {
-            return unlessRefused(() -> call(method, params), MissingNode.getInstance());
+            return withFallback(() -> call(method, params), MissingNode.getInstance());
         } catch (RpcException e) {
             return MissingNode.getInstance();
         }
@@ -203,10 +207,10 @@ final class WalletRpc {
         return height(hash("getbestblockhash", call("getbestblockhash")));
     }
 
-    /** Returns the block {@link #SETTLED} below the tip; empty if the chain is too short or the calls are forbidden. */
+    /** Returns the block {@link #SETTLED_DEPTH} below the tip; empty if the chain is too short or the calls are forbidden. */
     Optional<Hash256> settledBlock() {
-        int settled = unlessRefused(this::tipHeight, 0) - SETTLED;
-        return settled > 0 ? unlessRefused(() -> Optional.of(blockAt(settled)), Optional.empty()) : Optional.empty();
+        int settled = withFallback(this::tipHeight, 0) - SETTLED_DEPTH;
+        return settled > 0 ? withFallback(() -> Optional.of(blockAt(settled)), Optional.empty()) : Optional.empty();
     }
 
     byte[] bytes(String method, JsonNode hex) {
@@ -222,42 +226,42 @@ final class WalletRpc {
     }
 
     /** Checks that the daemon computes the same txid for these bytes. */
-    void requireId(byte[] raw, Hash256 txid) {
+    void requireTxid(byte[] raw, Hash256 txid) {
         JsonNode decoded = call("decoderawtransaction", Hex.encode(raw));
-        requireId("decoderawtransaction", decoded.path("txid"), txid);
+        requireTxid("decoderawtransaction", decoded.path("txid"), txid);
     }
 
-    private void requireId(String method, JsonNode answer, Hash256 txid) {
-        Hash256 theirs = hash(method, answer);
-        if (!theirs.equals(txid)) {
-            throw invalidResponse(method, "txid " + theirs + " instead of " + txid);
+    private void requireTxid(String method, JsonNode response, Hash256 txid) {
+        Hash256 actual = hash(method, response);
+        if (!actual.equals(txid)) {
+            throw invalidResponse(method, "txid " + actual + " instead of " + txid);
         }
     }
 
     void send(byte[] raw, Hash256 txid) {
         String hex = Hex.encode(raw);
         // Bypass an older daemon's high-fee check, which could only fail after journaling; the plan has its own limit
-        JsonNode answer = abilities.testsMempoolAccept()
+        JsonNode response = capabilities.testsMempoolAccept()
                 ? call("sendrawtransaction", hex)
                 : call("sendrawtransaction", hex, true);
-        requireId("sendrawtransaction", answer, txid);
+        requireTxid("sendrawtransaction", response, txid);
     }
 
     /** Returns the result of {@code gettransaction}; empty if the wallet does not know the transaction. */
     Optional<JsonNode> find(Hash256 txid) {
-        return unlessUnknown("gettransaction", txid.toString());
+        return callOrEmptyIfUnknown("gettransaction", txid.toString());
     }
 
     boolean isInMempool(Hash256 txid) {
-        return unlessUnknown("getmempoolentry", txid.toString()).isPresent();
+        return callOrEmptyIfUnknown("getmempoolentry", txid.toString()).isPresent();
     }
 
-    private Optional<JsonNode> unlessUnknown(String method, Object... params) {
-        return unless(RpcException.NOT_FOUND, () -> call(method, params));
+    private Optional<JsonNode> callOrEmptyIfUnknown(String method, Object... params) {
+        return emptyOnError(RpcException.NOT_FOUND, () -> call(method, params));
     }
 
     /** Makes the call, returning empty if the daemon responds with this error code. */
-    static <T> Optional<T> unless(int code, Supplier<T> call) {
+    static <T> Optional<T> emptyOnError(int code, Supplier<T> call) {
         try {
             return Optional.of(call.get());
         } catch (RpcException e) {
@@ -269,12 +273,12 @@ final class WalletRpc {
     }
 
     /** Makes the call, returning {@code fallback} if it is forbidden or its response is invalid. */
-    static <T> T unlessRefused(Supplier<T> question, T otherwise) {
+    static <T> T withFallback(Supplier<T> call, T fallback) {
         try {
-            return question.get();
+            return call.get();
         } catch (WalletException e) {
             if (e.reason() == Reason.REFUSED) {
-                return otherwise;
+                return fallback;
             }
             throw e;
         }
@@ -287,11 +291,11 @@ final class WalletRpc {
 
     /** Returns whether the daemon has the header of a block, on any branch. */
     boolean knowsBlock(Hash256 block) {
-        return unlessUnknown("getblockheader", block.toString(), true).isPresent();
+        return callOrEmptyIfUnknown("getblockheader", block.toString(), true).isPresent();
     }
 
     boolean isOrphaned(Hash256 block) {
-        return unlessUnknown("getblockheader", block.toString(), true)
+        return callOrEmptyIfUnknown("getblockheader", block.toString(), true)
                 .filter(header -> header.path("confirmations").asInt() < 0)
                 .isPresent();
     }
@@ -301,19 +305,19 @@ final class WalletRpc {
     }
 
     /** Returns the txids of the wallet's latest sends, newest last. */
-    List<Hash256> recent() {
-        return call("listtransactions", "*", RECENT)
+    List<Hash256> recentSends() {
+        return call("listtransactions", "*", RECENT_ENTRIES)
                 .valueStream()
-                .filter(one -> one.path("category").asText().equals("send")
-                        && one.path("txid").isTextual())
-                .map(one -> hash("listtransactions", one.path("txid")))
+                .filter(entry -> entry.path("category").asText().equals("send")
+                        && entry.path("txid").isTextual())
+                .map(entry -> hash("listtransactions", entry.path("txid")))
                 .distinct()
                 .toList();
     }
 
-    TxOutPoint outPoint(String method, JsonNode one) {
+    TxOutPoint outPoint(String method, JsonNode entry) {
         return new TxOutPoint(
-                hash(method, one.path("txid")), (int) one.path("vout").asLong());
+                hash(method, entry.path("txid")), (int) entry.path("vout").asLong());
     }
 
     Hash256 hash(String method, JsonNode text) {
@@ -336,7 +340,7 @@ final class WalletRpc {
     }
 
     /** Formats base units as the decimal amount that the daemon expects. */
-    String coins(long units) {
+    String formatAmount(long units) {
         return BigDecimal.valueOf(units, decimals).toPlainString();
     }
 

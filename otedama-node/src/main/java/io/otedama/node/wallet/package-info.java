@@ -10,7 +10,7 @@
  *     SendHistory         the wallet's outgoing transactions
  *     WalletLag           whether the daemon is still syncing or rescanning
  *     CoinLocks           UTXO locks, and their recovery after a crash (LockNotes)
- *     WalletRpc           typed RPC calls (WalletAbilities, WalletErrors)
+ *     WalletRpc           typed RPC calls (WalletCapabilities, WalletErrors)
  * </pre>
  *
  * <p>The adapter never uses {@code sendmany}, {@code bumpfee} or similar calls. They select, sign and broadcast in one

@@ -14,7 +14,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A streamed request body equals the body that would have been written in one piece. */
 class HexParameterTest {
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, RpcMessage.PIECE - 1, RpcMessage.PIECE, RpcMessage.PIECE + 1, 3 * RpcMessage.PIECE + 7})
+    @ValueSource(
+            ints = {
+                0,
+                1,
+                RpcMessage.CHUNK_BYTES - 1,
+                RpcMessage.CHUNK_BYTES,
+                RpcMessage.CHUNK_BYTES + 1,
+                3 * RpcMessage.CHUNK_BYTES + 7
+            })
     void itIsTheWholeCallWithTheLengthThatItSays(int size) throws IOException {
         byte[] bytes = new byte[size];
         for (int i = 0; i < size; i++) {

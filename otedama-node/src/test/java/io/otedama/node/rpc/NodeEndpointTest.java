@@ -55,10 +55,10 @@ class NodeEndpointTest {
     @Test
     void aPasswordThatLooksEncodedIsTriedAsItIsToo() {
         Credentials credentials = NodeEndpoint.parse("http://u:a%41b@h:1").credentials();
-        String decoded = UserPassword.basic("u:aAb");
+        String decoded = UserPassword.basicAuthorization("u:aAb");
         assertThat(credentials.authorization()).isEqualTo(decoded);
         assertThat(credentials.refresh(decoded)).isTrue();
-        assertThat(credentials.authorization()).isEqualTo(UserPassword.basic("u:a%41b"));
+        assertThat(credentials.authorization()).isEqualTo(UserPassword.basicAuthorization("u:a%41b"));
         Credentials plain = NodeEndpoint.parse("http://u:aAb@h:1").credentials();
         assertThat(plain.refresh(plain.authorization())).isFalse();
     }

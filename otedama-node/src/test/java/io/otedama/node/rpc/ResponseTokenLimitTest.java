@@ -17,7 +17,7 @@ class ResponseTokenLimitTest {
     private static JsonNode parse(long tokens) {
         String zeros = "0" + ",0".repeat(Math.toIntExact(tokens - ENVELOPE_TOKENS - 1));
         byte[] body = ("{\"id\":1,\"result\":[" + zeros + "]}").getBytes(US_ASCII);
-        return RpcMessage.result("node", "getblocktemplate", 1, new Answer(200, body));
+        return RpcMessage.result("node", "getblocktemplate", 1, new RpcResponse(200, body));
     }
 
     @Test

@@ -30,7 +30,8 @@ class OversizedPaymentTest {
     @ParameterizedTest
     @ValueSource(strings = {"Transaction too large", "The inputs size exceeds the maximum weight."})
     void theDaemonsOwnLimit(String message) {
-        assertThat(WalletErrors.refused(new RpcException("node", "fundrawtransaction", WalletErrors.WALLET, message)))
+        assertThat(WalletErrors.toPaymentRejection(
+                        new RpcException("node", "fundrawtransaction", WalletErrors.WALLET, message)))
                 .isInstanceOf(PaymentTooLargeException.class);
     }
 }

@@ -72,7 +72,7 @@ class SendHistoryTest {
 
     @Test
     void anOutputCountsOnceWhenTheWalletGetsAnotherBetweenTwoPages() {
-        List<Map<String, Object>> entries = new ArrayList<>(Collections.nCopies(SendHistory.PAGE - 1, RECEIVED));
+        List<Map<String, Object>> entries = new ArrayList<>(Collections.nCopies(SendHistory.PAGE_SIZE - 1, RECEIVED));
         entries.add(sent(1));
         entries.add(sent(0));
         node.fault("listtransactions", request -> {
@@ -156,7 +156,7 @@ class SendHistoryTest {
 
     @Test
     void whatIsTooMuchToReadIsNotTakenForAll() {
-        List<Map<String, Object>> page = Collections.nCopies(SendHistory.PAGE, RECEIVED);
+        List<Map<String, Object>> page = Collections.nCopies(SendHistory.PAGE_SIZE, RECEIVED);
         node.fault("listtransactions", request -> FakeNode.reply(request, 200, page, null));
         assertThatThrownBy(() -> history.sentSince(0))
                 .isInstanceOf(WalletException.class)

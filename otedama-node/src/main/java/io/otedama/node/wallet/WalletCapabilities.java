@@ -11,21 +11,21 @@ import java.util.stream.Collectors;
  * The RPC features of a daemon's wallet, detected from its {@code help} output. Dogecoin Core and similar daemons
  * descend from Bitcoin Core 0.14 and have older calls for the same tasks.
  *
- * @param sign the name of the call that signs with the wallet's keys
+ * @param signMethod the name of the call that signs with the wallet's keys
  * @param testsMempoolAccept whether it has the RPC testmempoolaccept. A daemon without it also locks any outpoint
  *     unchecked, keeps the locks of spent UTXOs, and has no reliable fee estimate
  * @param canFixInputs whether {@code fundrawtransaction} can be told not to add inputs
  * @param hasChangeType whether {@code fundrawtransaction} can be told the type of the change address
  */
-record WalletAbilities(String sign, boolean testsMempoolAccept, boolean canFixInputs, boolean hasChangeType) {
+record WalletCapabilities(String signMethod, boolean testsMempoolAccept, boolean canFixInputs, boolean hasChangeType) {
     private static final String SIGN = "signrawtransactionwithwallet";
-    private static final String OLDER_SIGN = "signrawtransaction";
+    private static final String LEGACY_SIGN = "signrawtransaction";
     private static final String FUND = "fundrawtransaction";
 
     /** The features of current Bitcoin Core and Litecoin Core. */
-    static final WalletAbilities TODAY = new WalletAbilities(SIGN, true, true, true);
+    static final WalletCapabilities CURRENT = new WalletCapabilities(SIGN, true, true, true);
 
-    private static final List<String> NEEDED = List.of(
+    private static final List<String> REQUIRED_METHODS = List.of(
             FUND,
             "decoderawtransaction",
             "getmempoolentry",
@@ -35,31 +35,32 @@ record WalletAbilities(String sign, boolean testsMempoolAccept, boolean canFixIn
             "listtransactions",
             "lockunspent",
             "sendrawtransaction");
-    private static final List<String> NEEDED_OPTIONS = List.of("changePosition", "feeRate", "subtractFeeFromOutputs");
+    private static final List<String> REQUIRED_OPTIONS = List.of("changePosition", "feeRate", "subtractFeeFromOutputs");
 
     /**
      * Reads the daemon's help. If that is unavailable or forbidden, assumes a current daemon.
      *
      * @throws WalletException naming the features that payments need and the daemon lacks
      */
-    static WalletAbilities ask(WalletRpc rpc) {
-        String all = rpc.help();
-        if (all.isEmpty()) {
-            return TODAY;
+    static WalletCapabilities detect(WalletRpc rpc) {
+        String helpText = rpc.help();
+        if (helpText.isEmpty()) {
+            return CURRENT;
         }
-        Set<String> calls = all.lines().map(line -> line.split(" ", 2)[0]).collect(Collectors.toSet());
-        if (!calls.contains("listunspent")) {
+        Set<String> methods =
+                helpText.lines().map(line -> line.split(" ", 2)[0]).collect(Collectors.toSet());
+        if (!methods.contains("listunspent")) {
             var unused = rpc.unspent(); // Throws with the daemon's own reason for having no wallet.
         }
         String options = rpc.help(FUND);
-        boolean signs = calls.contains(SIGN);
-        List<String> missing = new ArrayList<>(NEEDED);
-        missing.removeAll(calls);
-        if (!signs && !calls.contains(OLDER_SIGN)) {
+        boolean hasWalletSign = methods.contains(SIGN);
+        List<String> missing = new ArrayList<>(REQUIRED_METHODS);
+        missing.removeAll(methods);
+        if (!hasWalletSign && !methods.contains(LEGACY_SIGN)) {
             missing.add(SIGN);
         }
-        if (calls.contains(FUND)) {
-            NEEDED_OPTIONS.stream().filter(o -> !options.contains(o)).forEach(o -> missing.add(FUND + " with " + o));
+        if (methods.contains(FUND)) {
+            REQUIRED_OPTIONS.stream().filter(o -> !options.contains(o)).forEach(o -> missing.add(FUND + " with " + o));
         }
         if (!missing.isEmpty()) {
             throw new WalletException(
@@ -67,9 +68,9 @@ record WalletAbilities(String sign, boolean testsMempoolAccept, boolean canFixIn
                     "the daemon at " + rpc.name() + " is too old to pay miners: it lacks " + String.join(", ", missing)
                             + "; upgrade it");
         }
-        return new WalletAbilities(
-                signs ? SIGN : OLDER_SIGN,
-                calls.contains("testmempoolaccept"),
+        return new WalletCapabilities(
+                hasWalletSign ? SIGN : LEGACY_SIGN,
+                methods.contains("testmempoolaccept"),
                 options.contains("add_inputs"),
                 options.contains("change_type"));
     }

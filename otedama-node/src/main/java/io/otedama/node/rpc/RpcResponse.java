@@ -15,7 +15,7 @@ import org.apache.hc.core5.http.HttpEntity;
  * @param status HTTP status code
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and used for one call only
-record Answer(int status, byte[] body) {
+record RpcResponse(int status, byte[] body) {
     private static final int CHUNK_BYTES = 64 << 10;
 
     /**
@@ -23,11 +23,11 @@ record Answer(int status, byte[] body) {
      *
      * @param deadlineNs the {@link System#nanoTime()} at which even a response that is still trickling in times out
      */
-    static Answer read(ClassicHttpResponse response, int limitBytes, long deadlineNs) throws IOException {
+    static RpcResponse read(ClassicHttpResponse response, int limitBytes, long deadlineNs) throws IOException {
         int maxBytes = (int) Math.min(limitBytes, ResponseBudget.MAX_BYTES);
         HttpEntity entity = response.getEntity();
         if (entity == null) {
-            return new Answer(response.getCode(), new byte[0]);
+            return new RpcResponse(response.getCode(), new byte[0]);
         }
         if (entity.getContentLength() > maxBytes) {
             throw new ContentTooLongException("more than " + maxBytes + " bytes");
@@ -48,6 +48,6 @@ record Answer(int status, byte[] body) {
             System.arraycopy(chunk, 0, body, size, n);
             size += n;
         }
-        return new Answer(response.getCode(), size == body.length ? body : Arrays.copyOf(body, size));
+        return new RpcResponse(response.getCode(), size == body.length ? body : Arrays.copyOf(body, size));
     }
 }
