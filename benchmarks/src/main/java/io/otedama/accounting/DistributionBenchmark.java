@@ -27,20 +27,20 @@ public class DistributionBenchmark extends ShortRuns {
         @Param({"pplns", "tides:direct=no"})
         private String terms;
 
-        private SampleLedger books;
+        private SampleLedger ledger;
         private long blocks;
 
         @Setup
         public void setUp() {
-            books = new SampleLedger(miners, SampleWork.NETWORK_BITS, terms);
+            ledger = new SampleLedger(miners, SampleWork.NETWORK_BITS, terms);
             for (int i = 0; i < miners; i++) {
-                books.share();
+                ledger.share();
             }
         }
 
         @TearDown
         public void tearDown() {
-            books.close();
+            ledger.close();
         }
     }
 
@@ -64,22 +64,22 @@ public class DistributionBenchmark extends ShortRuns {
     }
 
     @Benchmark
-    public void block(Books books) {
-        books.blocks++;
-        books.books.block(SampleWork.hash(books.blocks));
+    public void block(Books state) {
+        state.blocks++;
+        state.ledger.block(SampleWork.hash(state.blocks));
     }
 
     /** Computes one exact product and quotient for each miner, and adds it to the miner's balance. */
     @Benchmark
-    public long[] baselineBigInteger(Weights w) {
+    public long[] baselineBigInteger(Weights state) {
         BigInteger value = BigInteger.valueOf(SampleWork.COINBASE_VALUE);
         BigInteger total = BigInteger.ZERO;
-        for (BigInteger weight : w.weights) {
+        for (BigInteger weight : state.weights) {
             total = total.add(weight);
         }
-        for (int i = 0; i < w.miners; i++) {
-            w.payable[i] += value.multiply(w.weights[i]).divide(total).longValueExact();
+        for (int i = 0; i < state.miners; i++) {
+            state.payable[i] += value.multiply(state.weights[i]).divide(total).longValueExact();
         }
-        return w.payable;
+        return state.payable;
     }
 }

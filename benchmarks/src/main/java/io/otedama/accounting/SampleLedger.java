@@ -35,10 +35,10 @@ public final class SampleLedger implements AutoCloseable {
 
     private final int bits;
     private final InMemoryJournal journal = new InMemoryJournal(JOURNAL_CHUNKS);
-    private final Accounting books = new Accounting(journal);
+    private final Accounting accounting = new Accounting(journal);
     private final ShareRecord[] shares;
     private int next;
-    private int untold;
+    private int sharesSinceRetain;
 
     /**
      * Creates the ledger.
@@ -58,7 +58,7 @@ public final class SampleLedger implements AutoCloseable {
                 .encode(bytes(), 1, parsed.scheme(), parsed.parameterText(), parsed.feeBasisPoints(), 0, ""));
         Job job = SampleWork.job(1, 1, bits);
         append(new JobRecord().encode(bytes(), 1, job, SampleWork.COINBASE_VALUE, SampleWork.COINBASE_VALUE, 0));
-        books.startReadingAhead(task -> {
+        accounting.startReadingAhead(task -> {
             Thread thread = new Thread(task, "tail");
             thread.setDaemon(true);
             return thread;
@@ -76,18 +76,18 @@ public final class SampleLedger implements AutoCloseable {
 
     private void append(RecordView record) {
         record.assignSequence(journal.append(record));
-        books.apply(record);
+        accounting.apply(record);
     }
 
     /** Credits one share to the next miner in turn, and returns its journal sequence number. */
     public long share() {
         append(shares[next]);
         next = next + 1 == shares.length ? 0 : next + 1;
-        if (++untold == SHARES_PER_RETENTION) {
-            untold = 0;
-            journal.retain(books.retainFrom());
+        if (++sharesSinceRetain == SHARES_PER_RETENTION) {
+            sharesSinceRetain = 0;
+            journal.retain(accounting.retainFrom());
         }
-        return books.lastSequence();
+        return accounting.lastSequence();
     }
 
     /** Records a block from found to mature. Each block needs its own hash. */
@@ -104,7 +104,7 @@ public final class SampleLedger implements AutoCloseable {
 
     @Override
     public void close() {
-        books.stopReadingAhead();
-        books.close();
+        accounting.stopReadingAhead();
+        accounting.close();
     }
 }

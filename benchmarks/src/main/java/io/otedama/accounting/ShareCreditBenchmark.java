@@ -23,7 +23,7 @@ public class ShareCreditBenchmark extends ShortRuns {
     /** A network target with work 2^21, a hundredth of which is a window of 20,971 shares. */
     private static final int NETWORK_BITS = 0x1e08_0000;
 
-    private static final int TO_FILL_WINDOWS = 200_000;
+    private static final int SHARES_TO_FILL_WINDOW = 200_000;
 
     /** A ledger with a payout scheme, on an in-memory journal. */
     @State(Scope.Benchmark)
@@ -31,19 +31,19 @@ public class ShareCreditBenchmark extends ShortRuns {
         @Param({"solo", "prop", "pps:reserve=100000000000", "pplns:window=0.01", "tides:window=0.01"})
         private String terms;
 
-        private SampleLedger books;
+        private SampleLedger ledger;
 
         @Setup
         public void setUp() {
-            books = new SampleLedger(MINERS, NETWORK_BITS, terms);
-            for (int i = 0; i < TO_FILL_WINDOWS; i++) {
-                books.share();
+            ledger = new SampleLedger(MINERS, NETWORK_BITS, terms);
+            for (int i = 0; i < SHARES_TO_FILL_WINDOW; i++) {
+                ledger.share();
             }
         }
 
         @TearDown
         public void tearDown() {
-            books.close();
+            ledger.close();
         }
     }
 
@@ -63,8 +63,8 @@ public class ShareCreditBenchmark extends ShortRuns {
     }
 
     @Benchmark
-    public long credit(Books books) {
-        return books.books.share();
+    public long credit(Books state) {
+        return state.ledger.share();
     }
 
     /** Measures the cost of merely summing each worker's shares. */

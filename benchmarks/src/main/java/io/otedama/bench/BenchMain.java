@@ -77,12 +77,12 @@ public final class BenchMain {
                         .sortOptions(false));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Path.class, ResultFile::path);
-        line.setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
+        line.setExecutionExceptionHandler((failure, command, parsed) -> reportFailure(failure, command.getErr()));
         return line.execute(args);
     }
 
     /** Prints a failure: one line for an error that the user can fix, and a stack trace for a bug. */
-    private static int failed(Exception failure, PrintWriter err) {
+    private static int reportFailure(Exception failure, PrintWriter err) {
         if (failure instanceof IllegalStateException || failure instanceof RunnerException) {
             err.println(failure.getMessage());
         } else if (failure instanceof IOException) {

@@ -206,8 +206,8 @@ public class OutcomeBenchmark extends ShortRuns {
         }
 
         @Override
-        public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question) {
-            return CompletableFuture.completedFuture(question.apply(accounting));
+        public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query) {
+            return CompletableFuture.completedFuture(query.apply(accounting));
         }
 
         @Override

@@ -8,34 +8,34 @@ import org.openjdk.jmh.annotations.Benchmark;
 
 /** Measures the vardiff decision that is made for each share of a miner with a steady hashrate. */
 public class VardiffBenchmark extends ShortRuns {
-    private static final int GAPS = 1 << 12;
-    private static final int REMEMBERED = 64;
+    private static final int INTERVAL_COUNT = 1 << 12;
+    private static final int WINDOW_SHARES = 64;
 
-    private final long[] gapsNs = gaps();
+    private final long[] intervalsNs = intervals();
     private final Difficulty current = Difficulty.of(1024);
     private final Vardiff vardiff = new PoissonVardiff(VardiffConfig.defaults()).open(0);
-    private final long[] times = new long[REMEMBERED];
+    private final long[] times = new long[WINDOW_SHARES];
     private long nowNs;
     private int shares;
 
     /** Generates exponentially distributed intervals, like those between a real miner's shares. */
-    private static long[] gaps() {
+    private static long[] intervals() {
         SplittableRandom random = new SplittableRandom(7);
-        long[] gaps = new long[GAPS];
-        for (int i = 0; i < GAPS; i++) {
-            gaps[i] = (long) (-Math.log(1 - random.nextDouble())
+        long[] intervals = new long[INTERVAL_COUNT];
+        for (int i = 0; i < INTERVAL_COUNT; i++) {
+            intervals[i] = (long) (-Math.log(1 - random.nextDouble())
                     * VardiffConfig.defaults().intervalNs());
         }
-        return gaps;
+        return intervals;
     }
 
-    private void pass() {
-        nowNs += gapsNs[shares++ & (GAPS - 1)];
+    private void advanceClock() {
+        nowNs += intervalsNs[shares++ & (INTERVAL_COUNT - 1)];
     }
 
     @Benchmark
     public @Nullable Difficulty decide() {
-        pass();
+        advanceClock();
         vardiff.onShare(nowNs);
         Difficulty proposed = vardiff.propose(current, nowNs);
         if (proposed != null) {
@@ -47,9 +47,9 @@ public class VardiffBenchmark extends ShortRuns {
     /** Applies the conventional rule: compares the mean interval of the last 64 shares with the target interval. */
     @Benchmark
     public boolean baselineMean() {
-        pass();
-        int slot = shares & (REMEMBERED - 1);
-        double mean = (nowNs - times[slot]) / (double) REMEMBERED;
+        advanceClock();
+        int slot = shares & (WINDOW_SHARES - 1);
+        double mean = (nowNs - times[slot]) / (double) WINDOW_SHARES;
         times[slot] = nowNs;
         double ratio = mean / VardiffConfig.DEFAULT_INTERVAL.toNanos();
         return ratio > 1.3 || ratio < 0.7;

@@ -54,12 +54,12 @@ public class DuplicateFilterBenchmark extends ShortRuns {
     }
 
     private int fill() {
-        int found = 0;
+        int added = 0;
         for (int i = 0; i < BATCH; i++) {
             SampleWork.stamp(view, 0, i);
-            found += filter.add(blocks[block], hash) == DuplicateFilter.Result.NEW ? 1 : 0;
+            added += filter.add(blocks[block], hash) == DuplicateFilter.Result.NEW ? 1 : 0;
         }
-        return found;
+        return added;
     }
 
     /**
@@ -80,12 +80,12 @@ public class DuplicateFilterBenchmark extends ShortRuns {
         if (kind == Kind.NEW) {
             plain.clear();
         }
-        int found = 0;
+        int added = 0;
         for (int i = 0; i < BATCH; i++) {
             SampleWork.stamp(view, 0, i);
-            found += plain.add(Hash256.ofInternal(hash.clone())) ? 1 : 0;
+            added += plain.add(Hash256.ofInternal(hash.clone())) ? 1 : 0;
         }
-        return found;
+        return added;
     }
 
     @Benchmark
@@ -94,11 +94,11 @@ public class DuplicateFilterBenchmark extends ShortRuns {
         if (kind == Kind.NEW) {
             agrona.clear();
         }
-        int found = 0;
+        int added = 0;
         for (int i = 0; i < BATCH; i++) {
             SampleWork.stamp(view, 0, i);
-            found += agrona.add(view.getLong(0)) ? 1 : 0;
+            added += agrona.add(view.getLong(0)) ? 1 : 0;
         }
-        return found;
+        return added;
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** The simulated attacks, in the order in which they run. */
 @SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
 enum Attack {
-    CONNECT_FLOOD("connections that are opened and closed at once", Attacks::flash),
+    CONNECT_FLOOD("connections that are opened and closed at once", Attacks::connectAndClose),
     CONNECTION_HOARD("idle connections held open from one address", wire -> () -> {}, Origin.ONE_ADDRESS),
     SLOW_HANDSHAKES("a V1 line, Noise key or TLS hello sent at one byte per second", Attacks::trickle),
     GIANT_LINES("unterminated lines, and lines at the length limit", Attacks::giantLines),
@@ -23,11 +23,11 @@ enum Attack {
             Origin.HONEST_ADDRESS),
     DUPLICATE_STORM(
             "one valid share per worker, resubmitted repeatedly", wire -> Attacks.flood(wire, ShareKind.DUPLICATE)),
-    SLOW_READERS("workers that keep sending requests and never read a response", Attacks::deaf),
+    SLOW_READERS("workers that keep sending requests and never read a response", Attacks::slowReader),
     GARBAGE_NOISE("random Noise keys, followed by garbage instead of frames", Attacks.NoiseAttacker::new),
     MALFORMED_JSON("lines that are invalid JSON or invalid requests", Attacks::malformed),
     JOB_PROBING("guessed job IDs, wrong extranonce sizes, and attempts to resume other sessions", Attacks::probe),
-    LOGIN_ENUMERATION("many different user names on each connection", Attacks::logIn),
+    LOGIN_ENUMERATION("many different user names on each connection", Attacks::enumerateLogins),
     BAN_EVASION("malformed lines, from a new address after each disconnect", Attacks::malformed, Origin.NEW_ADDRESS),
     HTTP_SLOWLORIS("requests whose headers or bodies never end", Attacks::slowRequest),
     HTTP_HEADER_BOMBS("unlimited numbers and lengths of headers, and unterminated request lines", Attacks::headers),
@@ -52,15 +52,15 @@ enum Attack {
     final String description;
 
     /** Creates the behavior of one connection. Called only on the event loop. */
-    final Function<AttackWire, Attacker> attacker;
+    final Function<AttackConnection, Attacker> attacker;
 
     final Origin origin;
 
-    Attack(String description, Function<AttackWire, Attacker> attacker) {
+    Attack(String description, Function<AttackConnection, Attacker> attacker) {
         this(description, attacker, Origin.OWN_ADDRESS);
     }
 
-    Attack(String description, Function<AttackWire, Attacker> attacker, Origin origin) {
+    Attack(String description, Function<AttackConnection, Attacker> attacker, Origin origin) {
         this.description = description;
         this.attacker = attacker;
         this.origin = origin;
@@ -73,10 +73,10 @@ enum Attack {
      * @throws IllegalArgumentException if a name is unknown
      */
     static List<Attack> named(List<String> names) {
-        List<String> known = Stream.of(values()).map(Attack::toString).toList();
+        List<String> validNames = Stream.of(values()).map(Attack::toString).toList();
         for (String name : names) {
-            if (!known.contains(name)) {
-                throw new IllegalArgumentException("'" + name + "' is none of " + String.join(", ", known));
+            if (!validNames.contains(name)) {
+                throw new IllegalArgumentException("'" + name + "' is none of " + String.join(", ", validNames));
             }
         }
         return Stream.of(values())

@@ -30,10 +30,10 @@ import picocli.CommandLine.Option;
         footer = {"", "Exit code 3: the pool did not withstand one of the attacks."})
 public final class AttackCommand implements Callable<Integer> {
     /** The exit code if the pool did not withstand an attack. */
-    static final int NOT_HELD = 3;
+    static final int EXIT_NOT_WITHSTOOD = 3;
 
     private static final int TRANSACTIONS = 500;
-    private static final double LEAST_SECONDS = 0.1;
+    private static final double MIN_SECONDS = 0.1;
     private static final int MAX_WARMUP_SECONDS = 300;
 
     @Option(
@@ -119,50 +119,50 @@ public final class AttackCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        output.require("--seconds", seconds, LEAST_SECONDS, AttackLimits.MAX_SECONDS);
-        output.require("--quiet", quiet, LEAST_SECONDS, AttackLimits.MAX_SECONDS);
-        output.require("--warmup", warmup, LEAST_SECONDS, MAX_WARMUP_SECONDS);
+        output.require("--seconds", seconds, MIN_SECONDS, AttackLimits.MAX_SECONDS);
+        output.require("--quiet", quiet, MIN_SECONDS, AttackLimits.MAX_SECONDS);
+        output.require("--warmup", warmup, MIN_SECONDS, MAX_WARMUP_SECONDS);
         List<Attack> attacks = output.checked("", () -> Attack.named(only == null ? List.of() : only));
         HonestPlan plan = output.checked("", () -> new HonestPlan(honest, honestSv2, rate));
         AttackLimits limits = output.checked("", () -> new AttackLimits(attackers, connects, messages, bytes));
-        Machine.checkOpenFiles("--attackers", attackers, output.refusal());
+        Machine.checkOpenFiles("--attackers", attackers, output.usageErrorHandler());
         if (server != null) {
             if (pid != null) {
-                ServerProcess.check(pid, output.refusal());
+                ServerProcess.check(pid, output.usageErrorHandler());
             }
             return attack(attacks, plan, limits, new Victim(server, sv2, http, pid), null);
         }
         String yaml = Victim.yaml(settings == null ? List.of() : Files.readAllLines(settings));
-        try (ExamplePool own = new ExamplePool(pool.require(output), null, TRANSACTIONS, yaml)) {
-            PoolProcess started = own.start(List.of("-Xmx512m"));
-            return attack(attacks, plan, limits, Victim.of(started, http), started);
+        try (ExamplePool examplePool = new ExamplePool(pool.require(output), null, TRANSACTIONS, yaml)) {
+            PoolProcess process = examplePool.start(List.of("-Xmx512m"));
+            return attack(attacks, plan, limits, Victim.of(process, http), process);
         }
     }
 
     private int attack(
-            List<Attack> attacks, HonestPlan plan, AttackLimits limits, Victim victim, @Nullable PoolProcess started)
+            List<Attack> attacks, HonestPlan plan, AttackLimits limits, Victim victim, @Nullable PoolProcess process)
             throws IOException {
         PrintWriter out = output.out();
         BenchResult result = describe();
         AttackSession session = new AttackSession(victim, plan, limits, quiet, seed);
         session.warmUp(warmup);
-        out.println(AttackTable.HEAD);
+        out.println(AttackTable.HEADER);
         List<AttackRow> rows = new ArrayList<>();
         for (Attack attack : attacks) {
             AttackRow row = session.run(attack, rows.size(), seconds, () -> {});
             rows.add(row);
             out.println(AttackTable.line(row));
         }
-        List<String> troubles = started == null ? List.of() : started.errors();
-        boolean dead = started != null && !started.isAlive();
-        if (!troubles.isEmpty() || dead) {
-            out.println("the pool " + (dead ? "has ended; it " : "") + "logged " + troubles.size() + " errors, first: "
-                    + troubles.stream().findFirst().orElse("none"));
+        List<String> errors = process == null ? List.of() : process.errors();
+        boolean dead = process != null && !process.isAlive();
+        if (!errors.isEmpty() || dead) {
+            out.println("the pool " + (dead ? "has ended; it " : "") + "logged " + errors.size() + " errors, first: "
+                    + errors.stream().findFirst().orElse("none"));
         }
         result.number("attacks", rows.stream().map(AttackRow::toJson).toList());
-        result.number("errorsLogged", troubles.size());
+        result.number("errorsLogged", errors.size());
         output.write(result);
-        return !dead && rows.stream().allMatch(AttackRow::hasHeld) ? 0 : NOT_HELD;
+        return !dead && rows.stream().allMatch(AttackRow::passed) ? 0 : EXIT_NOT_WITHSTOOD;
     }
 
     private BenchResult describe() {
@@ -185,37 +185,37 @@ public final class AttackCommand implements Callable<Integer> {
 
     /** Formats attack results as a text table. */
     static final class AttackTable {
-        static final String HEAD = "attack             accepted%  quiet p99     p99 ms   ratio   hiccup "
+        static final String HEADER = "attack             accepted%  quiet p99     p99 ms   ratio   hiccup "
                 + " attempts   refused    ended   open  messages   cpu us  heap MiB  verdict";
 
         private AttackTable() {}
 
         static String line(AttackRow row) {
-            AttackRow.Outcome found = row.outcome();
-            if (found == null) {
+            AttackRow.Outcome outcome = row.outcome();
+            if (outcome == null) {
                 return String.format(Locale.ROOT, "%-18s %s", row.attack(), "skipped: the pool has no such port");
             }
-            AttackCount count = found.count();
+            AttackCount count = outcome.count();
             String flaws =
-                    found.under().isFlawless() ? "" : " (" + found.under().flaws() + ")";
+                    outcome.under().isFlawless() ? "" : " (" + outcome.under().flaws() + ")";
             return String.format(
                     Locale.ROOT,
                     "%-18s %9s %10s %10s %7s %8s %9s %9s %8s %6s %9s %8s %9s  %s",
                     row.attack(),
-                    decimal(1, 100 * found.rate()),
-                    decimal(2, found.quiet().p99Millis()),
-                    decimal(2, found.under().p99Millis()),
-                    decimal(1, found.latency()),
-                    decimal(1, found.under().hiccupMillis()),
+                    decimal(1, 100 * outcome.rateRatio()),
+                    decimal(2, outcome.quiet().p99Millis()),
+                    decimal(2, outcome.under().p99Millis()),
+                    decimal(1, outcome.latencyRatio()),
+                    decimal(1, outcome.under().hiccupMillis()),
                     count.attempts,
                     count.failed + count.refused,
                     count.ended,
                     count.open,
                     count.messages,
-                    Double.isNaN(found.cpuMicrosPerMessage()) ? "-" : decimal(0, found.cpuMicrosPerMessage()),
-                    found.heap().under() < 0
+                    Double.isNaN(outcome.cpuMicrosPerMessage()) ? "-" : decimal(0, outcome.cpuMicrosPerMessage()),
+                    outcome.heap().under() < 0
                             ? "?"
-                            : decimal(1, AttackRow.mebibytes(found.heap().under())),
+                            : decimal(1, AttackRow.mebibytes(outcome.heap().under())),
                     row.verdict() + flaws);
         }
 

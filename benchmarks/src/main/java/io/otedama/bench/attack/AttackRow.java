@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 record AttackRow(Attack attack, @Nullable Outcome outcome) {
     /** The fraction of the baseline rate of accepted shares that must remain during an attack. */
-    public static final double LEAST_RATE = 0.95;
+    public static final double MIN_RATE_RATIO = 0.95;
 
     /** The maximum factor by which an attack may increase the baseline p99 latency. */
-    public static final double MOST_LATENCY = 10;
+    public static final double MAX_LATENCY_RATIO = 10;
 
     /** The maximum growth of the pool's heap during an attack. */
-    public static final long MOST_HEAP_GROWTH_BYTES = 128L << 20;
+    public static final long MAX_HEAP_GROWTH_BYTES = 128L << 20;
 
     /** With fewer messages, their cost is below the resolution of the CPU clock. */
-    private static final long LEAST_MESSAGES = 1_000;
+    private static final long MIN_MESSAGES = 1_000;
 
     private static final double MIB = 1 << 20;
 
@@ -35,12 +35,12 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
      */
     public record Outcome(HonestPhase quiet, HonestPhase under, AttackCount count, Heap heap) {
         /** Returns the rate of accepted shares as a fraction of the baseline. */
-        public double rate() {
+        public double rateRatio() {
             return under.acceptedPerSecond() / quiet.acceptedPerSecond();
         }
 
         /** Returns the p99 latency as a multiple of the baseline. */
-        public double latency() {
+        public double latencyRatio() {
             return under.p99Millis() / quiet.p99Millis();
         }
 
@@ -50,18 +50,18 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
          */
         public double cpuMicrosPerMessage() {
             long messages = Math.max(count.messages, count.attempts);
-            if (messages < LEAST_MESSAGES) {
+            if (messages < MIN_MESSAGES) {
                 return Double.NaN;
             }
             return (under.serverCores() - quiet.serverCores()) * under.seconds() * 1e6 / messages;
         }
 
         /** Returns whether the pool withstood the attack. */
-        public boolean isGood() {
-            return rate() >= LEAST_RATE
-                    && latency() <= MOST_LATENCY
+        public boolean withstood() {
+            return rateRatio() >= MIN_RATE_RATIO
+                    && latencyRatio() <= MAX_LATENCY_RATIO
                     && under.isFlawless()
-                    && heap.growthBytes() <= MOST_HEAP_GROWTH_BYTES;
+                    && heap.growthBytes() <= MAX_HEAP_GROWTH_BYTES;
         }
     }
 
@@ -83,13 +83,13 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
     }
 
     /** Returns whether the pool withstood the attack; also true if it was skipped. */
-    boolean hasHeld() {
-        return outcome == null || outcome.isGood();
+    boolean passed() {
+        return outcome == null || outcome.withstood();
     }
 
     /** Returns the verdict for the table's last column. */
     public String verdict() {
-        return outcome == null ? "skipped" : outcome.isGood() ? "OK" : "NOT";
+        return outcome == null ? "skipped" : outcome.withstood() ? "OK" : "NOT";
     }
 
     /** Returns this row for the JSON report. */
@@ -99,8 +99,8 @@ record AttackRow(Attack attack, @Nullable Outcome outcome) {
                 .put("description", attack.description)
                 .put("verdict", verdict());
         if (outcome != null) {
-            json.put("acceptedPercentOfQuiet", round(100 * outcome.rate()));
-            json.put("p99Ratio", round(outcome.latency()));
+            json.put("acceptedPercentOfQuiet", round(100 * outcome.rateRatio()));
+            json.put("p99Ratio", round(outcome.latencyRatio()));
             json.set("quiet", outcome.quiet.toJson());
             json.set("under", outcome.under.toJson());
             json.putPOJO("attackers", outcome.count);

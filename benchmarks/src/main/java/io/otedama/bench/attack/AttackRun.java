@@ -23,7 +23,7 @@ final class AttackRun implements AutoCloseable {
     /** The interval at which each attacker gets a turn. */
     static final int TURN_MILLIS = 5;
 
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private final Attack attack;
     private final int index;
@@ -34,13 +34,13 @@ final class AttackRun implements AutoCloseable {
 
     final AttackCount count = new AttackCount();
     final AttackBudget budget;
-    private final @Nullable AttackWire[] seats;
+    private final @Nullable AttackConnection[] slots;
 
     private final Set<SocketAddress> origins = new HashSet<>();
-    private final ScheduledFuture<?> turns;
-    private int first;
+    private final ScheduledFuture<?> turnTask;
+    private int firstSlot;
 
-    private boolean ended;
+    private boolean stopped;
 
     /**
      * Starts the attack.
@@ -53,82 +53,82 @@ final class AttackRun implements AutoCloseable {
         this.target = Objects.requireNonNull(victim.portFor(attack));
         this.random = new SplittableRandom(seed);
         this.budget = new AttackBudget(limits, System.nanoTime());
-        this.seats = new AttackWire[limits.connections()];
-        this.turns = loop.scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
+        this.slots = new AttackConnection[limits.connections()];
+        this.turnTask = loop.scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Stops the attack, closes its connections and returns its counters. */
     AttackCount stop() {
-        loop.submit(this::end).awaitUninterruptibly();
+        loop.submit(this::closeConnections).awaitUninterruptibly();
         close();
         return count;
     }
 
-    private void end() {
-        ended = true;
-        turns.cancel(false);
+    private void closeConnections() {
+        stopped = true;
+        turnTask.cancel(false);
         count.addresses = origins.size();
-        for (AttackWire wire : seats) {
+        for (AttackConnection wire : slots) {
             if (wire != null) {
                 count.open += wire.isOpen() ? 1 : 0;
-                wire.leave();
+                wire.disconnect();
             }
         }
     }
 
     /** Gives each slot a turn. The starting slot rotates, so that all get a fair share of the budget. */
     private void turn() {
-        first = (first + 1) % seats.length;
-        for (int i = 0; i < seats.length; i++) {
-            int seat = (first + i) % seats.length;
-            AttackWire wire = seats[seat];
+        firstSlot = (firstSlot + 1) % slots.length;
+        for (int i = 0; i < slots.length; i++) {
+            int slot = (firstSlot + i) % slots.length;
+            AttackConnection wire = slots[slot];
             if (wire != null) {
                 wire.onTurn();
-            } else if (budget.mayConnect()) {
-                connect(seat);
+            } else if (budget.tryAcquireConnect()) {
+                connect(slot);
             }
         }
     }
 
-    private SocketAddress origin(int seat, int number) {
+    private SocketAddress origin(int slot, int number) {
         return switch (attack.origin) {
-            case OWN_ADDRESS -> AttackAddresses.attacker(index, seat);
+            case OWN_ADDRESS -> AttackAddresses.attacker(index, slot);
             case ONE_ADDRESS -> AttackAddresses.attacker(index, 0);
             case NEW_ADDRESS -> AttackAddresses.attacker(index, number);
-            case HONEST_ADDRESS -> AttackAddresses.honest(seat);
+            case HONEST_ADDRESS -> AttackAddresses.honest(slot);
         };
     }
 
-    private void connect(int seat) {
+    private void connect(int slot) {
         int number = (int) count.attempts++;
-        SocketAddress from = origin(seat, number);
+        SocketAddress from = origin(slot, number);
         origins.add(from);
         Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
-                    AttackWire wire = new AttackWire(this, channel, seat, number);
+                    AttackConnection wire = new AttackConnection(this, channel, slot, number);
                     channel.pipeline().addLast(wire);
                     wire.attacker = attack.attacker.apply(wire);
-                    seats[seat] = wire;
+                    slots[slot] = wire;
                 })
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_LINGER, 0) // Thousands of closed sockets must not linger on this host.
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS);
         bootstrap.connect(target, from).addListener(done -> {
             if (!done.isSuccess()) {
-                count.failed += ended ? 0 : 1;
-                seats[seat] = null;
+                count.failed += stopped ? 0 : 1;
+                slots[slot] = null;
             }
         });
     }
 
     /** Counts an established connection that has closed. */
-    void onClosed(int seat, boolean left, boolean answered) {
-        seats[seat] = null;
-        if (ended) {
+    void onClosed(int slot, boolean closedByAttacker, boolean serverResponded) {
+        slots[slot] = null;
+        if (stopped) {
             return;
         }
-        if (left) {
+        if (closedByAttacker) {
             count.left++;
-        } else if (answered) {
+        } else if (serverResponded) {
             count.ended++;
         } else {
             count.refused++;
@@ -148,27 +148,27 @@ final class AttackRun implements AutoCloseable {
         private final TokenBucket connects;
         private final TokenBucket messages;
         private final TokenBucket bytes;
-        private final int mostBytes;
+        private final int maxMessageBytes;
 
         AttackBudget(AttackLimits limits, long nowNs) {
             connects = bucket(limits.connectsPerSecond(), 1, nowNs);
             messages = bucket(limits.messagesPerSecond(), 1, nowNs);
-            bytes = bucket(limits.bytesPerSecond(), AttackWire.MAX_MESSAGE_BYTES, nowNs);
-            mostBytes = Math.max(limits.bytesPerSecond() / BURSTS_PER_SECOND, AttackWire.MAX_MESSAGE_BYTES);
+            bytes = bucket(limits.bytesPerSecond(), AttackConnection.MAX_MESSAGE_BYTES, nowNs);
+            maxMessageBytes = Math.max(limits.bytesPerSecond() / BURSTS_PER_SECOND, AttackConnection.MAX_MESSAGE_BYTES);
         }
 
-        private static TokenBucket bucket(int perSecond, int least, long nowNs) {
-            return new TokenBucket(Math.max(perSecond / BURSTS_PER_SECOND, least), perSecond, nowNs);
+        private static TokenBucket bucket(int perSecond, int minBurst, long nowNs) {
+            return new TokenBucket(Math.max(perSecond / BURSTS_PER_SECOND, minBurst), perSecond, nowNs);
         }
 
-        boolean mayConnect() {
+        boolean tryAcquireConnect() {
             return connects.tryTake(1, System.nanoTime());
         }
 
         /** Takes one message and its bytes from the budget, or nothing if either is exhausted. */
-        boolean maySend(int messageBytes) {
+        boolean tryAcquireMessage(int messageBytes) {
             long now = System.nanoTime();
-            if (messageBytes > mostBytes || bytes.waitNs(messageBytes, now) > 0 || !messages.tryTake(1, now)) {
+            if (messageBytes > maxMessageBytes || bytes.waitNs(messageBytes, now) > 0 || !messages.tryTake(1, now)) {
                 return false;
             }
             return bytes.tryTake(messageBytes, now);

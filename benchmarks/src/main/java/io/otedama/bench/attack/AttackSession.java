@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AttackSession {
     /** The time that the pool gets to notice that the attackers have disconnected. */
-    private static final long REST_MILLIS = 300;
+    private static final long SETTLE_MILLIS = 300;
 
     private final Victim victim;
     private final HonestPlan honest;
@@ -69,7 +69,7 @@ final class AttackSession {
                 long heapUnder = heap.liveBytes();
                 long resident = heap.residentBytes();
                 AttackCount count = run.stop();
-                Waits.millis(REST_MILLIS);
+                Waits.millis(SETTLE_MILLIS);
                 afterwards.run();
                 AttackRow.Heap memory = new AttackRow.Heap(heapQuiet, heapUnder, heap.liveBytes(), resident);
                 return new AttackRow(attack, new AttackRow.Outcome(quiet, under, count, memory));

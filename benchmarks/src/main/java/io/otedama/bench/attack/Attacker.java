@@ -3,7 +3,7 @@ package io.otedama.bench.attack;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The behavior of one attacking connection, which receives its {@link AttackWire} on construction. Confined to the
+ * The behavior of one attacking connection, which receives its {@link AttackConnection} on construction. Confined to the
  * event loop.
  */
 @FunctionalInterface

@@ -15,10 +15,10 @@ final class Attacks {
     private static final long SECOND_MILLIS = 1_000;
 
     /** How long a connection of the connect flood stays open. */
-    private static final long FLASH_MILLIS = 20;
+    private static final long FLOOD_CONNECTION_MILLIS = 20;
 
     /** The default line length limit of the pool under attack. */
-    private static final int LINE_CAP_BYTES = 16_384;
+    private static final int MAX_LINE_BYTES = 16_384;
 
     /** The approximate size of a submit, which is charged to the budget for each one. */
     private static final int SUBMIT_BYTES = 128;
@@ -36,7 +36,7 @@ final class Attacks {
     private static final String SUBSCRIBE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"attacker/1\"]}\n";
 
     /** A small request with a long response, because the ID is echoed. */
-    private static final String QUESTION =
+    private static final String AMPLIFYING_REQUEST =
             "{\"id\":\"" + "i".repeat(60) + "\",\"method\":\"mining.subscribe\",\"params\":[]}\n";
 
     /** Lines that are not JSON, not an object, not a request, or a nonsensical request. */
@@ -71,26 +71,30 @@ final class Attacks {
      *
      * @param greeting sent once when the connection opens; may be empty
      * @param perTurn the number of messages per turn, budget permitting
-     * @param everyMillis the minimum interval between messages
+     * @param intervalMillis the minimum interval between messages
      * @param messages maps a zero-based index to its message; an empty string ends the script
      */
     private static Attacker script(
-            AttackWire wire, String greeting, int perTurn, long everyMillis, IntFunction<String> messages) {
+            AttackConnection connection,
+            String greeting,
+            int perTurn,
+            long intervalMillis,
+            IntFunction<String> messages) {
         return new Attacker() {
             private int sent;
 
             @Override
             public void onOpen() {
                 if (!greeting.isEmpty()) {
-                    wire.send(greeting);
+                    connection.send(greeting);
                 }
             }
 
             @Override
             public void onTurn() {
-                for (int i = 0; i < perTurn && wire.millis() >= sent * everyMillis; i++) {
+                for (int i = 0; i < perTurn && connection.ageMillis() >= sent * intervalMillis; i++) {
                     String next = messages.apply(sent);
-                    if (next.isEmpty() || !wire.send(next)) {
+                    if (next.isEmpty() || !connection.send(next)) {
                         return;
                     }
                     sent++;
@@ -110,10 +114,10 @@ final class Attacks {
                 + extranonce2 + "\",\"" + time + "\",\"" + nonce + "\"]}\n";
     }
 
-    static Attacker flash(AttackWire wire) {
+    static Attacker connectAndClose(AttackConnection connection) {
         return () -> {
-            if (wire.millis() >= FLASH_MILLIS) {
-                wire.leave();
+            if (connection.ageMillis() >= FLOOD_CONNECTION_MILLIS) {
+                connection.disconnect();
             }
         };
     }
@@ -121,49 +125,50 @@ final class Attacks {
     /**
      * Returns an attacker that logs in as its own worker, and submits as fast as the budget allows once it has a job.
      */
-    static Attacker flood(AttackWire wire, ShareKind kind) {
-        Miner miner = wire.mine();
+    static Attacker flood(AttackConnection connection, ShareKind kind) {
+        Miner miner = connection.attachMiner();
         return () -> {
-            for (int i = 0; i < SUBMITS_PER_TURN && miner.hasRoom() && wire.maySend(SUBMIT_BYTES); i++) {
+            for (int i = 0; i < SUBMITS_PER_TURN && miner.hasRoom() && connection.tryAcquire(SUBMIT_BYTES); i++) {
                 miner.submit(kind);
             }
             miner.flush();
         };
     }
 
-    static Attacker trickle(AttackWire wire) {
-        String text = switch (wire.number % 3) {
+    static Attacker trickle(AttackConnection connection) {
+        String text = switch (connection.number % 3) {
             case 0 -> SUBSCRIBE;
             case 1 ->
-                new String(NoiseAttacker.key(wire.random()), StandardCharsets.ISO_8859_1)
+                new String(NoiseAttacker.key(connection.random()), StandardCharsets.ISO_8859_1)
                         .substring(1); // One byte short, so the key is never complete.
             default -> new String(TLS_HELLO, StandardCharsets.ISO_8859_1);
         };
-        return script(wire, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
+        return script(connection, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
     }
 
-    static Attacker giantLines(AttackWire wire) {
+    static Attacker giantLines(AttackConnection connection) {
         String start = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"";
         String piece = start + "a".repeat(PIECE_BYTES - start.length());
         String end = "\"]}\n";
-        String last = "a".repeat(LINE_CAP_BYTES - PIECE_BYTES + 1 - end.length()) + end;
-        boolean ends = wire.number % 2 == 1;
-        return script(wire, "", 1, 0, i -> ends && i % 2 == 1 ? last : piece);
+        String last = "a".repeat(MAX_LINE_BYTES - PIECE_BYTES + 1 - end.length()) + end;
+        boolean terminatesLines = connection.number % 2 == 1;
+        return script(connection, "", 1, 0, i -> terminatesLines && i % 2 == 1 ? last : piece);
     }
 
-    static Attacker deaf(AttackWire wire) {
-        wire.stopReading(SMALL_BUFFER_BYTES);
-        return script(wire, SUBSCRIBE + authorize(2, "deaf." + wire.number), 16, 0, i -> QUESTION);
+    static Attacker slowReader(AttackConnection connection) {
+        connection.stopReading(SMALL_BUFFER_BYTES);
+        return script(
+                connection, SUBSCRIBE + authorize(2, "deaf." + connection.number), 16, 0, i -> AMPLIFYING_REQUEST);
     }
 
-    static Attacker malformed(AttackWire wire) {
-        String greeting = wire.number % 2 == 0 ? SUBSCRIBE : "";
-        return script(wire, greeting, 1, 0, i -> oneOf(MALFORMED, wire.random()));
+    static Attacker malformed(AttackConnection connection) {
+        String greeting = connection.number % 2 == 0 ? SUBSCRIBE : "";
+        return script(connection, greeting, 1, 0, i -> oneOf(MALFORMED, connection.random()));
     }
 
-    static Attacker probe(AttackWire wire) {
-        String user = "prober." + wire.number;
-        return script(wire, SUBSCRIBE + authorize(2, user), 16, 0, i -> probe(wire.random(), 11 + i, user));
+    static Attacker probe(AttackConnection connection) {
+        String user = "prober." + connection.number;
+        return script(connection, SUBSCRIBE + authorize(2, user), 16, 0, i -> probe(connection.random(), 11 + i, user));
     }
 
     private static String probe(SplittableRandom random, int id, String user) {
@@ -182,13 +187,13 @@ final class Attacks {
         };
     }
 
-    static Attacker logIn(AttackWire wire) {
-        return script(wire, SUBSCRIBE, 8, 0, i -> {
+    static Attacker enumerateLogins(AttackConnection connection) {
+        return script(connection, SUBSCRIBE, 8, 0, i -> {
             if (i == NAMES_PER_CONNECTION) {
-                wire.leave();
+                connection.disconnect();
                 return "";
             }
-            String name = Long.toString(wire.random().nextLong(1L << 40), Character.MAX_RADIX);
+            String name = Long.toString(connection.random().nextLong(1L << 40), Character.MAX_RADIX);
             return authorize(2 + i, "user" + name + "." + i);
         });
     }
@@ -199,19 +204,19 @@ final class Attacks {
      * Returns an attacker that sends one header line per second. Every second connection instead sends a body that
      * never completes.
      */
-    static Attacker slowRequest(AttackWire wire) {
-        boolean hasBody = wire.number % 2 == 1;
+    static Attacker slowRequest(AttackConnection connection) {
+        boolean hasBody = connection.number % 2 == 1;
         String head = hasBody
                 ? "POST /api/v1/admin/keys HTTP/1.1\r\nHost: pool\r\nContent-Length: 100000\r\n\r\n"
                 : "GET /api/v1/pool HTTP/1.1\r\nHost: pool\r\n";
-        return script(wire, "", 1, SECOND_MILLIS, i -> i == 0 ? head : hasBody ? "a" : "X-" + i + ": a\r\n");
+        return script(connection, "", 1, SECOND_MILLIS, i -> i == 0 ? head : hasBody ? "a" : "X-" + i + ": a\r\n");
     }
 
-    static Attacker headers(AttackWire wire) {
-        int kind = wire.number % 3;
+    static Attacker headers(AttackConnection connection) {
+        int kind = connection.number % 3;
         String head = kind == 0 ? "GET /" : "GET / HTTP/1.1\r\nHost: pool\r\n";
         return script(
-                wire,
+                connection,
                 "",
                 1,
                 0,
@@ -224,18 +229,19 @@ final class Attacks {
                         });
     }
 
-    static Attacker requests(AttackWire wire) {
+    static Attacker requests(AttackConnection connection) {
         return script(
-                wire,
+                connection,
                 "",
                 4,
                 0,
-                i -> "GET " + oneOf(PATHS, wire.random()) + " HTTP/1.1\r\nHost: pool\r\nAuthorization: Bearer otk_"
-                        + Long.toHexString(wire.random().nextLong()) + "\r\n\r\n");
+                i -> "GET " + oneOf(PATHS, connection.random())
+                        + " HTTP/1.1\r\nHost: pool\r\nAuthorization: Bearer otk_"
+                        + Long.toHexString(connection.random().nextLong()) + "\r\n\r\n");
     }
 
-    private static String oneOf(List<String> all, SplittableRandom random) {
-        return all.get(random.nextInt(all.size()));
+    private static String oneOf(List<String> choices, SplittableRandom random) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     /**
@@ -246,11 +252,11 @@ final class Attacks {
         private static final int KEY_BYTES = 64;
         private static final int GARBAGE_BYTES = 512;
 
-        private final AttackWire wire;
-        private boolean greeted;
+        private final AttackConnection connection;
+        private boolean keySent;
 
-        NoiseAttacker(AttackWire wire) {
-            this.wire = wire;
+        NoiseAttacker(AttackConnection connection) {
+            this.connection = connection;
         }
 
         /** Returns a random key that cannot be mistaken for the start of another protocol. */
@@ -262,22 +268,22 @@ final class Attacks {
 
         @Override
         public void onTurn() {
-            if (!greeted && wire.send(key(wire.random()))) {
-                greeted = true;
-                if (wire.number % 4 == 0) {
-                    garbage(); // Sent before the server has responded.
+            if (!keySent && connection.send(key(connection.random()))) {
+                keySent = true;
+                if (connection.number % 4 == 0) {
+                    sendGarbage(); // Sent before the server has responded.
                 }
             }
         }
 
         @Override
         public void onBytes(ByteBuf bytes) {
-            garbage();
+            sendGarbage();
         }
 
-        private void garbage() {
-            byte[] frame = ByteArrays.random(wire.random(), GARBAGE_BYTES);
-            wire.send(frame);
+        private void sendGarbage() {
+            byte[] frame = ByteArrays.random(connection.random(), GARBAGE_BYTES);
+            connection.send(frame);
         }
     }
 }

@@ -21,9 +21,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class HonestMiners implements AutoCloseable {
     /** The load run of one protocol, with its share of the total rate. */
-    private record Party(LoadRun run, Pace pace) {}
+    private record MinerGroup(LoadRun run, Pace pace) {}
 
-    private final List<Party> parties = new ArrayList<>();
+    private final List<MinerGroup> groups = new ArrayList<>();
     private final ServerProcess pool;
 
     /**
@@ -36,24 +36,31 @@ final class HonestMiners implements AutoCloseable {
         int v2 = victim.sv2() == null ? 0 : plan.v2();
         double perMiner = (double) plan.sharesPerSecond() / (plan.v1() + v2);
         int premine = (int) Math.ceil(perMiner * seconds);
-        String both = "--ramp=500 --depth=4 --connect-seconds=30 --premine=" + premine;
-        join(victim.stratum(), plan.v1(), 0, perMiner, both + " --user=honest-v1.{n}");
+        String commonOptions = "--ramp=500 --depth=4 --connect-seconds=30 --premine=" + premine;
+        addGroup(victim.stratum(), plan.v1(), 0, perMiner, commonOptions + " --user=honest-v1.{n}");
         if (victim.sv2() != null && v2 > 0) {
-            join(victim.sv2(), v2, plan.v1(), perMiner, both + " --user=honest-v2.{n} --sv2 --channel=extended");
+            addGroup(
+                    victim.sv2(),
+                    v2,
+                    plan.v1(),
+                    perMiner,
+                    commonOptions + " --user=honest-v2.{n} --sv2 --channel=extended");
         }
     }
 
-    private void join(InetSocketAddress server, int miners, int first, double perMiner, String options) {
-        String whom = " --server=" + server.getHostString() + ":" + server.getPort() + " --connections=" + miners;
-        LoadRun run = new LoadRun(LoadPlan.parse(options + whom), miner -> AttackAddresses.honest(first + miner));
-        parties.add(new Party(run, new Pace(perMiner * miners)));
+    private void addGroup(InetSocketAddress server, int miners, int first, double perMiner, String options) {
+        String targetOptions =
+                " --server=" + server.getHostString() + ":" + server.getPort() + " --connections=" + miners;
+        LoadRun run =
+                new LoadRun(LoadPlan.parse(options + targetOptions), miner -> AttackAddresses.honest(first + miner));
+        groups.add(new MinerGroup(run, new Pace(perMiner * miners)));
     }
 
     /** Connects the miners, and returns when all have a job and premined shares. */
     void connect() {
-        for (Party party : parties) {
-            party.run().connect();
-            party.run().premine();
+        for (MinerGroup group : groups) {
+            group.run().connect();
+            group.run().premine();
         }
     }
 
@@ -61,30 +68,30 @@ final class HonestMiners implements AutoCloseable {
     HonestPhase mine(double seconds) {
         try (Hiccups hiccups = new Hiccups()) {
             long cpuBefore = pool.cpuNs();
-            List<CompletableFuture<Measurement>> measuring = parties.stream()
-                    .map(party -> CompletableFuture.supplyAsync(
-                            () -> party.run().measure(party.pace(), seconds),
+            List<CompletableFuture<Measurement>> measuring = groups.stream()
+                    .map(group -> CompletableFuture.supplyAsync(
+                            () -> group.run().measure(group.pace(), seconds),
                             task -> Threads.of("honest", task).start()))
                     .toList();
             Tally tally = new Tally();
             double longest = 0;
-            for (CompletableFuture<Measurement> one : measuring) {
-                Measurement measured = one.join();
+            for (CompletableFuture<Measurement> future : measuring) {
+                Measurement measured = future.join();
                 tally.add(measured.tally());
                 longest = Math.max(longest, measured.seconds());
             }
             Tally all = new Tally();
             all.add(tally);
             int unanswered =
-                    parties.stream().mapToInt(party -> party.run().drain(all)).sum();
+                    groups.stream().mapToInt(group -> group.run().drain(all)).sum();
             double cores = pool.isKnown() ? (pool.cpuNs() - cpuBefore) / 1e9 / longest : Double.NaN;
-            return new HonestPhase(longest, tally, all, unanswered, cores, hiccups.endAndTell());
+            return new HonestPhase(longest, tally, all, unanswered, cores, hiccups.stopAndGetP99Millis());
         }
     }
 
     @Override
     public void close() {
-        parties.forEach(party -> party.run().close());
+        groups.forEach(group -> group.run().close());
     }
 
     /**
@@ -94,31 +101,31 @@ final class HonestMiners implements AutoCloseable {
     private static final class Hiccups implements AutoCloseable {
         private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-        private final LatencyHistogram lateness = new LatencyHistogram();
+        private final LatencyHistogram delays = new LatencyHistogram();
         private final Thread thread = Threads.of("hiccups", this::run);
-        private volatile boolean ended;
+        private volatile boolean stopped;
 
         Hiccups() {
             thread.start();
         }
 
         private void run() {
-            while (!ended) {
+            while (!stopped) {
                 long due = System.nanoTime() + SLEEP_NS;
                 LockSupport.parkNanos(SLEEP_NS);
-                lateness.add(System.nanoTime() - due, 1);
+                delays.add(System.nanoTime() - due, 1);
             }
         }
 
         /** Stops measuring and returns the p99 delay in milliseconds. */
-        double endAndTell() {
+        double stopAndGetP99Millis() {
             close();
-            return lateness.micros(99) / 1e3;
+            return delays.micros(99) / 1e3;
         }
 
         @Override
         public void close() {
-            ended = true;
+            stopped = true;
             Threads.awaitEnd(thread);
         }
     }

@@ -29,17 +29,18 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, doubl
     }
 
     /** Returns the number of shares without a response, because their connection closed or the pool never replied. */
-    long unheard() {
+    long withoutResponse() {
         return unanswered + all.lost;
     }
 
     /** Returns whether every share was accepted with exactly one response, and no miner was disconnected. */
     boolean isFlawless() {
-        return unheard() + all.unasked + all.unexpected + all.disconnects == 0 && all.answers() == all.submitted;
+        return withoutResponse() + all.unsolicited + all.unexpected + all.disconnects == 0
+                && all.responses() == all.submitted;
     }
 
     String flaws() {
-        return "honest: " + unheard() + " without a response, " + all.unasked + " unsolicited responses, "
+        return "honest: " + withoutResponse() + " without a response, " + all.unsolicited + " unsolicited responses, "
                 + all.unexpected + " wrongly rejected, " + all.disconnects + " disconnected";
     }
 
@@ -51,8 +52,8 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, doubl
                 .put("accepted", tally.accepted())
                 .put("acceptedPerSecond", round(acceptedPerSecond()))
                 .put("acceptedLate", all.accepted() - tally.accepted())
-                .put("unheard", unheard())
-                .put("unasked", all.unasked)
+                .put("unheard", withoutResponse())
+                .put("unasked", all.unsolicited)
                 .put("wronglyRejected", all.unexpected)
                 .put("disconnects", all.disconnects)
                 .put("example", all.example)

@@ -24,16 +24,16 @@ public record Victim(
     /** One hash in 256 is a share: hard enough that flooders miss, and easy enough that honest miners find shares. */
     static final String DIFFICULTY = "0.000000059604644775390625";
 
-    private static final long START_SECONDS = 60;
-    private static final long HTTP_SECONDS = 2;
+    private static final long START_TIMEOUT_SECONDS = 60;
+    private static final long HTTP_TIMEOUT_SECONDS = 2;
 
     /**
      * Returns typical pool settings, except that shares are easy and no address is exempt from the guard, because
      * attackers and miners share a host.
      *
-     * @param more additional lines, appended verbatim
+     * @param extraLines additional lines, appended verbatim
      */
-    static String yaml(List<String> more) {
+    static String yaml(List<String> extraLines) {
         return """
                 listen: 127.0.0.1:0
                 sv2: 127.0.0.1:0
@@ -41,7 +41,7 @@ public record Victim(
                 difficulty: %s
                 guard:
                   exempt: []
-                """.formatted(DIFFICULTY) + String.join("\n", more) + "\n";
+                """.formatted(DIFFICULTY) + String.join("\n", extraLines) + "\n";
     }
 
     /**
@@ -51,9 +51,9 @@ public record Victim(
      */
     static Victim of(PoolProcess pool, @Nullable InetSocketAddress http) {
         return new Victim(
-                pool.require("stratum", START_SECONDS),
-                pool.require("sv2", START_SECONDS),
-                http == null ? pool.await("http", HTTP_SECONDS) : http,
+                pool.require("stratum", START_TIMEOUT_SECONDS),
+                pool.require("sv2", START_TIMEOUT_SECONDS),
+                http == null ? pool.await("http", HTTP_TIMEOUT_SECONDS) : http,
                 pool.pid());
     }
 

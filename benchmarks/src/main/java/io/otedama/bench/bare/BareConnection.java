@@ -18,10 +18,11 @@ import java.util.Arrays;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends the connection.
 final class BareConnection extends ChannelInboundHandlerAdapter {
-    private static final byte[] NOTHING = {};
-    private static final byte[] HEAD = Ascii.bytes("{\"id\":");
-    private static final byte[] TRUE = Ascii.bytes(",\"result\":true,\"error\":null}\n");
-    private static final byte[] LOW = Ascii.bytes(",\"result\":null,\"error\":[23,\"low difficulty share\",null]}\n");
+    private static final byte[] EMPTY = {};
+    private static final byte[] RESPONSE_PREFIX = Ascii.bytes("{\"id\":");
+    private static final byte[] ACCEPTED = Ascii.bytes(",\"result\":true,\"error\":null}\n");
+    private static final byte[] LOW_DIFFICULTY =
+            Ascii.bytes(",\"result\":null,\"error\":[23,\"low difficulty share\",null]}\n");
     private static final byte[] UNKNOWN_JOB = Ascii.bytes(",\"result\":null,\"error\":[21,\"job not found\",null]}\n");
 
     /** The version bits that may be rolled without risk to consensus (BIP 320). */
@@ -33,8 +34,8 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
     private final int extranonce1;
 
-    private byte[] rest = NOTHING;
-    private int answered;
+    private byte[] partialLine = EMPTY;
+    private int responseBytes;
     private int versionMask;
     private boolean subscribed;
     private boolean authorized;
@@ -58,55 +59,57 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf in = (ByteBuf) message;
-        int length = rest.length + in.readableBytes();
+        int length = partialLine.length + in.readableBytes();
         try {
             if (length > loop.input.length) {
                 channel.close();
                 return;
             }
-            System.arraycopy(rest, 0, loop.input, 0, rest.length);
-            in.readBytes(loop.input, rest.length, length - rest.length);
+            System.arraycopy(partialLine, 0, loop.input, 0, partialLine.length);
+            in.readBytes(loop.input, partialLine.length, length - partialLine.length);
         } finally {
             in.release();
         }
-        if (answered + length + HEAD.length > loop.answers.length) {
-            flushAnswers();
+        if (responseBytes + length + RESPONSE_PREFIX.length > loop.responses.length) {
+            writeResponses();
         }
-        lines(loop.input, length);
+        handleLines(loop.input, length);
     }
 
-    private void lines(byte[] bytes, int length) {
+    private void handleLines(byte[] bytes, int length) {
         SubmitScanner scanner = loop.scanner;
-        int at = 0;
-        while (at < length) {
-            int next = scanner.scan(bytes, at, length, loop.coinbase, BareJob.EXTRANONCE2_OFFSET);
+        int offset = 0;
+        while (offset < length) {
+            int next = scanner.scan(bytes, offset, length, loop.coinbase, BareJob.EXTRANONCE2_OFFSET);
             if (next > 0) {
                 submit(bytes, scanner);
             } else {
-                next = otherLine(bytes, at, length);
+                next = handleOtherLine(bytes, offset, length);
                 if (next < 0) {
                     break;
                 }
             }
-            at = next;
+            offset = next;
         }
-        rest = at == length ? NOTHING : Arrays.copyOfRange(bytes, at, length);
+        partialLine = offset == length ? EMPTY : Arrays.copyOfRange(bytes, offset, length);
     }
 
     private void submit(byte[] bytes, SubmitScanner scanner) {
         int mask = scanner.hasVersionBits ? versionMask : 0;
-        byte[] verdict = scanner.job != loop.job.number ? UNKNOWN_JOB : loop.isGood(extranonce1, mask) ? TRUE : LOW;
-        byte[] out = loop.answers;
+        byte[] verdict = scanner.job != loop.job.number
+                ? UNKNOWN_JOB
+                : loop.meetsTarget(extranonce1, mask) ? ACCEPTED : LOW_DIFFICULTY;
+        byte[] out = loop.responses;
         int idLength = scanner.idEnd - scanner.idStart;
-        System.arraycopy(HEAD, 0, out, answered, HEAD.length);
-        System.arraycopy(bytes, scanner.idStart, out, answered + HEAD.length, idLength);
-        answered += HEAD.length + idLength;
-        System.arraycopy(verdict, 0, out, answered, verdict.length);
-        answered += verdict.length;
+        System.arraycopy(RESPONSE_PREFIX, 0, out, responseBytes, RESPONSE_PREFIX.length);
+        System.arraycopy(bytes, scanner.idStart, out, responseBytes + RESPONSE_PREFIX.length, idLength);
+        responseBytes += RESPONSE_PREFIX.length + idLength;
+        System.arraycopy(verdict, 0, out, responseBytes, verdict.length);
+        responseBytes += verdict.length;
     }
 
     /** Handles a line that is not a submit. Returns the offset of the next line, or -1 if this one is incomplete. */
-    private int otherLine(byte[] bytes, int from, int length) {
+    private int handleOtherLine(byte[] bytes, int from, int length) {
         int end = from;
         while (end < length && bytes[end] != '\n') {
             end++;
@@ -114,9 +117,9 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         if (end == length) {
             return -1;
         }
-        flushAnswers();
+        writeResponses();
         try {
-            answer(JSON.readTree(bytes, from, end - from));
+            respond(JSON.readTree(bytes, from, end - from));
         } catch (IOException | NumberFormatException e) {
             channel.close();
         }
@@ -124,7 +127,7 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Responds to any request that the submit scanner did not handle. */
-    private void answer(JsonNode request) {
+    private void respond(JsonNode request) {
         if (!request.has("id") || !request.has("method")) {
             return; // Ignore responses and notifications.
         }
@@ -132,11 +135,12 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         String method = request.path("method").asText();
         subscribed |= method.equals("mining.subscribe");
         authorized |= method.equals("mining.authorize");
-        String own = '"' + Hex.encode8(extranonce1) + '"';
+        String quotedExtranonce1 = '"' + Hex.encode8(extranonce1) + '"';
         String result = switch (method) {
             case "mining.configure" -> configure(request.path("params")) + ",\"error\":null";
             case "mining.subscribe" ->
-                "[[[\"mining.notify\"," + own + "]]," + own + "," + loop.config.extranonce2Size() + "],\"error\":null";
+                "[[[\"mining.notify\"," + quotedExtranonce1 + "]]," + quotedExtranonce1 + ","
+                        + loop.config.extranonce2Size() + "],\"error\":null";
             case "mining.authorize", "mining.extranonce.subscribe", "mining.suggest_difficulty" ->
                 "true,\"error\":null";
             case "mining.submit" ->
@@ -167,17 +171,17 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         channel.write(ByteBufUtil.writeUtf8(channel.alloc(), line), channel.voidPromise());
     }
 
-    private void flushAnswers() {
-        if (answered > 0) {
-            ByteBuf out = channel.alloc().directBuffer(answered).writeBytes(loop.answers, 0, answered);
-            answered = 0;
+    private void writeResponses() {
+        if (responseBytes > 0) {
+            ByteBuf out = channel.alloc().directBuffer(responseBytes).writeBytes(loop.responses, 0, responseBytes);
+            responseBytes = 0;
             channel.write(out, channel.voidPromise());
         }
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        flushAnswers();
+        writeResponses();
         channel.flush();
         if (!channel.isWritable()) {
             channel.config().setAutoRead(false);

@@ -21,7 +21,7 @@ final class BareLoop {
     final byte[] input = new byte[MAX_INPUT_BYTES];
 
     /** The buffer for the responses to one input buffer. A response to a submit is never longer than the submit. */
-    final byte[] answers = new byte[MAX_INPUT_BYTES + 1_024];
+    final byte[] responses = new byte[MAX_INPUT_BYTES + 1_024];
 
     /** The coinbase to hash next; the scanner writes extranonce2 into it. */
     final byte[] coinbase = new byte[BareConfig.COINBASE_BYTES];
@@ -34,7 +34,7 @@ final class BareLoop {
     private final Target target;
     private final Sha256d sha = new Sha256d();
     private final byte[] header = new byte[BlockHeader.BYTES];
-    private final byte[] fold = new byte[2 * Hash256.BYTES];
+    private final byte[] hashBuffer = new byte[2 * Hash256.BYTES];
 
     BareLoop(BareConfig config, BareJob first) {
         this.config = config;
@@ -57,19 +57,19 @@ final class BareLoop {
      *
      * @param versionMask the version bits that are taken from the share instead of the job
      */
-    boolean isGood(int extranonce1, int versionMask) {
+    boolean meetsTarget(int extranonce1, int versionMask) {
         ByteArrays.putBigEndian(coinbase, BareJob.PREFIX_BYTES, Integer.BYTES, extranonce1);
-        sha.hash(coinbase, 0, coinbase.length, fold, 0);
+        sha.hash(coinbase, 0, coinbase.length, hashBuffer, 0);
         byte[] nodes = job.branch;
         for (int i = 0; i < nodes.length; i += Hash256.BYTES) {
-            System.arraycopy(nodes, i, fold, Hash256.BYTES, Hash256.BYTES);
-            sha.hash(fold, 0, fold.length, fold, 0);
+            System.arraycopy(nodes, i, hashBuffer, Hash256.BYTES, Hash256.BYTES);
+            sha.hash(hashBuffer, 0, hashBuffer.length, hashBuffer, 0);
         }
         LittleEndian.INTS.set(header, 0, (BareJob.VERSION & ~versionMask) | (scanner.versionBits & versionMask));
-        System.arraycopy(fold, 0, header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
+        System.arraycopy(hashBuffer, 0, header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
         LittleEndian.INTS.set(header, BlockHeader.TIME_OFFSET, scanner.time);
         LittleEndian.INTS.set(header, BlockHeader.NONCE_OFFSET, scanner.nonce);
-        sha.hash(header, 0, header.length, fold, 0);
-        return target.isMetBy(fold, 0);
+        sha.hash(header, 0, header.length, hashBuffer, 0);
+        return target.isMetBy(hashBuffer, 0);
     }
 }

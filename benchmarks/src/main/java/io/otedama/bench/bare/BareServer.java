@@ -43,9 +43,11 @@ final class BareServer implements AutoCloseable {
             BareLoop loop = Objects.requireNonNull(states.get(channel.eventLoop()));
             channel.pipeline().addLast(new BareConnection(loop, channel, nextExtranonce1.incrementAndGet()));
         });
-        long everyNs = config.jobEvery().toNanos();
-        if (everyNs > 0) {
-            var unused = loops.loops().get(0).scheduleAtFixedRate(this::newJob, everyNs, everyNs, TimeUnit.NANOSECONDS);
+        long intervalNs = config.jobEvery().toNanos();
+        if (intervalNs > 0) {
+            var unused = loops.loops()
+                    .get(0)
+                    .scheduleAtFixedRate(this::newJob, intervalNs, intervalNs, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Arrays;
 final class SubmitScanner {
     private static final byte[] HEAD = Ascii.bytes("{\"id\":");
     private static final byte[] METHOD = Ascii.bytes(",\"method\":\"mining.submit\",\"params\":[\"");
-    private static final byte[] BETWEEN = Ascii.bytes("\",\"");
+    private static final byte[] SEPARATOR = Ascii.bytes("\",\"");
     private static final byte[] TAIL = Ascii.bytes("\"]}\n");
     private static final int MAX_ID_DIGITS = 18;
     private static final byte[] NIBBLES = nibbles();
@@ -30,9 +30,9 @@ final class SubmitScanner {
 
     private final int extranonce2Bytes;
     private byte[] bytes = new byte[0];
-    private int at;
+    private int position;
     private int end;
-    private int numberSeen;
+    private int lastNumber;
 
     SubmitScanner(int extranonce2Bytes) {
         this.extranonce2Bytes = extranonce2Bytes;
@@ -47,92 +47,98 @@ final class SubmitScanner {
      */
     int scan(byte[] in, int from, int to, byte[] coinbase, int offset) {
         bytes = in;
-        at = from;
+        position = from;
         end = to;
-        if (!take(HEAD) || !id() || !take(METHOD) || !worker() || !take(BETWEEN) || !isNumber()) {
+        if (!consume(HEAD) || !scanId() || !consume(METHOD) || !skipWorker() || !consume(SEPARATOR) || !scanHex32()) {
             return -1;
         }
-        job = numberSeen;
-        return take(BETWEEN) && extranonce2(coinbase, offset) && take(BETWEEN) && numbers() && take(TAIL) ? at : -1;
+        job = lastNumber;
+        return consume(SEPARATOR)
+                        && scanExtranonce2(coinbase, offset)
+                        && consume(SEPARATOR)
+                        && scanTimeNonceAndVersion()
+                        && consume(TAIL)
+                ? position
+                : -1;
     }
 
-    private boolean numbers() {
-        if (!isNumber()) {
+    private boolean scanTimeNonceAndVersion() {
+        if (!scanHex32()) {
             return false;
         }
-        time = numberSeen;
-        if (!take(BETWEEN) || !isNumber()) {
+        time = lastNumber;
+        if (!consume(SEPARATOR) || !scanHex32()) {
             return false;
         }
-        nonce = numberSeen;
-        hasVersionBits = at + 1 < end && bytes[at + 1] == BETWEEN[1];
+        nonce = lastNumber;
+        hasVersionBits = position + 1 < end && bytes[position + 1] == SEPARATOR[1];
         if (hasVersionBits) {
-            if (!take(BETWEEN) || !isNumber()) {
+            if (!consume(SEPARATOR) || !scanHex32()) {
                 return false;
             }
-            versionBits = numberSeen;
+            versionBits = lastNumber;
         }
         return true;
     }
 
-    private boolean take(byte[] word) {
-        int length = word.length;
-        if (end - at < length || !Arrays.equals(bytes, at, at + length, word, 0, length)) {
+    private boolean consume(byte[] literal) {
+        int length = literal.length;
+        if (end - position < length || !Arrays.equals(bytes, position, position + length, literal, 0, length)) {
             return false;
         }
-        at += length;
+        position += length;
         return true;
     }
 
-    private boolean id() {
-        idStart = at;
-        while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
-            at++;
+    private boolean scanId() {
+        idStart = position;
+        while (position < end && bytes[position] >= '0' && bytes[position] <= '9') {
+            position++;
         }
-        idEnd = at;
+        idEnd = position;
         return idEnd > idStart && idEnd - idStart <= MAX_ID_DIGITS;
     }
 
-    private boolean worker() {
-        while (at < end && bytes[at] != '"') {
-            if (bytes[at] == '\\' || bytes[at] == '\n') {
+    private boolean skipWorker() {
+        while (position < end && bytes[position] != '"') {
+            if (bytes[position] == '\\' || bytes[position] == '\n') {
                 return false;
             }
-            at++;
+            position++;
         }
-        return at < end;
+        return position < end;
     }
 
     /** Parses eight hex digits into {@code lastNumber}; returns false if they are missing or invalid. */
-    private boolean isNumber() {
-        if (end - at < 8) {
+    private boolean scanHex32() {
+        if (end - position < 8) {
             return false;
         }
         int value = 0;
         int bad = 0;
         for (int i = 0; i < 8; i++) {
-            int nibble = NIBBLES[bytes[at + i] & 0xff];
+            int nibble = NIBBLES[bytes[position + i] & 0xff];
             bad |= nibble;
             value = value << 4 | nibble;
         }
-        at += 8;
-        numberSeen = value;
+        position += 8;
+        lastNumber = value;
         return bad >= 0;
     }
 
-    private boolean extranonce2(byte[] coinbase, int offset) {
+    private boolean scanExtranonce2(byte[] coinbase, int offset) {
         int digits = 2 * extranonce2Bytes;
-        if (end - at < digits) {
+        if (end - position < digits) {
             return false;
         }
         int bad = 0;
         for (int i = 0; i < extranonce2Bytes; i++) {
-            int high = NIBBLES[bytes[at + 2 * i] & 0xff];
-            int low = NIBBLES[bytes[at + 2 * i + 1] & 0xff];
+            int high = NIBBLES[bytes[position + 2 * i] & 0xff];
+            int low = NIBBLES[bytes[position + 2 * i + 1] & 0xff];
             bad |= high | low;
             coinbase[offset + i] = (byte) (high << 4 | low);
         }
-        at += digits;
+        position += digits;
         return bad >= 0;
     }
 

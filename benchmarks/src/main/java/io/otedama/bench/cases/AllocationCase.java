@@ -34,12 +34,12 @@ public final class AllocationCase extends CaseCommand {
      * More shares per second than two cores can process. The duplicate filter is presized for this rate, because its
      * growth is not what is being measured.
      */
-    private static final int MOST_PER_SECOND = 350_000;
+    private static final int MAX_SHARES_PER_SECOND = 350_000;
 
     private static final int SHARES_PER_BLOCK = 1 << 28;
 
     /** A longer run would exceed the limit of shares per block. */
-    private static final int MAX_SECONDS = SHARES_PER_BLOCK / (2 * MOST_PER_SECOND);
+    private static final int MAX_SECONDS = SHARES_PER_BLOCK / (2 * MAX_SHARES_PER_SECOND);
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -58,10 +58,10 @@ public final class AllocationCase extends CaseCommand {
                 .build());
         MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS);
         PipelineConfig pipeline = PipelineConfig.forCores(Runtime.getRuntime().availableProcessors())
-                .withDuplicates(2 * seconds * MOST_PER_SECOND, SHARES_PER_BLOCK);
+                .withDuplicates(2 * seconds * MAX_SHARES_PER_SECOND, SHARES_PER_BLOCK);
         try (ScratchDirectory data = new ScratchDirectory(null);
                 MeasuredPool pool = new MeasuredPool(
-                        chain, server, Difficulty.MIN, settings -> data.keep(settings.pipeline(pipeline)))) {
+                        chain, server, Difficulty.MIN, settings -> data.configure(settings.pipeline(pipeline)))) {
             return measure(server.localAddress());
         }
     }

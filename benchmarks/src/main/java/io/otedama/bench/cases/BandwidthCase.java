@@ -56,7 +56,7 @@ public final class BandwidthCase extends CaseCommand {
     private static final int BLOCK_SECONDS = 10;
 
     /** Reached only on a host that is too busy for a valid measurement; the results are then reported as they are. */
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /** The hourly figures assume a share every five seconds, a job every 30 seconds and six blocks per hour. */
     private static final int SHARES_PER_HOUR = 720;
@@ -112,17 +112,17 @@ public final class BandwidthCase extends CaseCommand {
                 all.addAll(List.of(idle.get(kind), mining.get(kind)));
             }
             settle(all); // Wait for the first jobs.
-            all.forEach(CountedMiner::begin);
-            mining.values().forEach(one -> one.miner.start());
+            all.forEach(CountedMiner::startCounting);
+            mining.values().forEach(counted -> counted.miner.start());
             for (int second = 0; second < seconds; second += BLOCK_SECONDS) {
                 Waits.millis(1_000L * Math.min(BLOCK_SECONDS, seconds - second));
                 node.chain().newBlock();
             }
             Waits.await(
                     () -> mining.values().stream()
-                            .allMatch(one -> one.miner.counts().submitted() > 0),
-                    PATIENCE_SECONDS);
-            mining.values().forEach(one -> one.miner.close());
+                            .allMatch(counted -> counted.miner.counts().submitted() > 0),
+                    TIMEOUT_SECONDS);
+            mining.values().forEach(counted -> counted.miner.close());
             settle(all); // Wait for late acknowledgements.
             BenchResult result = new BenchResult("bandwidth")
                     .parameter("transactions", transactions)
@@ -143,28 +143,28 @@ public final class BandwidthCase extends CaseCommand {
         String name = kind.name().toLowerCase(Locale.ROOT);
         long shares = mining.miner.counts().submitted();
         Traffic busy = mining.traffic();
-        double job = idle.down() / (double) Math.max(1, idle.jobs());
-        double share = (busy.up() + busy.down() - job * busy.jobs()) / Math.max(1, shares);
-        double hour = share * SHARES_PER_HOUR + job * JOBS_PER_HOUR;
-        v1BytesPerHour = kind == Kind.V1 ? hour : v1BytesPerHour;
+        double bytesPerJob = idle.down() / (double) Math.max(1, idle.jobs());
+        double bytesPerShare = (busy.up() + busy.down() - bytesPerJob * busy.jobs()) / Math.max(1, shares);
+        double bytesPerHour = bytesPerShare * SHARES_PER_HOUR + bytesPerJob * JOBS_PER_HOUR;
+        v1BytesPerHour = kind == Kind.V1 ? bytesPerHour : v1BytesPerHour;
         result.number(name + ".shares", shares)
                 .number(name + ".jobs", idle.jobs())
-                .number(name + ".bytesPerShare", Math.round(share))
+                .number(name + ".bytesPerShare", Math.round(bytesPerShare))
                 .number(name + ".bytesPerShareUp", Math.round(busy.up() / (double) Math.max(1, shares)))
-                .number(name + ".bytesPerJob", Math.round(job))
-                .number(name + ".bytesPerHour", Math.round(hour))
-                .number(name + ".factor", Math.round(10 * v1BytesPerHour / hour) / 10.0);
+                .number(name + ".bytesPerJob", Math.round(bytesPerJob))
+                .number(name + ".bytesPerHour", Math.round(bytesPerHour))
+                .number(name + ".factor", Math.round(10 * v1BytesPerHour / bytesPerHour) / 10.0);
     }
 
     /** Waits until every miner has a job, every share has its response, and there has been no traffic for a second. */
     private static void settle(List<CountedMiner> all) {
-        Waits.await(() -> all.stream().noneMatch(CountedMiner::isWaiting), PATIENCE_SECONDS);
+        Waits.await(() -> all.stream().noneMatch(CountedMiner::isWaiting), TIMEOUT_SECONDS);
         BooleanSupplier isQuiet = () -> {
             List<Traffic> before = all.stream().map(CountedMiner::traffic).toList();
             Waits.millis(1_000);
             return before.equals(all.stream().map(CountedMiner::traffic).toList());
         };
-        Waits.await(isQuiet, PATIENCE_SECONDS);
+        Waits.await(isQuiet, TIMEOUT_SECONDS);
     }
 
     /** Otedama's own client and CPU miner, with the relay that counts their bytes. */
@@ -177,22 +177,22 @@ public final class BandwidthCase extends CaseCommand {
 
         private final CountingRelay relay;
         private final AtomicLong jobs = new AtomicLong();
-        private final Deque<AutoCloseable> open = new ArrayDeque<>();
+        private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
         private final ReconnectingClient<?, ?> source;
-        private Traffic before = new Traffic(0, 0, 0);
+        private Traffic baseline = new Traffic(0, 0, 0);
 
         CountedMiner(Kind kind, StratumServer server) throws IOException {
-            relay = opened(new CountingRelay(server.localAddress()));
-            source = opened(client(kind, server));
+            relay = register(new CountingRelay(server.localAddress()));
+            source = register(client(kind, server));
             source.start().join();
             source.addWorkListener(job -> jobs.addAndGet(job == null ? 0 : 1));
-            miner = opened(CpuMiner.builder(source, new Sha256dProofOfWork())
+            miner = register(CpuMiner.builder(source, new Sha256dProofOfWork())
                     .hashesPerSecond(1)
                     .build());
         }
 
-        private <T extends AutoCloseable> T opened(T part) {
-            open.push(part);
+        private <T extends AutoCloseable> T register(T part) {
+            closeables.push(part);
             return part;
         }
 
@@ -215,7 +215,7 @@ public final class BandwidthCase extends CaseCommand {
 
         private EdgeProxy proxy(StratumServer server) {
             UpstreamAddress pool = new UpstreamAddress("127.0.0.1", relay.port(), server.authorityKey());
-            EdgeProxy proxy = opened(new EdgeProxy(ProxyConfig.of(LoopbackAddress.ANY_PORT, List.of(pool))));
+            EdgeProxy proxy = register(new EdgeProxy(ProxyConfig.of(LoopbackAddress.ANY_PORT, List.of(pool))));
             proxy.start();
             return proxy;
         }
@@ -226,17 +226,17 @@ public final class BandwidthCase extends CaseCommand {
         }
 
         /** Starts counting from now. Call it once. */
-        void begin() {
-            before = traffic();
+        void startCounting() {
+            baseline = traffic();
         }
 
         private Traffic traffic() {
-            return new Traffic(relay.up() - before.up, relay.down() - before.down, jobs.get() - before.jobs);
+            return new Traffic(relay.up() - baseline.up, relay.down() - baseline.down, jobs.get() - baseline.jobs);
         }
 
         @Override
         public void close() {
-            open.forEach(SafeClose::close);
+            closeables.forEach(SafeClose::close);
         }
     }
 }

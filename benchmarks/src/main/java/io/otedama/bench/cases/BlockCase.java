@@ -44,14 +44,14 @@ public final class BlockCase extends BlocksCase {
 
         StratumServer server = new StratumServer(MeasuredPool.server().build());
         try (ScratchDirectory data = new ScratchDirectory(directory);
-                MeasuredPool pool = new MeasuredPool(chain, server, MeasuredPool.EVERY_HASH, data::keep);
+                MeasuredPool pool = new MeasuredPool(chain, server, MeasuredPool.EVERY_HASH, data::configure);
                 BlockFinder miner = new BlockFinder(server.localAddress());
-                BareHop floor = new BareHop()) {
-            return measure(pool.node, miner, floor);
+                BareHop baseline = new BareHop()) {
+            return measure(pool.node, miner, baseline);
         }
     }
 
-    private BenchResult measure(MockNode node, BlockFinder miner, BareHop floor) throws Exception {
+    private BenchResult measure(MockNode node, BlockFinder miner, BareHop baseline) throws Exception {
         Latencies fromSubmit = new Latencies();
         Latencies fromWritten = new Latencies();
         Latencies bare = new Latencies();
@@ -60,12 +60,12 @@ public final class BlockCase extends BlocksCase {
             miner.awaitWork();
             node.chain().awaitPrepared();
             rest();
-            long bareNs = floor.measure();
+            long bareNs = baseline.measure();
             rest();
 
             BlockFinder.Sent sent = miner.submit();
             long firstByteNs = node.awaitSubmission(sent.beginNs()).firstByteNs();
-            if (!sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!sent.accepted().get(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("the share that solves block " + i + " was rejected");
             }
             firstNs = i == 0 ? firstByteNs - sent.beginNs() : firstNs;
@@ -89,31 +89,31 @@ public final class BlockCase extends BlocksCase {
      */
     private static final class BareHop implements AutoCloseable {
         private final CountingRelay hop;
-        private final Socket near;
-        private final Socket far;
+        private final Socket sender;
+        private final Socket receiver;
 
         BareHop() throws IOException {
-            try (ServerSocket end = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                hop = new CountingRelay((InetSocketAddress) end.getLocalSocketAddress());
-                near = new Socket(end.getInetAddress(), hop.port());
-                near.setTcpNoDelay(true);
-                far = end.accept();
+            try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                hop = new CountingRelay((InetSocketAddress) listener.getLocalSocketAddress());
+                sender = new Socket(listener.getInetAddress(), hop.port());
+                sender.setTcpNoDelay(true);
+                receiver = listener.accept();
             }
         }
 
         /** Sends one byte through the relay and returns the elapsed time in nanoseconds. */
         long measure() throws IOException {
-            long begin = System.nanoTime();
-            near.getOutputStream().write(1);
-            if (far.getInputStream().read() != 1) {
+            long startNs = System.nanoTime();
+            sender.getOutputStream().write(1);
+            if (receiver.getInputStream().read() != 1) {
                 throw new IOException("the thread that forwards bytes for the baseline measurement has stopped");
             }
-            return System.nanoTime() - begin;
+            return System.nanoTime() - startNs;
         }
 
         @Override
         public void close() {
-            List.of(near, far, hop).forEach(SafeClose::close);
+            List.of(sender, receiver, hop).forEach(SafeClose::close);
         }
     }
 }

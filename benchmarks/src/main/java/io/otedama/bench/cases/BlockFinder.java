@@ -18,7 +18,7 @@ final class BlockFinder implements AutoCloseable, Miner.Listener {
     private final MinerLoops group = new MinerLoops("bench-miner", 1);
     private final Miner miner = new Miner(MinerSettings.plain(MeasuredPool.ADDRESS, 8), 0, this);
     private CompletableFuture<Boolean> accepted = new CompletableFuture<>();
-    private Hash256 solved = Hash256.ZERO;
+    private Hash256 lastTip = Hash256.ZERO;
 
     /**
      * The timing of one submitted block.
@@ -41,17 +41,17 @@ final class BlockFinder implements AutoCloseable, Miner.Listener {
     /** Waits for a job on a new tip, and returns that tip's hash. */
     Hash256 awaitWork() {
         Waits.require(
-                () -> MinerLoops.ask(
+                () -> MinerLoops.callOn(
                         group.next(),
-                        () -> miner.hasRoom() && !miner.previousBlock().equals(solved)),
-                BlocksCase.WAIT_SECONDS,
+                        () -> miner.hasRoom() && !miner.previousBlock().equals(lastTip)),
+                BlocksCase.TIMEOUT_SECONDS,
                 "the miner received no job on a new block");
-        solved = MinerLoops.ask(group.next(), miner::previousBlock);
-        return solved;
+        lastTip = MinerLoops.callOn(group.next(), miner::previousBlock);
+        return lastTip;
     }
 
     Sent submit() {
-        return MinerLoops.ask(group.next(), () -> {
+        return MinerLoops.callOn(group.next(), () -> {
             accepted = new CompletableFuture<>();
             return new Sent(miner.submit(ShareKind.BLOCK).sentNs, System.nanoTime(), accepted);
         });

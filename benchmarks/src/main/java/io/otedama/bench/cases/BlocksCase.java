@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
  * block interval.
  */
 abstract class BlocksCase extends CaseCommand {
-    static final long WAIT_SECONDS = 60;
+    static final long TIMEOUT_SECONDS = 60;
 
     private static final int MAX_BLOCKS = 5_000;
     private static final int MAX_REST_MILLIS = 60_000;

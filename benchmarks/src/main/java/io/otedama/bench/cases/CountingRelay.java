@@ -13,19 +13,19 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CountingRelay implements AutoCloseable {
     private static final int BUFFER_BYTES = 65_536;
 
-    private final ServerSocket listening;
+    private final ServerSocket serverSocket;
 
     private final AtomicLong up = new AtomicLong();
     private final AtomicLong down = new AtomicLong();
 
     CountingRelay(InetSocketAddress server) throws IOException {
-        this.listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        this.serverSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Threads.of("relay", () -> accept(server)).start();
     }
 
     /** Returns the loopback port to connect to. */
     int port() {
-        return listening.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     /** Returns the bytes received from the client so far. */
@@ -39,7 +39,7 @@ final class CountingRelay implements AutoCloseable {
     }
 
     private void accept(InetSocketAddress server) {
-        try (Socket miner = listening.accept();
+        try (Socket miner = serverSocket.accept();
                 Socket pool = new Socket(server.getAddress(), server.getPort())) {
             miner.setTcpNoDelay(true);
             pool.setTcpNoDelay(true);
@@ -65,6 +65,6 @@ final class CountingRelay implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        listening.close();
+        serverSocket.close();
     }
 }

@@ -30,12 +30,13 @@ final class MeasuredPool implements AutoCloseable {
      * Starts the node and the pool.
      *
      * @param difficulty the fixed share difficulty
-     * @param more applies additional settings
+     * @param customizer applies additional settings
      */
-    MeasuredPool(MockNodeConfig chain, FrontEnd server, Difficulty difficulty, UnaryOperator<PoolBuilder> more)
+    MeasuredPool(MockNodeConfig chain, FrontEnd server, Difficulty difficulty, UnaryOperator<PoolBuilder> customizer)
             throws IOException {
         node = new MockNode(chain);
-        pool = more.apply(Pool.builder()
+        pool = customizer
+                .apply(Pool.builder()
                         .node(CoreNode.builder()
                                 .endpoint(node.url())
                                 .emptyBlocks(false) // The measurements need full blocks.

@@ -48,11 +48,11 @@ public final class RelayCase extends BlocksCase {
     private static final class Site implements AutoCloseable {
         private final StratumServer server =
                 new StratumServer(MeasuredPool.server().build());
-        private final NotedRelay relay;
+        private final RecordingRelay relay;
         private final MeasuredPool pool;
 
         private Site(MockNodeConfig chain, Federation federation) throws IOException {
-            relay = new NotedRelay(federation);
+            relay = new RecordingRelay(federation);
             pool = new MeasuredPool(chain, server, MeasuredPool.EVERY_HASH, settings -> settings.relay(relay));
         }
 
@@ -66,40 +66,40 @@ public final class RelayCase extends BlocksCase {
     BenchResult run() throws IOException, InterruptedException {
         MockNodeConfig chain = chain(transactions, SCRIPT_BYTES);
         try (ScratchDirectory keys = new ScratchDirectory(null)) {
-            Path one = keys.path().resolve("one");
-            Path other = keys.path().resolve("other");
+            Path finderKey = keys.path().resolve("one");
+            Path peerKey = keys.path().resolve("other");
             Federation first = Federation.builder()
-                    .keyFile(one)
+                    .keyFile(finderKey)
                     .listen(new InetSocketAddress(LOOPBACK, 0))
-                    .member(Federation.keyOf(other))
+                    .member(Federation.keyOf(peerKey))
                     .build();
             try (Site finder = new Site(chain, first);
                     CountingRelay wire = new CountingRelay(first.address().orElseThrow())) {
                 Federation second = Federation.builder()
-                        .keyFile(other)
-                        .member(Federation.keyOf(one) + "@" + LOOPBACK + ":" + wire.port())
+                        .keyFile(peerKey)
+                        .member(Federation.keyOf(finderKey) + "@" + LOOPBACK + ":" + wire.port())
                         .build();
-                try (Site member = new Site(chain, second);
+                try (Site peer = new Site(chain, second);
                         BlockFinder miner = new BlockFinder(finder.server.localAddress())) {
                     Waits.require(
                             () -> second.members().stream().anyMatch(MemberState::linked),
-                            WAIT_SECONDS,
+                            TIMEOUT_SECONDS,
                             "the two pools have no link");
-                    return measure(finder, member, miner, wire);
+                    return measure(finder, peer, miner, wire);
                 }
             }
         }
     }
 
-    private BenchResult measure(Site finder, Site member, BlockFinder miner, CountingRelay wire)
+    private BenchResult measure(Site finder, Site peer, BlockFinder miner, CountingRelay wire)
             throws InterruptedException {
         Latencies latencies = new Latencies();
         long bytesBefore = 0;
         long blockBytes = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
-            member.relay.awaitWorkOn(miner.awaitWork());
+            peer.relay.awaitWorkOn(miner.awaitWork());
             finder.pool.node.chain().awaitPrepared();
-            member.pool.node.chain().awaitPrepared();
+            peer.pool.node.chain().awaitPrepared();
             rest();
             if (i == warmUp) {
                 bytesBefore = wire.down() + wire.up();
@@ -107,7 +107,7 @@ public final class RelayCase extends BlocksCase {
 
             miner.submit();
             long foundNs = finder.relay.awaitFound();
-            MockNode.Submission arrival = member.pool.node.awaitSubmission(foundNs);
+            MockNode.Submission arrival = peer.pool.node.awaitSubmission(foundNs);
             if (i >= warmUp) {
                 latencies.add(arrival.firstByteNs() - foundNs);
                 blockBytes += arrival.blockBytes();
@@ -122,14 +122,14 @@ public final class RelayCase extends BlocksCase {
     }
 
     /** Wraps a federation and records when its pool reports blocks and new work. Thread-safe. */
-    private static final class NotedRelay implements BlockRelay {
-        private static final int MAX_WAITING = 1_024;
+    private static final class RecordingRelay implements BlockRelay {
+        private static final int QUEUE_CAPACITY = 1_024;
 
         private final Federation federation;
-        private final BlockingQueue<Long> found = new ArrayBlockingQueue<>(MAX_WAITING);
-        private volatile Hash256 workOn = Hash256.ZERO;
+        private final BlockingQueue<Long> found = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
+        private volatile Hash256 templateParent = Hash256.ZERO;
 
-        NotedRelay(Federation federation) {
+        RecordingRelay(Federation federation) {
             this.federation = federation;
         }
 
@@ -137,16 +137,17 @@ public final class RelayCase extends BlocksCase {
          * Waits for the pool's next found block, and returns the {@code System.nanoTime()} at which it was reported.
          */
         long awaitFound() throws InterruptedException {
-            Long atNs = found.poll(WAIT_SECONDS, TimeUnit.SECONDS);
+            Long atNs = found.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (atNs == null) {
-                throw new IllegalStateException("the pool reported no block within " + WAIT_SECONDS + " s");
+                throw new IllegalStateException("the pool reported no block within " + TIMEOUT_SECONDS + " s");
             }
             return atNs;
         }
 
         /** Waits until the pool has a template on top of a block, and therefore the transactions of the next block. */
         void awaitWorkOn(Hash256 block) {
-            Waits.require(() -> workOn.equals(block), WAIT_SECONDS, "the peer pool has no job on block " + block);
+            Waits.require(
+                    () -> templateParent.equals(block), TIMEOUT_SECONDS, "the peer pool has no job on block " + block);
         }
 
         @Override
@@ -163,7 +164,7 @@ public final class RelayCase extends BlocksCase {
         @Override
         public void onTemplate(BlockTemplate template) {
             federation.onTemplate(template);
-            workOn = template.previousBlock();
+            templateParent = template.previousBlock();
         }
 
         @Override

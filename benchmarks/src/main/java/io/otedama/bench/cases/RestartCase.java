@@ -31,8 +31,9 @@ import picocli.CommandLine.Option;
 public final class RestartCase extends CaseCommand {
     private static final int MAX_SHARES = 100_000_000;
     private static final int MAX_MINERS = 50_000;
-    private static final Pattern SAID = Pattern.compile("(?s)a share accepted after (\\d+) ms, (\\d+) shares credited"
-            + ".*collection (\\d+) MiB.*VmHWM: (\\d+) kB.*closed after (\\d+) ms");
+    private static final Pattern OUTPUT_PATTERN =
+            Pattern.compile("(?s)a share accepted after (\\d+) ms, (\\d+) shares credited"
+                    + ".*collection (\\d+) MiB.*VmHWM: (\\d+) kB.*closed after (\\d+) ms");
     private static final Pattern AGENT = Pattern.compile("-javaagent|-agentlib|-agentpath|-Xrunjdwp");
 
     @Option(
@@ -66,9 +67,9 @@ public final class RestartCase extends CaseCommand {
         output.require("--shares", shares, 0, MAX_SHARES);
         output.require("--miners", miners, 0, MAX_MINERS);
         if (shares + miners == 0) {
-            throw output.wrong("--shares: 0 without --miners leaves nothing to measure");
+            throw output.usageError("--shares: 0 without --miners leaves nothing to measure");
         }
-        Machine.checkOpenFiles("--miners", miners, output.refusal());
+        Machine.checkOpenFiles("--miners", miners, output.usageErrorHandler());
         Path jar = miners > 0 ? pool.require(output) : null;
         BenchResult result = new BenchResult("restart")
                 .parameter("shares", shares)
@@ -87,8 +88,8 @@ public final class RestartCase extends CaseCommand {
         try (ScratchDirectory data = new ScratchDirectory(directory)) {
             Path journal = data.path().resolve("journal");
             Path snapshots = data.path().resolve("snapshots");
-            JournalConfig unforced = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
-            try (FileJournal file = FileJournal.open(journal, unforced)) {
+            JournalConfig withoutFsync = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
+            try (FileJournal file = FileJournal.open(journal, withoutFsync)) {
                 new RestartJournal(file).write(shares);
             }
             report(result, "withoutSnapshots", start(journal.toString()));
@@ -98,15 +99,15 @@ public final class RestartCase extends CaseCommand {
     }
 
     private static void report(BenchResult result, String name, String output) {
-        Matcher said = SAID.matcher(output);
-        if (!said.find()) {
-            throw new IllegalStateException("the pool's output does not match '" + SAID + "': " + output);
+        Matcher matcher = OUTPUT_PATTERN.matcher(output);
+        if (!matcher.find()) {
+            throw new IllegalStateException("the pool's output does not match '" + OUTPUT_PATTERN + "': " + output);
         }
-        result.number(name + "FirstShareMillis", Long.parseLong(said.group(1)));
-        result.number(name + "CreditedShares", Long.parseLong(said.group(2)));
-        result.number(name + "HeapMiB", Long.parseLong(said.group(3)));
-        result.number(name + "PeakResidentMiB", Long.parseLong(said.group(4)) / 1024);
-        result.number(name + "CloseMillis", Long.parseLong(said.group(5)));
+        result.number(name + "FirstShareMillis", Long.parseLong(matcher.group(1)));
+        result.number(name + "CreditedShares", Long.parseLong(matcher.group(2)));
+        result.number(name + "HeapMiB", Long.parseLong(matcher.group(3)));
+        result.number(name + "PeakResidentMiB", Long.parseLong(matcher.group(4)) / 1024);
+        result.number(name + "CloseMillis", Long.parseLong(matcher.group(5)));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.otedama.bench.cases;
 
-import io.otedama.bench.cases.ReturningMiners.Answers;
+import io.otedama.bench.cases.ReturningMiners.Responses;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.PoolProcess;
@@ -34,33 +34,33 @@ final class RestartWithMiners {
     private static final String SIGNAL = "stopping process";
 
     private static final int TRANSACTIONS = 2_000;
-    private static final int PATIENCE_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 300;
     private static final int MINING_SECONDS = 5;
     private static final int BARE_STARTS = 5;
 
     private final List<String> flags;
-    private final int count;
+    private final int minerCount;
     private final BenchResult result;
 
     /**
      * Creates the measurement.
      *
      * @param flags JVM options of the pool
-     * @param count number of miners
+     * @param minerCount number of miners
      */
-    RestartWithMiners(List<String> flags, int count, BenchResult result) {
+    RestartWithMiners(List<String> flags, int minerCount, BenchResult result) {
         this.flags = flags;
-        this.count = count;
+        this.minerCount = minerCount;
         this.result = result;
     }
 
-    private static final int[] PERCENT = {50, 90, 99, 100};
+    private static final int[] PERCENTILES = {50, 90, 99, 100};
 
-    void measure(Path jar, @Nullable Path disk) throws IOException, InterruptedException {
-        try (ExamplePool pool = new ExamplePool(jar, disk, TRANSACTIONS, yaml())) {
-            Answers answers = restart(pool);
-            result.number("sharesRefused", answers.refused()).number("sharesNeverAnswered", answers.unanswered());
-            compare(pool.data().resolve("journal"), answers.accepted(), result);
+    void measure(Path jar, @Nullable Path directory) throws IOException, InterruptedException {
+        try (ExamplePool pool = new ExamplePool(jar, directory, TRANSACTIONS, yaml())) {
+            Responses responses = restart(pool);
+            result.number("sharesRefused", responses.refused()).number("sharesNeverAnswered", responses.unanswered());
+            compare(pool.data().resolve("journal"), responses.accepted(), result);
         }
     }
 
@@ -77,30 +77,30 @@ final class RestartWithMiners {
                 """.formatted(port, MeasuredPool.EVERY_HASH);
     }
 
-    private Answers restart(ExamplePool example) throws IOException, InterruptedException {
+    private Responses restart(ExamplePool example) throws IOException, InterruptedException {
         PoolProcess pool = example.start(flags);
-        try (ReturningMiners miners = new ReturningMiners(pool.require("stratum", PATIENCE_SECONDS), count)) {
+        try (ReturningMiners miners = new ReturningMiners(pool.require("stratum", TIMEOUT_SECONDS), minerCount)) {
             awaitAll(miners);
             Waits.millis(TimeUnit.SECONDS.toMillis(MINING_SECONDS));
-            bareStart();
-            long begin = System.nanoTime();
+            measureBareJvmStart();
+            long startNs = System.nanoTime();
             try (PoolProcess next = example.start(flags, "--replace")) {
                 awaitSignal(next);
-                long signal = System.nanoTime();
-                result.number("readyMillis", millis(signal - begin));
-                miners.countAnew();
-                if (!pool.awaitEnd()) {
+                long signalNs = System.nanoTime();
+                result.number("readyMillis", millis(signalNs - startNs));
+                miners.resetCount();
+                if (!pool.awaitExit()) {
                     throw new IllegalStateException("the pool did not stop: " + pool.log());
                 }
-                result.number("stopMillis", millis(System.nanoTime() - signal));
-                watchReturn(next, miners, signal);
-                return miners.rest(PATIENCE_SECONDS);
+                result.number("stopMillis", millis(System.nanoTime() - signalNs));
+                measureReconnects(next, miners, signalNs);
+                return miners.stopAndDrain(TIMEOUT_SECONDS);
             }
         }
     }
 
     private void awaitSignal(PoolProcess next) {
-        Waits.await(() -> !next.isAlive() || next.log().contains(SIGNAL), PATIENCE_SECONDS);
+        Waits.await(() -> !next.isAlive() || next.log().contains(SIGNAL), TIMEOUT_SECONDS);
         if (!next.log().contains(SIGNAL)) {
             throw new IllegalStateException("the next process did not get ready: " + next.log());
         }
@@ -112,36 +112,37 @@ final class RestartWithMiners {
     }
 
     private void awaitAll(ReturningMiners miners) {
-        if (!Waits.await(() -> miners.returned() == count, PATIENCE_SECONDS)) {
-            throw new IllegalStateException("only " + miners.back().size() + " of " + count
-                    + " miners are mining after " + PATIENCE_SECONDS + " s");
+        if (!Waits.await(() -> miners.reconnectedCount() == minerCount, TIMEOUT_SECONDS)) {
+            throw new IllegalStateException("only " + miners.reconnectTimesNs().size() + " of " + minerCount
+                    + " miners are mining after " + TIMEOUT_SECONDS + " s");
         }
     }
 
     /**
      * Measures the lower bound for any pool: the start of a JVM that does nothing, while the same miners are running.
      */
-    private void bareStart() throws IOException {
-        long begin = System.nanoTime();
+    private void measureBareJvmStart() throws IOException {
+        long startNs = System.nanoTime();
         for (int i = 0; i < BARE_STARTS; i++) {
             Programs.output(List.of(Programs.ofJdk("java"), "-version"));
         }
-        result.number("bareJvmStartMillis", millis(System.nanoTime() - begin) / BARE_STARTS);
+        result.number("bareJvmStartMillis", millis(System.nanoTime() - startNs) / BARE_STARTS);
     }
 
-    private void watchReturn(PoolProcess pool, ReturningMiners miners, long signal) {
-        Waits.await(() -> !pool.isAlive() || miners.returned() > 0, PATIENCE_SECONDS);
+    private void measureReconnects(PoolProcess pool, ReturningMiners miners, long signalNs) {
+        Waits.await(() -> !pool.isAlive() || miners.reconnectedCount() > 0, TIMEOUT_SECONDS);
         if (!pool.isAlive()) {
             throw new IllegalStateException("the next process did not start: " + pool.log());
         }
         long cpu = cpuMillis(pool);
-        result.number("signalToFirstShareMillis", millis(miners.back().get(0) - signal));
+        result.number(
+                "signalToFirstShareMillis", millis(miners.reconnectTimesNs().get(0) - signalNs));
         result.number("cpuUntilFirstShareMillis", cpu);
         awaitAll(miners);
-        List<Long> back = miners.back();
-        for (int percent : PERCENT) {
-            long last = back.get(Math.max(1, (int) ((long) count * percent / 100)) - 1);
-            result.number("signalTo" + percent + "PercentBackMillis", millis(last - signal));
+        List<Long> reconnectTimes = miners.reconnectTimesNs();
+        for (int percent : PERCENTILES) {
+            long last = reconnectTimes.get(Math.max(1, (int) ((long) minerCount * percent / 100)) - 1);
+            result.number("signalTo" + percent + "PercentBackMillis", millis(last - signalNs));
         }
     }
 
@@ -150,9 +151,9 @@ final class RestartWithMiners {
     }
 
     /** Checks that every accepted share is in the journal, and that every share in the journal got a response. */
-    static void compare(Path journal, Map<String, Long> answered, BenchResult result) {
+    static void compare(Path journal, Map<String, Long> accepted, BenchResult result) {
         Map<Integer, String> names = new HashMap<>();
-        Map<String, Long> kept = new HashMap<>();
+        Map<String, Long> journaled = new HashMap<>();
         WorkerRecord worker = new WorkerRecord();
         ShareRecord share = new ShareRecord();
         try (JournalReader reader = JournalReader.open(journal);
@@ -165,22 +166,22 @@ final class RestartWithMiners {
                     }
                     case SHARE -> {
                         share.wrap(cursor.record());
-                        kept.merge(String.valueOf(names.get(share.workerId())), 1L, Long::sum);
+                        journaled.merge(String.valueOf(names.get(share.workerId())), 1L, Long::sum);
                     }
                     default -> {}
                 }
             }
         }
         long missing = 0;
-        long silent = 0;
-        for (Map.Entry<String, Long> one : answered.entrySet()) {
-            long difference = one.getValue() - kept.getOrDefault(one.getKey(), 0L);
+        long unanswered = 0;
+        for (Map.Entry<String, Long> entry : accepted.entrySet()) {
+            long difference = entry.getValue() - journaled.getOrDefault(entry.getKey(), 0L);
             missing += Math.max(0, difference);
-            silent += Math.max(0, -difference);
+            unanswered += Math.max(0, -difference);
         }
         result.number(
-                "sharesAccepted", answered.values().stream().mapToLong(n -> n).sum());
+                "sharesAccepted", accepted.values().stream().mapToLong(n -> n).sum());
         result.number("acceptedButNotInJournal", missing);
-        result.number("inJournalButNotAnswered", silent);
+        result.number("inJournalButNotAnswered", unanswered);
     }
 }

@@ -25,11 +25,11 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // The futures of the timers are not needed.
 final class ReturningMiners implements AutoCloseable, Miner.Listener {
     /** Each miner submits one share in this many ticks. */
-    private static final int TICKS = 100;
+    private static final int TICKS_PER_SHARE = 100;
 
     private static final int TICK_MILLIS = 100;
     private static final int RETRY_MILLIS = 1_000;
-    private static final int FARM = 250;
+    private static final int MINERS_PER_FARM = 250;
     private static final MinerSettings SETTINGS = MeasuredPool.miners(8);
 
     private final InetSocketAddress pool;
@@ -37,12 +37,12 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
     private final MinerLoops group = new MinerLoops("returning-miners", 1);
     private final EventLoop loop = group.next();
     private final SplittableRandom random = new SplittableRandom();
-    private final Map<Miner, Long> backNs = new LinkedHashMap<>();
+    private final Map<Miner, Long> firstShareNs = new LinkedHashMap<>();
     private final Map<String, Long> accepted = new HashMap<>();
     private long sinceNs = System.nanoTime();
     private int tick;
     private boolean mining = true;
-    private long refused;
+    private long rejected;
     private long unanswered;
 
     /**
@@ -51,7 +51,7 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
      * @param accepted counts by worker
      * @param unanswered shares whose connection closed before the response
      */
-    record Answers(Map<String, Long> accepted, long refused, long unanswered) {}
+    record Responses(Map<String, Long> accepted, long refused, long unanswered) {}
 
     /** Starts the miners, which all connect within three seconds. */
     ReturningMiners(InetSocketAddress pool, int count) {
@@ -60,12 +60,12 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
             miners.add(new Miner(SETTINGS, i, this));
             accepted.put(SETTINGS.userOf(i), 0L);
         }
-        loop.execute(() -> miners.forEach(this::comeBack));
+        loop.execute(() -> miners.forEach(this::scheduleReconnect));
         loop.scheduleAtFixedRate(this::mine, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void comeBack(Miner miner) {
-        SocketAddress farm = SourceAddresses.loopback(1, 0, 1 + miner.number % (miners.size() / FARM + 1));
+    private void scheduleReconnect(Miner miner) {
+        SocketAddress farm = SourceAddresses.loopback(1, 0, 1 + miner.number % (miners.size() / MINERS_PER_FARM + 1));
         if (!loop.isShuttingDown()) {
             loop.schedule(
                     () -> miner.connect(loop, pool, farm),
@@ -75,8 +75,8 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
     }
 
     private void mine() {
-        tick = (tick + 1) % TICKS;
-        for (int i = tick; i < miners.size(); i += TICKS) {
+        tick = (tick + 1) % TICKS_PER_SHARE;
+        for (int i = tick; i < miners.size(); i += TICKS_PER_SHARE) {
             onWork(miners.get(i));
         }
     }
@@ -92,50 +92,50 @@ final class ReturningMiners implements AutoCloseable, Miner.Listener {
     @Override
     public void onReply(Miner miner, Miner.Submit submit, int code, String message) {
         if (code != 0) {
-            refused++;
+            rejected++;
             return;
         }
         accepted.merge(SETTINGS.userOf(miner.number), 1L, Long::sum);
         if (miner.connectNs() - sinceNs > 0) {
-            backNs.putIfAbsent(miner, System.nanoTime());
+            firstShareNs.putIfAbsent(miner, System.nanoTime());
         }
     }
 
     @Override
-    public void onClosed(Miner miner, int lost, String why) {
+    public void onClosed(Miner miner, int lost, String reason) {
         unanswered += lost;
-        comeBack(miner);
+        scheduleReconnect(miner);
     }
 
     /**
      * Restarts the count of reconnected miners. A miner counts once it has a share accepted on a connection opened
      * after this call.
      */
-    void countAnew() {
+    void resetCount() {
         MinerLoops.await(loop.submit(() -> {
-            backNs.clear();
+            firstShareNs.clear();
             sinceNs = System.nanoTime();
         }));
     }
 
     /** Returns the number of miners that have reconnected. */
-    int returned() {
-        return MinerLoops.ask(loop, backNs::size);
+    int reconnectedCount() {
+        return MinerLoops.callOn(loop, firstShareNs::size);
     }
 
     /** Returns the {@code System.nanoTime()} of each reconnected miner's first accepted share, in order. */
-    List<Long> back() {
-        return MinerLoops.ask(loop, () -> List.copyOf(backNs.values()));
+    List<Long> reconnectTimesNs() {
+        return MinerLoops.callOn(loop, () -> List.copyOf(firstShareNs.values()));
     }
 
     /** Stops submitting shares, and waits for the last response. */
-    Answers rest(long seconds) {
+    Responses stopAndDrain(long seconds) {
         loop.execute(() -> mining = false);
         Waits.require(
-                () -> MinerLoops.ask(loop, () -> miners.stream().allMatch(miner -> miner.outstanding() == 0)),
+                () -> MinerLoops.callOn(loop, () -> miners.stream().allMatch(miner -> miner.outstanding() == 0)),
                 seconds,
                 "some submitted shares have no response from the pool");
-        return MinerLoops.ask(loop, () -> new Answers(accepted, refused, unanswered));
+        return MinerLoops.callOn(loop, () -> new Responses(accepted, rejected, unanswered));
     }
 
     @Override

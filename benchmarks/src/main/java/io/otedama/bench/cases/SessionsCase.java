@@ -77,7 +77,7 @@ public final class SessionsCase extends CaseCommand {
         output.require("--sessions", sessions, 1, MAX_SESSIONS);
         output.require("--shares", sharesEach, 1, MAX_SHARES);
         StratumLimits limits = StratumLimits.builder()
-                .maxConnections(Math.max(sessions, LocalMiners.AT_ONCE))
+                .maxConnections(Math.max(sessions, LocalMiners.MAX_CONCURRENT_HANDSHAKES))
                 .idleMillis((int) TimeUnit.HOURS.toMillis(IDLE_HOURS))
                 .build();
         LocalV1FrontEnd frontEnd =
@@ -95,9 +95,9 @@ public final class SessionsCase extends CaseCommand {
         miners.open(0, 1); // Open one session first, so that class loading is not measured.
         long heapBefore = Machine.liveHeapBytes();
         long residentBefore = Machine.residentBytes();
-        long begin = System.nanoTime();
+        long startNs = System.nanoTime();
         miners.open(1, sessions);
-        double seconds = (System.nanoTime() - begin) / 1e9;
+        double seconds = (System.nanoTime() - startNs) / 1e9;
         long residentPeak = Machine.residentBytes();
         long heap = Machine.liveHeapBytes();
         if (histogramLines != 0) {
@@ -144,16 +144,16 @@ public final class SessionsCase extends CaseCommand {
      */
     private static final class LocalMiners implements AutoCloseable {
         /** The maximum number of concurrent handshakes. */
-        static final int AT_ONCE = 500;
+        static final int MAX_CONCURRENT_HANDSHAKES = 500;
 
-        private static final long WAIT_SECONDS = 60;
+        private static final long TIMEOUT_SECONDS = 60;
 
         private final LocalV1FrontEnd pool;
         private final int shares;
 
-        private final Semaphore places = new Semaphore(AT_ONCE);
+        private final Semaphore handshakePermits = new Semaphore(MAX_CONCURRENT_HANDSHAKES);
         private final LoopGroup group = new LoopGroup("local-miners", 1, LocalIoHandler.newFactory());
-        private volatile @Nullable String trouble;
+        private volatile @Nullable String failure;
 
         /**
          * Creates the miners.
@@ -171,7 +171,7 @@ public final class SessionsCase extends CaseCommand {
         void open(int from, int to) throws InterruptedException {
             for (int i = from; i < to; i++) {
                 int number = i;
-                take(1);
+                acquire(1);
                 // Without an explicit address, a channel is named by a 32-bit hash, which may collide among 100,000
                 // channels.
                 var unused = new Bootstrap()
@@ -180,14 +180,14 @@ public final class SessionsCase extends CaseCommand {
                         .handler(MinerLoops.initializer(channel -> join(channel, number)))
                         .connect(pool.address, new LocalAddress("miner-" + number));
             }
-            take(AT_ONCE);
-            places.release(AT_ONCE);
+            acquire(MAX_CONCURRENT_HANDSHAKES);
+            handshakePermits.release(MAX_CONCURRENT_HANDSHAKES);
         }
 
-        private void take(int count) throws InterruptedException {
-            if (!places.tryAcquire(count, WAIT_SECONDS, TimeUnit.SECONDS) || trouble != null) {
+        private void acquire(int count) throws InterruptedException {
+            if (!handshakePermits.tryAcquire(count, TIMEOUT_SECONDS, TimeUnit.SECONDS) || failure != null) {
                 throw new IllegalStateException("sessions could not be established: "
-                        + Objects.toString(trouble, "no response for " + WAIT_SECONDS + " s"));
+                        + Objects.toString(failure, "no response for " + TIMEOUT_SECONDS + " s"));
             }
         }
 
@@ -212,21 +212,21 @@ public final class SessionsCase extends CaseCommand {
                 @Override
                 public void onReply(Miner miner, Miner.Submit submit, int code, String message) {
                     if (code != 0) {
-                        trouble = "a share was rejected: " + message;
+                        failure = "a share was rejected: " + message;
                     }
                     if (miner.outstanding() == 0) {
                         channel.pipeline().removeLast();
-                        places.release();
+                        handshakePermits.release();
                     }
                 }
 
                 @Override
-                public void onClosed(Miner miner, int unanswered, String why) {
-                    trouble = why;
-                    places.release();
+                public void onClosed(Miner miner, int unanswered, String reason) {
+                    failure = reason;
+                    handshakePermits.release();
                 }
             };
-            new Miner(MeasuredPool.miners(shares), number, listener).join(channel);
+            new Miner(MeasuredPool.miners(shares), number, listener).attach(channel);
         }
     }
 
@@ -284,13 +284,13 @@ public final class SessionsCase extends CaseCommand {
                     .syncUninterruptibly();
         }
 
-        private void accept(V1Service to, Channel channel) {
+        private void accept(V1Service v1Service, Channel channel) {
             int number = accepted.incrementAndGet();
             InetAddress from = SourceAddresses.ipv4(10, number >>> 16, number >>> 8, number);
             if (gate.enter(from) != AddressVerdict.ADMITTED) {
                 throw new IllegalStateException("more connections than the limits allow");
             }
-            to.serve(channel, from, PortDifficulty.POOL);
+            v1Service.serve(channel, from, PortDifficulty.POOL);
         }
 
         @Override

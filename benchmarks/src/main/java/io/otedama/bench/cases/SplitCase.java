@@ -87,8 +87,8 @@ public final class SplitCase extends CaseCommand {
             try (ShareJournal journal = data.journal()) {
                 fillWindow(journal);
             }
-            try (MeasuredPool pool =
-                            new MeasuredPool(chain, server, MeasuredPool.EVERY_HASH, it -> configure(data.keep(it)));
+            try (MeasuredPool pool = new MeasuredPool(
+                            chain, server, MeasuredPool.EVERY_HASH, builder -> configure(data.configure(builder)));
                     BlockFinder finder = new BlockFinder(server.localAddress());
                     LoadRun load = new LoadRun(
                             LoadPlan.parse("--depth=8 --user=" + MeasuredPool.ADDRESS + ".rig{n} --server=127.0.0.1:"
@@ -173,7 +173,7 @@ public final class SplitCase extends CaseCommand {
     private static void awaitStatus(MeasuredPool pool, AtomicInteger count, Runnable cause) {
         int before = count.get();
         cause.run();
-        Waits.require(() -> count.get() > before, BlocksCase.WAIT_SECONDS, "the block's status has not changed");
+        Waits.require(() -> count.get() > before, BlocksCase.TIMEOUT_SECONDS, "the block's status has not changed");
         // This query is queued behind the status record.
         var unused = pool.pool.coins().get(0).balance(MeasuredPool.ADDRESS);
     }

@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
         description = "Detection rate and false alarm rate of the attack detectors, by simulation.")
 public final class WithholdingCase extends CaseCommand {
     private static final double STEP = 0.25;
-    private static final double[] PARTS = {0.25, 0.5, 0.75, 1};
-    private static final int[] MARKS = {5, 10, 15, 20, 30, 50, 100, 200, 500, 1000};
-    private static final double ERROR = 0.01;
+    private static final double[] WITHHELD_FRACTIONS = {0.25, 0.5, 0.75, 1};
+    private static final int[] CHECKPOINTS = {5, 10, 15, 20, 30, 50, 100, 200, 500, 1000};
+    private static final double ERROR_RATE = 0.01;
 
     private static final long STEPS_PER_DAY = 86_400_000 / HonestTraffic.STEP_MS;
     // At this difficulty, the honest pool finds nine blocks a day.
@@ -59,10 +59,10 @@ public final class WithholdingCase extends CaseCommand {
                 "upperNats",
                 SprtBounds.page(config.expectedBlocks(), config.withheld().size())
                         .upper());
-        for (double part : PARTS) {
-            result.number("withheld" + Math.round(100 * part), power(config, part));
+        for (double withheldFraction : WITHHELD_FRACTIONS) {
+            result.number("withheld" + Math.round(100 * withheldFraction), detectionPower(config, withheldFraction));
         }
-        result.number("honest", honest(config));
+        result.number("honest", simulateHonest(config));
         result.number("wald", wald());
         countFalseAlarms(result);
         return result;
@@ -87,8 +87,8 @@ public final class WithholdingCase extends CaseCommand {
         result.number("falseAlarms", alarms);
     }
 
-    private Map<String, Object> power(DetectionConfig config, double part) {
-        Blocks blocks = new Blocks(seed, STEP * (1 - part));
+    private Map<String, Object> detectionPower(DetectionConfig config, double withheldFraction) {
+        Blocks blocks = new Blocks(seed, STEP * (1 - withheldFraction));
         double[] delays = new double[runs];
         for (int run = 0; run < runs; run++) {
             WithholdingTest test = config.newWithholdingTest();
@@ -104,16 +104,16 @@ public final class WithholdingCase extends CaseCommand {
         power.put("medianExpectedBlocks", delays[runs / 2]);
         power.put("p90ExpectedBlocks", delays[(int) (runs * 0.9)]);
         Map<String, Object> found = new LinkedHashMap<>();
-        for (int mark : MARKS) {
+        for (int checkpoint : CHECKPOINTS) {
             found.put(
-                    Integer.toString(mark),
-                    100.0 * Arrays.stream(delays).filter(d -> d <= mark).count() / runs);
+                    Integer.toString(checkpoint),
+                    100.0 * Arrays.stream(delays).filter(d -> d <= checkpoint).count() / runs);
         }
         power.put("foundPercentByExpectedBlocks", found);
         return power;
     }
 
-    private Map<String, Object> honest(DetectionConfig config) {
+    private Map<String, Object> simulateHonest(DetectionConfig config) {
         Blocks blocks = new Blocks(seed + 1, STEP);
         WithholdingTest test = config.newWithholdingTest();
         long alarms = 0;
@@ -132,16 +132,16 @@ public final class WithholdingCase extends CaseCommand {
      * none.
      */
     private Map<String, Object> wald() {
-        SprtBounds bounds = SprtBounds.wald(ERROR, ERROR);
+        SprtBounds bounds = SprtBounds.wald(ERROR_RATE, ERROR_RATE);
         Map<String, Object> wald = new LinkedHashMap<>();
-        wald.put("alphaPercent", 100 * ERROR);
-        wald.put("betaPercent", 100 * ERROR);
-        single(wald, "honest", bounds, 1);
-        single(wald, "withheld50", bounds, 0.5);
+        wald.put("alphaPercent", 100 * ERROR_RATE);
+        wald.put("betaPercent", 100 * ERROR_RATE);
+        simulateSingleTest(wald, "honest", bounds, 1);
+        simulateSingleTest(wald, "withheld50", bounds, 0.5);
         return wald;
     }
 
-    private void single(Map<String, Object> into, String name, SprtBounds bounds, double rate) {
+    private void simulateSingleTest(Map<String, Object> results, String name, SprtBounds bounds, double rate) {
         Blocks blocks = new Blocks(seed + 2, STEP * rate);
         long guilty = 0;
         double expected = 0;
@@ -153,30 +153,30 @@ public final class WithholdingCase extends CaseCommand {
             }
             guilty += ratio >= bounds.upper() ? 1 : 0;
         }
-        into.put(name + "FoundGuiltyPercent", 100.0 * guilty / runs);
-        into.put(name + "MeanExpectedBlocks", expected / runs);
+        results.put(name + "FoundGuiltyPercent", 100.0 * guilty / runs);
+        results.put(name + "MeanExpectedBlocks", expected / runs);
     }
 
     /** Samples Poisson-distributed block counts with a small mean, by inversion. */
     private static final class Blocks {
         private final Random random;
         private final double mean;
-        private final double none;
+        private final double zeroProbability;
 
         Blocks(long seed, double mean) {
             this.random = new Random(seed);
             this.mean = mean;
-            this.none = Math.exp(-mean);
+            this.zeroProbability = Math.exp(-mean);
         }
 
         long next() {
-            double chance = none;
-            double left = random.nextDouble() - chance;
+            double probability = zeroProbability;
+            double remaining = random.nextDouble() - probability;
             long count = 0;
-            while (left > 0 && chance > 0) {
+            while (remaining > 0 && probability > 0) {
                 count++;
-                chance *= mean / count;
-                left -= chance;
+                probability *= mean / count;
+                remaining -= probability;
             }
             return count;
         }

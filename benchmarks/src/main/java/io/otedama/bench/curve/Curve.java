@@ -10,7 +10,7 @@ record Curve(JsonNode report) {
      * The fraction of the offered rate that counts as keeping up. The margin allows for randomness and for shares that
      * miss even a tiny difficulty.
      */
-    private static final double KEPT_UP = 0.99;
+    private static final double KEPT_UP_FRACTION = 0.99;
 
     private static final int GIB_SHIFT = 30;
 
@@ -28,7 +28,7 @@ record Curve(JsonNode report) {
 
         /** Returns whether the server accepted shares at the offered rate. */
         boolean keptUp() {
-            return at("/acceptedPerSecond") >= KEPT_UP * offered();
+            return at("/acceptedPerSecond") >= KEPT_UP_FRACTION * offered();
         }
     }
 
@@ -46,7 +46,7 @@ record Curve(JsonNode report) {
                         "numbers.steps[" + i + "].offeredPerSecond is missing: this is not a curve report");
             }
         }
-        if (steps.isEmpty() || !(curve.saturated() > 0)) {
+        if (steps.isEmpty() || !(curve.saturationRate() > 0)) {
             throw new IllegalArgumentException(
                     "numbers.steps or numbers.saturation is missing: this is not a curve report");
         }
@@ -62,7 +62,7 @@ record Curve(JsonNode report) {
      * Returns the saturation throughput: the shares per second that the server accepted when each response triggered
      * the next share.
      */
-    double saturated() {
+    double saturationRate() {
         return report.at("/numbers/saturation/acceptedPerSecond").asDouble();
     }
 
@@ -76,12 +76,12 @@ record Curve(JsonNode report) {
                 + " of warm-up";
     }
 
-    String machine() {
+    String hostDescription() {
         return count("/machine/cores", "core") + " of " + text("/machine/cpuModel") + ", "
                 + (report.at("/machine/memoryBytes").asLong() >> GIB_SHIFT) + " GiB, " + text("/machine/os");
     }
 
-    String measured() {
+    String measurementDescription() {
         return "load generator on " + text("/machine/jdk") + "; measured " + text("/date");
     }
 

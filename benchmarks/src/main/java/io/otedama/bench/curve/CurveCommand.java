@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 public final class CurveCommand extends LoadingCommand {
     private static final double MIN_SECONDS = 0.1;
 
-    private static final String HEAD =
+    private static final String HEADER =
             "  step   offered/s  accepted/s     p50 µs     p99 µs   p99.9 µs     max µs  µs/share  server    load";
 
     @Option(
@@ -64,7 +64,7 @@ public final class CurveCommand extends LoadingCommand {
     public Integer call() throws IOException {
         JsonNode report = draw == null ? measure() : read(draw);
         if (svg != null) {
-            ResultFile.write(svg, output.checked("--draw: ", () -> CurvePicture.of(Curve.read(report))));
+            ResultFile.write(svg, output.checked("--draw: ", () -> CurveChart.of(Curve.read(report))));
         }
         return 0;
     }
@@ -76,10 +76,10 @@ public final class CurveCommand extends LoadingCommand {
         CurveSteps parsed = output.checked("--steps: ", () -> CurveSteps.parse(steps));
         LoadPlan plan = plan(", or --draw FILE");
         if (!plan.mix().isOnlyGood()) {
-            throw output.wrong("--mix: a curve measures accepted shares only; omit this option");
+            throw output.usageError("--mix: a curve measures accepted shares only; omit this option");
         }
-        output.out().println(HEAD);
-        return load(plan, (run, into) -> measure(run, parsed, into), result -> {})
+        output.out().println(HEADER);
+        return load(plan, (run, benchResult) -> measure(run, parsed, benchResult), result -> {})
                 .toJson();
     }
 
@@ -87,22 +87,23 @@ public final class CurveCommand extends LoadingCommand {
      * Measures saturation and then each step, all on the same connections. Warms up first, because a cold server would
      * appear to saturate too early.
      */
-    private void measure(LoadRun run, CurveSteps percents, BenchResult into) {
-        into.parameter("steps", percents.toString())
+    private void measure(LoadRun run, CurveSteps percents, BenchResult benchResult) {
+        benchResult
+                .parameter("steps", percents.toString())
                 .parameter("firstWarmupSeconds", firstWarmup)
                 .parameter("warmupSeconds", warmup)
                 .parameter("seconds", seconds);
-        into.number("connect", run.connect().toJson());
-        into.number("premineSeconds", round(run.warmUp(Pace.MAX, firstWarmup)));
+        benchResult.number("connect", run.connect().toJson());
+        benchResult.number("premineSeconds", round(run.warmUp(Pace.MAX, firstWarmup)));
         Measurement saturated = run.measure(Pace.MAX, seconds);
         print("max", saturated);
-        into.number("saturation", saturated.toJson());
+        benchResult.number("saturation", saturated.toJson());
         run.requireConnections();
         if (saturated.accepted() == 0) {
             throw new IllegalStateException("the server accepted none of " + saturated.submitted() + " shares"
                     + (saturated.tally().example.isEmpty() ? "" : ": " + saturated.tally().example));
         }
-        ArrayNode reports = into.list("steps");
+        ArrayNode reports = benchResult.list("steps");
         for (int percent : percents.percents()) {
             run.drain();
             Pace pace = new Pace(saturated.acceptedPerSecond() * percent / 100);
@@ -115,35 +116,35 @@ public final class CurveCommand extends LoadingCommand {
                     .setAll(measured.toJson());
             run.requireConnections();
         }
-        into.number("unanswered", run.drain());
+        benchResult.number("unanswered", run.drain());
     }
 
-    private void print(String step, Measurement m) {
-        LatencyHistogram latency = m.latency();
+    private void print(String step, Measurement measurement) {
+        LatencyHistogram latency = measurement.latency();
         output.out()
                 .printf(
                         Locale.ROOT,
                         "%6s %11s %11.0f %10.1f %10.1f %10.1f %10.1f %9.2f %7.2f %7.2f%n",
                         step,
-                        m.pace(),
-                        m.acceptedPerSecond(),
+                        measurement.pace(),
+                        measurement.acceptedPerSecond(),
                         latency.micros(50),
                         latency.micros(99),
                         latency.micros(99.9),
                         latency.micros(100),
-                        m.serverMicrosPerShare(),
-                        m.serverCores(),
-                        m.generatorCores());
+                        measurement.serverMicrosPerShare(),
+                        measurement.serverCores(),
+                        measurement.generatorCores());
     }
 
-    private JsonNode read(Path measured) throws IOException {
+    private JsonNode read(Path reportFile) throws IOException {
         if (hasPlan() || output.hasFile()) {
-            throw output.wrong("--draw generates no load: give it with --svg FILE and nothing else");
+            throw output.usageError("--draw generates no load: give it with --svg FILE and nothing else");
         }
         if (svg == null) {
-            throw output.wrong("--draw FILE needs --svg FILE");
+            throw output.usageError("--draw FILE needs --svg FILE");
         }
-        return output.read("--draw", measured);
+        return output.read("--draw", reportFile);
     }
 
     /**
@@ -165,19 +166,19 @@ public final class CurveCommand extends LoadingCommand {
          */
         static CurveSteps parse(String text) {
             List<Integer> percents = new ArrayList<>();
-            int before = 0;
+            int previous = 0;
             for (String part : text.split(",", -1)) {
                 int percent = part.trim().matches("\\d{1,4}") ? Integer.parseInt(part.trim()) : 0;
                 if (percent < 1 || percent > MAX_PERCENT) {
                     throw new IllegalArgumentException(
                             "'" + part.trim() + "' is not a whole percentage from 1 to " + MAX_PERCENT);
                 }
-                if (percent <= before) {
+                if (percent <= previous) {
                     throw new IllegalArgumentException(
-                            percent + " comes after " + before + ": steps must ascend, as in 10,50,90");
+                            percent + " comes after " + previous + ": steps must ascend, as in 10,50,90");
                 }
                 percents.add(percent);
-                before = percent;
+                previous = percent;
             }
             if (percents.size() > MAX_STEPS) {
                 throw new IllegalArgumentException(percents.size() + " steps are more than " + MAX_STEPS);

@@ -36,10 +36,10 @@ public final class CpuTimeProfiler implements InternalProfiler {
     @Override
     public Collection<? extends Result<?>> afterIteration(
             BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
-        long passedNs = system.getProcessCpuTime() - beforeNs;
+        long elapsedCpuNs = system.getProcessCpuTime() - beforeNs;
         long operations = result.getMetadata().getAllOps();
         return operations == 0
                 ? List.of()
-                : List.of(new ScalarResult(LABEL, passedNs / (double) operations, "ns/op", AggregationPolicy.AVG));
+                : List.of(new ScalarResult(LABEL, elapsedCpuNs / (double) operations, "ns/op", AggregationPolicy.AVG));
     }
 }

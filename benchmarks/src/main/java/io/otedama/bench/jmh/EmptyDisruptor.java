@@ -46,9 +46,9 @@ final class EmptyDisruptor implements AutoCloseable {
     }
 
     EmptyDisruptor(PipelineConfig config) {
-        WaitStrategy waiting = SharePipeline.waitStrategy(config);
+        WaitStrategy waitStrategy = SharePipeline.waitStrategy(config);
         disruptor = new Disruptor<>(
-                Slot::new, config.ringSize(), Threads.named("empty-stage"), ProducerType.MULTI, waiting);
+                Slot::new, config.ringSize(), Threads.named("empty-stage"), ProducerType.MULTI, waitStrategy);
         ring = disruptor.getRingBuffer();
         BatchEventProcessorBuilder stages = new BatchEventProcessorBuilder().setMaxBatchSize(config.maxBatch());
         EventProcessorFactory<Slot> stage =

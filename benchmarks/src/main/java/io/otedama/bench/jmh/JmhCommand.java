@@ -50,20 +50,20 @@ public final class JmhCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String[] forJmh =
+        String[] jmhArguments =
                 arguments.stream().map(JmhCommand::withCurrentSuiteName).toArray(String[]::new);
         CommandLineOptions options;
         try {
-            options = new CommandLineOptions(forJmh);
+            options = new CommandLineOptions(jmhArguments);
         } catch (CommandLineOptionException e) {
             throw new ParameterException(Objects.requireNonNull(spec).commandLine(), e.getMessage());
         }
         if (smoke) {
             JmhSmoke.run(options.getIncludes()).forEach(name -> System.out.println(name + " has run"));
-        } else if (onlyTells(options)) {
-            Main.main(forJmh);
+        } else if (isInformational(options)) {
+            Main.main(jmhArguments);
         } else {
-            Collection<RunResult> results = new Runner(withCosts(options)).run();
+            Collection<RunResult> results = new Runner(withProfilers(options)).run();
             System.out.println();
             new JmhTable(results.stream().map(JmhScore::of).toList()).lines().forEach(System.out::println);
         }
@@ -79,7 +79,7 @@ public final class JmhCommand implements Callable<Integer> {
     }
 
     /** Returns whether the options request help or a list, which JMH prints without running anything. */
-    private static boolean onlyTells(CommandLineOptions options) {
+    private static boolean isInformational(CommandLineOptions options) {
         return options.shouldHelp()
                 || options.shouldList()
                 || options.shouldListWithParams()
@@ -87,10 +87,12 @@ public final class JmhCommand implements Callable<Integer> {
                 || options.shouldListResultFormats();
     }
 
-    private static Options withCosts(CommandLineOptions options) {
+    private static Options withProfilers(CommandLineOptions options) {
         ChainedOptionsBuilder builder = new OptionsBuilder().parent(options).addProfiler(CpuTimeProfiler.class);
-        boolean counted =
+        boolean hasGcProfiler =
                 options.getProfilers().stream().map(ProfilerConfig::getKlass).anyMatch(GC_PROFILER::equals);
-        return counted ? builder.build() : builder.addProfiler(GCProfiler.class).build();
+        return hasGcProfiler
+                ? builder.build()
+                : builder.addProfiler(GCProfiler.class).build();
     }
 }

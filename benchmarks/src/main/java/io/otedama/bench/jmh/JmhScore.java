@@ -72,7 +72,7 @@ record JmhScore(
      * Returns whether the given score is a baseline for this one: same suite, mode and unit, and the same parameters or
      * a subset of them.
      */
-    boolean isMeasuredBy(JmhScore baseline) {
+    boolean isComparableTo(JmhScore baseline) {
         return baseline.isBaseline()
                 && suite.equals(baseline.suite)
                 && isRate == baseline.isRate
@@ -81,12 +81,12 @@ record JmhScore(
     }
 
     /** Returns the speedup over the other score. Greater than 1 is better, whatever the unit. */
-    double timesAsFastAs(JmhScore other) {
+    double speedupOver(JmhScore other) {
         return isRate ? score / other.score : other.score / score;
     }
 
     /** Returns the speedup in CPU time; NaN if it was not measured. */
-    double timesAsCheapAs(JmhScore other) {
+    double cpuSpeedupOver(JmhScore other) {
         return cpuNsPerOperation == null || other.cpuNsPerOperation == null
                 ? Double.NaN
                 : other.cpuNsPerOperation / cpuNsPerOperation;

@@ -19,30 +19,30 @@ import java.util.stream.Collectors;
  * </pre>
  */
 record JmhTable(List<JmhScore> scores) {
-    private static final List<String> HEAD =
+    private static final List<String> HEADER =
             List.of("benchmark", "score", "error", "unit", "cpu ns/op", "B/op", "ratio", "cpu ratio");
     /** Returns the header and one line for each score, without line terminators. */
     List<String> lines() {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(HEAD);
+        rows.add(HEADER);
         scores.forEach(score -> rows.add(row(score)));
         return Columns.align(rows, "lrrlrrll");
     }
 
-    private List<String> row(JmhScore s) {
-        String parameters = s.parameters().isEmpty()
+    private List<String> row(JmhScore score) {
+        String parameters = score.parameters().isEmpty()
                 ? ""
-                : new TreeMap<>(s.parameters())
+                : new TreeMap<>(score.parameters())
                         .entrySet().stream().map(Object::toString).collect(Collectors.joining(",", "[", "]"));
         return List.of(
-                s.suite() + "." + s.method() + parameters,
-                number(s.score()),
-                Double.isNaN(s.error()) ? "" : number(s.error()),
-                s.unit(),
-                s.cpuNsPerOperation() == null ? "" : number(s.cpuNsPerOperation()),
-                s.bytesPerOperation() == null ? "" : String.format(Locale.ROOT, "%.1f", s.bytesPerOperation()),
-                ratios(s, JmhScore::timesAsFastAs),
-                ratios(s, JmhScore::timesAsCheapAs));
+                score.suite() + "." + score.method() + parameters,
+                number(score.score()),
+                Double.isNaN(score.error()) ? "" : number(score.error()),
+                score.unit(),
+                score.cpuNsPerOperation() == null ? "" : number(score.cpuNsPerOperation()),
+                score.bytesPerOperation() == null ? "" : String.format(Locale.ROOT, "%.1f", score.bytesPerOperation()),
+                ratios(score, JmhScore::speedupOver),
+                ratios(score, JmhScore::cpuSpeedupOver));
     }
 
     /** Formats the ratios to all baselines. Empty for a baseline, or for a benchmark without one. */
@@ -50,10 +50,13 @@ record JmhTable(List<JmhScore> scores) {
         return score.isBaseline()
                 ? ""
                 : scores.stream()
-                        .filter(score::isMeasuredBy)
-                        .filter(b -> !Double.isNaN(ratio.applyAsDouble(score, b)))
-                        .map(b -> String.format(
-                                Locale.ROOT, "%.2f x %s", ratio.applyAsDouble(score, b), b.baselineName()))
+                        .filter(score::isComparableTo)
+                        .filter(baseline -> !Double.isNaN(ratio.applyAsDouble(score, baseline)))
+                        .map(baseline -> String.format(
+                                Locale.ROOT,
+                                "%.2f x %s",
+                                ratio.applyAsDouble(score, baseline),
+                                baseline.baselineName()))
                         .collect(Collectors.joining(", "));
     }
 

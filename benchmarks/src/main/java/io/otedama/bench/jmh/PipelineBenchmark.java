@@ -69,13 +69,13 @@ public class PipelineBenchmark extends ShortRuns {
         private PipelinePool pool;
 
         @Setup
-        public void setUp(PipelineBenchmark shape) throws IOException {
+        public void setUp(PipelineBenchmark benchmark) throws IOException {
             directory = new ScratchDirectory(null);
-            ShareJournal records = journal == Journal.MEMORY
+            ShareJournal shareJournal = journal == Journal.MEMORY
                     ? new InMemoryJournal()
                     : FileJournal.open(
                             directory.path(), JournalConfig.defaults().withRetention(Retention.segments(1)));
-            pool = new PipelinePool(shape.config(), records, shape.producers, PayoutTerms.parse(terms));
+            pool = new PipelinePool(benchmark.config(), shareJournal, benchmark.producers, PayoutTerms.parse(terms));
         }
 
         @TearDown
@@ -91,8 +91,8 @@ public class PipelineBenchmark extends ShortRuns {
         private EmptyDisruptor disruptor;
 
         @Setup
-        public void setUp(PipelineBenchmark shape) {
-            disruptor = new EmptyDisruptor(shape.config());
+        public void setUp(PipelineBenchmark benchmark) {
+            disruptor = new EmptyDisruptor(benchmark.config());
         }
 
         @TearDown
@@ -105,17 +105,17 @@ public class PipelineBenchmark extends ShortRuns {
     @OperationsPerInvocation(SHARES)
     public void shares(Pool pool) {
         pool.pool.newBlock();
-        together(producer -> pool.pool.mine(producer, SHARES / producers));
+        runProducers(producer -> pool.pool.mine(producer, SHARES / producers));
     }
 
     @Benchmark
     @OperationsPerInvocation(SHARES)
     public void baselineEmpty(Empty empty) {
-        together(producer -> empty.disruptor.fill(SHARES / producers));
+        runProducers(producer -> empty.disruptor.fill(SHARES / producers));
     }
 
     /** Runs all producers concurrently, and waits for them to finish. */
-    private void together(IntConsumer producer) {
+    private void runProducers(IntConsumer producer) {
         CompletableFuture<?>[] running = new CompletableFuture<?>[producers];
         Arrays.setAll(running, i -> CompletableFuture.runAsync(() -> producer.accept(i), threads));
         CompletableFuture.allOf(running).join();

@@ -58,7 +58,7 @@ final class PipelinePool implements AutoCloseable {
     private final SharePipeline pipeline;
     private final ShareJournal journal;
     private final List<Loop> loops = new ArrayList<>();
-    private volatile boolean broken;
+    private volatile boolean stageFailed;
 
     PipelinePool(PipelineConfig config, ShareJournal journal, int producers, PayoutTerms payout) {
         this.journal = journal;
@@ -66,13 +66,13 @@ final class PipelinePool implements AutoCloseable {
         DuplicateFilter filter = new DuplicateFilter(config.duplicateCapacity(), config.maxSharesPerBlock());
         pipeline = new SharePipeline(
                 config,
-                new NoWork(),
+                new FakeProofOfWork(),
                 journal,
                 new Accounting(journal),
                 filter,
                 clock,
                 metrics,
-                (where, error, fatal) -> broken = true);
+                (where, error, fatal) -> stageFailed = true);
         SessionTerms everyHash = new SessionTerms(
                 new StaticVardiff(Difficulty.MIN),
                 1,
@@ -86,7 +86,12 @@ final class PipelinePool implements AutoCloseable {
                 clock,
                 () -> {});
         PipelineIngress ingress = new PipelineIngress(
-                pipeline, everyHash, jobs, new ExtranonceAllocator(ExtranonceLayout.DEFAULT), new NoWork(), metrics);
+                pipeline,
+                everyHash,
+                jobs,
+                new ExtranonceAllocator(ExtranonceLayout.DEFAULT),
+                new FakeProofOfWork(),
+                metrics);
         while (loops.size() < producers) {
             loops.add(new Loop(ingress, "miner" + loops.size()));
         }
@@ -140,25 +145,25 @@ final class PipelinePool implements AutoCloseable {
             accepted = 0;
             for (int i = 0; i < shares; i++) {
                 share.nonce++;
-                ShareVerdict atOnce = lane.submit(session, share);
-                if (atOnce != ShareVerdict.PENDING) {
-                    onVerdict(share.nonce, atOnce);
+                ShareVerdict immediateVerdict = lane.submit(session, share);
+                if (immediateVerdict != ShareVerdict.PENDING) {
+                    onVerdict(share.nonce, immediateVerdict);
                 }
                 while (session.isParked() && !lane.retryParked(session)) {
-                    takeVerdicts(1);
+                    drainVerdicts(1);
                 }
             }
             while (accepted < shares) {
-                takeVerdicts(PipelineBenchmark.WAIT_NS);
+                drainVerdicts(PipelineBenchmark.WAIT_NS);
             }
         }
 
-        private void takeVerdicts(long thenRestNs) {
+        private void drainVerdicts(long parkNs) {
             replies.drain();
-            if (broken) {
+            if (stageFailed) {
                 throw new IllegalStateException("a pipeline stage threw an exception");
             }
-            LockSupport.parkNanos(thenRestNs);
+            LockSupport.parkNanos(parkNs);
         }
 
         @Override
@@ -176,14 +181,14 @@ final class PipelinePool implements AutoCloseable {
     }
 
     /** A fake proof of work that derives a distinct hash from each nonce and merkle root, and never solves a block. */
-    private record NoWork(String name, CostClass costClass, long shareMultiplier) implements ProofOfWork {
-        private NoWork() {
+    private record FakeProofOfWork(String name, CostClass costClass, long shareMultiplier) implements ProofOfWork {
+        private FakeProofOfWork() {
             this("none", CostClass.CHEAP, 1);
         }
 
         @Override
         public PowHasher newHasher() {
-            return (header, at, hash, hashAt) -> {
+            return (header, headerOffset, hash, hashOffset) -> {
                 long root = (long) LittleEndian.LONGS.get(header, BlockHeader.MERKLE_OFFSET);
                 int nonce = (int) LittleEndian.INTS.get(header, BlockHeader.NONCE_OFFSET);
                 SampleWork.stamp(hash, root ^ nonce);

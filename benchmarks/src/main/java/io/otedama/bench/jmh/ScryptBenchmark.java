@@ -17,14 +17,14 @@ public class ScryptBenchmark extends ShortRuns {
     private static final int COST = 1024;
 
     /** A multiple of the SIMD lane count of every CPU. */
-    private static final int TOGETHER = 16;
+    private static final int BATCH_SIZE = 16;
 
     private final byte[] header = new byte[BlockHeader.BYTES];
     private final byte[] hash = new byte[Hash256.BYTES];
     private final PowHasher hasher = new ScryptProofOfWork().newHasher();
-    private final byte[][] headers = new byte[TOGETHER][BlockHeader.BYTES];
-    private final byte[][] hashes = new byte[TOGETHER][Hash256.BYTES];
-    private final PowHasher quickest =
+    private final byte[][] headers = new byte[BATCH_SIZE][BlockHeader.BYTES];
+    private final byte[][] hashes = new byte[BATCH_SIZE][Hash256.BYTES];
+    private final PowHasher batchHasher =
             new ScryptProofOfWork().wide().orElseGet(ScryptProofOfWork::new).newHasher();
 
     @Benchmark
@@ -37,10 +37,10 @@ public class ScryptBenchmark extends ShortRuns {
     /** Hashes a batch with vector instructions where the CPU has them, as a pool does for queued shares. */
     @Benchmark
     @Fork(value = 1, jvmArgsAppend = "--add-modules=jdk.incubator.vector")
-    @OperationsPerInvocation(TOGETHER)
+    @OperationsPerInvocation(BATCH_SIZE)
     public byte[][] together() {
         headers[0][0]++;
-        quickest.hashAll(headers, hashes, TOGETHER);
+        batchHasher.hashAll(headers, hashes, BATCH_SIZE);
         return hashes;
     }
 

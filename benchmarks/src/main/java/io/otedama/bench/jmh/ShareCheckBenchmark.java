@@ -69,16 +69,16 @@ public class ShareCheckBenchmark extends ShortRuns {
     @Benchmark
     public byte[] baselineJdk() throws DigestException {
         coinbase[70]++;
-        twice(coinbase, pair);
+        doubleSha256(coinbase, pair);
         for (int i = 0; i < SampleWork.BRANCH_NODES; i++) {
-            twice(pair, pair);
+            doubleSha256(pair, pair);
         }
         System.arraycopy(pair, 0, header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
-        twice(header, hash);
+        doubleSha256(header, hash);
         return hash;
     }
 
-    private void twice(byte[] bytes, byte[] out) throws DigestException {
+    private void doubleSha256(byte[] bytes, byte[] out) throws DigestException {
         digest.update(bytes);
         digest.digest(out, 0, Hash256.BYTES);
         digest.update(out, 0, Hash256.BYTES);

@@ -9,15 +9,15 @@ final class Arrivals {
     final long startNs = System.nanoTime();
 
     /** The reason why the most recent connection closed. */
-    volatile String trouble = "";
+    volatile String lastCloseReason = "";
 
-    private final int wanted;
+    private final int expected;
     private final LatencyHistogram latency = new LatencyHistogram();
     private long lastNs;
-    private boolean givenUp;
+    private boolean failed;
 
-    Arrivals(int wanted) {
-        this.wanted = wanted;
+    Arrivals(int expected) {
+        this.expected = expected;
     }
 
     synchronized void add(Miner miner) {
@@ -26,13 +26,13 @@ final class Arrivals {
     }
 
     /** Records a closed connection. If it never had a job, there is no point in waiting for the others. */
-    synchronized void gone(Miner miner, String why) {
-        trouble = why;
-        givenUp |= !miner.hadWork();
+    synchronized void onClosed(Miner miner, String reason) {
+        lastCloseReason = reason;
+        failed |= !miner.hadWork();
     }
 
-    synchronized boolean isGivenUp() {
-        return givenUp;
+    synchronized boolean hasFailed() {
+        return failed;
     }
 
     private synchronized long count() {
@@ -45,10 +45,10 @@ final class Arrivals {
      * @throws IllegalStateException if a connection closed without one, or the time ran out
      */
     void await(int seconds) {
-        Waits.await(() -> isGivenUp() || count() == wanted, seconds);
-        if (count() < wanted) {
-            throw new IllegalStateException("only " + count() + " of " + wanted + " connections had a job "
-                    + (isGivenUp() ? "when one ended: " + trouble : "after " + seconds + " s"));
+        Waits.await(() -> hasFailed() || count() == expected, seconds);
+        if (count() < expected) {
+            throw new IllegalStateException("only " + count() + " of " + expected + " connections had a job "
+                    + (hasFailed() ? "when one ended: " + lastCloseReason : "after " + seconds + " s"));
         }
     }
 
@@ -57,7 +57,7 @@ final class Arrivals {
      *
      * @param residentBytes the growth of the server's resident memory
      */
-    synchronized LoadRun.Crowd crowd(long residentBytes) {
-        return new LoadRun.Crowd(wanted, (lastNs - startNs) / 1e9, latency, residentBytes);
+    synchronized LoadRun.ConnectStats toStats(long residentBytes) {
+        return new LoadRun.ConnectStats(expected, (lastNs - startNs) / 1e9, latency, residentBytes);
     }
 }

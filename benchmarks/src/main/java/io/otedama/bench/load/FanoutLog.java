@@ -15,7 +15,7 @@ final class FanoutLog {
     /** The maximum number of blocks to remember. */
     private static final int MAX_BLOCKS = 100_000;
 
-    private final Map<String, Wave> blocks = RecentMap.byAge(MAX_BLOCKS);
+    private final Map<String, Broadcast> blocks = RecentMap.byAge(MAX_BLOCKS);
 
     /**
      * The broadcast of one block's job.
@@ -24,9 +24,9 @@ final class FanoutLog {
      * @param lastNs when the last connection received it
      * @param connections the number of connections that received it
      */
-    record Wave(long firstNs, long lastNs, int connections) {
-        Wave with(Wave other) {
-            return new Wave(
+    record Broadcast(long firstNs, long lastNs, int connections) {
+        Broadcast with(Broadcast other) {
+            return new Broadcast(
                     Math.min(firstNs, other.firstNs), Math.max(lastNs, other.lastNs), connections + other.connections);
         }
 
@@ -36,28 +36,30 @@ final class FanoutLog {
     }
 
     /** Records that a connection has received the job that builds on {@code previousBlock}. */
-    void arrived(String previousBlock, long nowNs) {
-        blocks.merge(previousBlock, new Wave(nowNs, nowNs, 1), Wave::with);
+    void recordArrival(String previousBlock, long nowNs) {
+        blocks.merge(previousBlock, new Broadcast(nowNs, nowNs, 1), Broadcast::with);
     }
 
     /** Merges the logs of all loops, keeping the jobs that reached at least the given number of connections. */
-    static Map<String, Wave> merge(List<Map<String, Wave>> ofLoops, int atLeast) {
-        Map<String, Wave> waves = new LinkedHashMap<>();
-        ofLoops.forEach(heard -> heard.forEach((block, wave) -> waves.merge(block, wave, Wave::with)));
-        waves.values().removeIf(wave -> wave.connections() < atLeast);
-        return waves;
+    static Map<String, Broadcast> merge(List<Map<String, Broadcast>> perLoop, int minConnections) {
+        Map<String, Broadcast> broadcasts = new LinkedHashMap<>();
+        perLoop.forEach(received ->
+                received.forEach((block, broadcast) -> broadcasts.merge(block, broadcast, Broadcast::with)));
+        broadcasts.values().removeIf(broadcast -> broadcast.connections() < minConnections);
+        return broadcasts;
     }
 
     /** Returns the broadcasts so far, keyed by previous block hash. */
-    Map<String, Wave> waves() {
+    Map<String, Broadcast> broadcasts() {
         return new LinkedHashMap<>(blocks);
     }
 
     /** Summarizes the time from the first to the last connection over the given broadcasts. */
-    static ObjectNode toJson(Collection<Wave> waves) {
+    static ObjectNode toJson(Collection<Broadcast> broadcasts) {
         ObjectNode node = BenchResult.object();
-        node.put("blocks", waves.size());
-        long[] sorted = waves.stream().mapToLong(Wave::spreadNs).sorted().toArray();
+        node.put("blocks", broadcasts.size());
+        long[] sorted =
+                broadcasts.stream().mapToLong(Broadcast::spreadNs).sorted().toArray();
         if (sorted.length > 0) {
             node.put("firstToLastMicrosMedian", round(sorted[sorted.length / 2] / 1e3));
             node.put("firstToLastMicrosMax", round(sorted[sorted.length - 1] / 1e3));

@@ -117,14 +117,14 @@ public final class LoadCommand extends LoadingCommand {
 
     private void storm(Pace pace, LoadRun run, ArrayNode storms) {
         for (int round = 0; round < stormRounds(); round++) {
-            ShareTimes before = metrics == null ? null : ShareTimes.of(metrics);
-            LoadRun.Storm one = run.storm(pace, storm);
+            ShareLatencies before = metrics == null ? null : ShareLatencies.of(metrics);
+            LoadRun.Storm result = run.storm(pace, storm);
             ObjectNode node = storms.addObject();
             if (metrics != null && before != null) {
-                node.put("poolP99AtMostMillis", ShareTimes.of(metrics).p99MillisSince(before));
+                node.put("poolP99AtMostMillis", ShareLatencies.of(metrics).p99MillisSince(before));
             }
-            node.set("newcomers", one.crowd().toJson());
-            node.set("established", one.established().toJson());
+            node.set("newcomers", result.crowd().toJson());
+            node.set("established", result.established().toJson());
         }
     }
 
@@ -138,10 +138,11 @@ public final class LoadCommand extends LoadingCommand {
         output.require("--storm", storm, 0, LoadPlan.MAX_CONNECTIONS);
         output.require("--storm-rounds", stormRounds(), 1, 100);
         if ((stormRounds != null || metrics != null) && storm == 0) {
-            throw output.wrong((metrics == null ? "--storm-rounds" : "--metrics") + " has no effect without --storm");
+            throw output.usageError(
+                    (metrics == null ? "--storm-rounds" : "--metrics") + " has no effect without --storm");
         }
         LoadPlan plan = plan("");
-        Machine.checkOpenFiles("--storm", plan.connections + storm, output.refusal());
+        Machine.checkOpenFiles("--storm", plan.connections + storm, output.usageErrorHandler());
         return plan;
     }
 
@@ -153,7 +154,7 @@ public final class LoadCommand extends LoadingCommand {
             return Pace.NONE;
         }
         if (!rate.matches("[1-9]\\d{0,7}") || Integer.parseInt(rate) > LoadPlan.MAX_RATE) {
-            throw output.wrong("--rate: '" + rate + "' is neither max nor none nor 1 to " + LoadPlan.MAX_RATE);
+            throw output.usageError("--rate: '" + rate + "' is neither max nor none nor 1 to " + LoadPlan.MAX_RATE);
         }
         return new Pace(Integer.parseInt(rate));
     }
@@ -164,11 +165,11 @@ public final class LoadCommand extends LoadingCommand {
      *
      * @param upTo cumulative share counts by upper bound in seconds, since the pool started
      */
-    record ShareTimes(TreeMap<Double, Long> upTo) {
+    record ShareLatencies(TreeMap<Double, Long> upTo) {
         private static final Pattern BUCKET = Pattern.compile(
                 "(?m)^otedama_stratum_share_latency_seconds_bucket\\{.*le=\"([^\"]+)\".*} ([0-9.eE+]+)$");
         private static final int TIMEOUT_MILLIS = 10_000;
-        private static final double MILLIS = 1e3;
+        private static final double MILLIS_PER_SECOND = 1e3;
 
         /**
          * Scrapes the histogram.
@@ -176,7 +177,7 @@ public final class LoadCommand extends LoadingCommand {
          * @param pool the pool's HTTP address
          * @throws IllegalStateException if the server is not Otedama
          */
-        static ShareTimes of(InetSocketAddress pool) {
+        static ShareLatencies of(InetSocketAddress pool) {
             try {
                 URLConnection page = URI.create("http://127.0.0.1:" + pool.getPort() + "/metrics")
                         .toURL()
@@ -191,31 +192,31 @@ public final class LoadCommand extends LoadingCommand {
             }
         }
 
-        static ShareTimes read(String page) {
-            TreeMap<Double, Long> all = new TreeMap<>();
+        static ShareLatencies read(String page) {
+            TreeMap<Double, Long> counts = new TreeMap<>();
             Matcher bucket = BUCKET.matcher(page);
             while (bucket.find()) {
                 double seconds =
                         bucket.group(1).equals("+Inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(bucket.group(1));
-                all.merge(seconds, (long) Double.parseDouble(bucket.group(2)), Long::sum);
+                counts.merge(seconds, (long) Double.parseDouble(bucket.group(2)), Long::sum);
             }
-            if (all.isEmpty()) {
+            if (counts.isEmpty()) {
                 throw new IllegalStateException("--metrics: the page contains no Otedama share metrics");
             }
-            return new ShareTimes(all);
+            return new ShareLatencies(counts);
         }
 
         /**
          * Returns an upper bound in milliseconds for the p99 since an earlier reading; -1 if there were no shares, or
          * if the p99 is above the highest finite bucket.
          */
-        double p99MillisSince(ShareTimes before) {
+        double p99MillisSince(ShareLatencies before) {
             long shares = upTo.lastEntry().getValue() - before.upTo.lastEntry().getValue();
             for (Map.Entry<Double, Long> bucket : upTo.entrySet()) {
                 double seconds = bucket.getKey();
                 long within = bucket.getValue() - before.upTo.getOrDefault(seconds, 0L);
                 if (shares > 0 && within >= 0.99 * shares && seconds < Double.POSITIVE_INFINITY) {
-                    return seconds * MILLIS;
+                    return seconds * MILLIS_PER_SECOND;
                 }
             }
             return -1;
@@ -238,13 +239,13 @@ public final class LoadCommand extends LoadingCommand {
          * date and plan details are omitted where they are equal.
          */
         static String compare(JsonNode a, JsonNode b) {
-            JsonNode none = TextNode.valueOf("-");
+            JsonNode missing = TextNode.valueOf("-");
             Map<String, JsonNode[]> pairs = new TreeMap<>();
-            flatten("", a, (name, value) -> pairs.put(name, new JsonNode[] {value, none}));
+            flatten("", a, (name, value) -> pairs.put(name, new JsonNode[] {value, missing}));
             flatten(
                     "",
                     b,
-                    (name, value) -> pairs.computeIfAbsent(name, only -> new JsonNode[] {none, none})[1] = value);
+                    (name, value) -> pairs.computeIfAbsent(name, only -> new JsonNode[] {missing, missing})[1] = value);
             List<List<String>> rows = new ArrayList<>(List.of(List.of("", "a", "b", "b/a")));
             pairs.forEach((name, pair) -> {
                 boolean hasRatio = pair[0].doubleValue() > 0 && pair[1].isNumber() && pair[1].doubleValue() >= 0;
@@ -256,15 +257,15 @@ public final class LoadCommand extends LoadingCommand {
             return String.join("\n", Columns.align(rows, "lrrr")) + "\n";
         }
 
-        private static void flatten(String path, JsonNode node, BiConsumer<String, JsonNode> into) {
+        private static void flatten(String path, JsonNode node, BiConsumer<String, JsonNode> consumer) {
             if (node.isArray()) {
                 for (int i = 0; i < node.size(); i++) {
-                    flatten(path + "[" + i + "]", node.get(i), into);
+                    flatten(path + "[" + i + "]", node.get(i), consumer);
                 }
             } else if (node.isObject()) {
-                node.forEachEntry((name, value) -> flatten(path.isEmpty() ? name : path + "." + name, value, into));
+                node.forEachEntry((name, value) -> flatten(path.isEmpty() ? name : path + "." + name, value, consumer));
             } else {
-                into.accept(path, node);
+                consumer.accept(path, node);
             }
         }
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // The futures of the timers are not needed.
 final class LoadLoop implements Miner.Listener {
     /** A paced loop sends no more often than this; shares due in between go out together. */
-    private static final long TURN_NS = 100_000;
+    private static final long MIN_TICK_NS = 100_000;
 
     final EventLoop eventLoop;
     final FanoutLog fanout = new FanoutLog();
@@ -37,9 +37,9 @@ final class LoadLoop implements Miner.Listener {
     private final ShareMix mix;
     private final int depth;
     private final Supplier<Arrivals> arrivals;
-    private final ArrayDeque<Miner> touched = new ArrayDeque<>();
+    private final ArrayDeque<Miner> toFlush = new ArrayDeque<>();
     private final SplittableRandom random = new SplittableRandom();
-    private final DueTimes due = new DueTimes();
+    private final SendSchedule schedule = new SendSchedule();
 
     private Tally tally = new Tally();
     private Pace pace = Pace.NONE;
@@ -64,30 +64,30 @@ final class LoadLoop implements Miner.Listener {
      *
      * @throws RuntimeException the failure that ended the previous phase
      */
-    Tally begin(Pace newPace, int loops) {
+    Tally start(Pace newPace, int loops) {
         if (failure != null) {
             throw failure;
         }
         if (isPaced() && !miners.isEmpty()) {
             sendDue();
-            due.settle(System.nanoTime(), tally);
+            schedule.settle(System.nanoTime(), tally);
         }
-        Tally before = tally;
-        boolean goesOn = newPace.equals(pace);
+        Tally previous = tally;
+        boolean samePace = newPace.equals(pace);
         tally = new Tally();
         pace = newPace;
-        if (goesOn) {
-            return before;
+        if (samePace) {
+            return previous;
         }
         phase++;
         if (pace.isMax()) {
             List.copyOf(miners).forEach(this::fill);
         } else if (isPaced()) {
-            double gapNs = 1e9 * loops / pace.perSecond();
-            due.begin(System.nanoTime() + gapNs * random.nextDouble(), gapNs);
-            turn(phase);
+            double intervalNs = 1e9 * loops / pace.perSecond();
+            schedule.start(System.nanoTime() + intervalNs * random.nextDouble(), intervalNs);
+            tick(phase);
         }
-        return before;
+        return previous;
     }
 
     private boolean isPaced() {
@@ -101,33 +101,33 @@ final class LoadLoop implements Miner.Listener {
 
     @Override
     public void onNewBlock(Miner miner) {
-        fanout.arrived(miner.previousBlock().toString(), System.nanoTime());
+        fanout.recordArrival(miner.previousBlock().toString(), System.nanoTime());
     }
 
     @Override
-    public void onClosed(Miner miner, int unanswered, String why) {
+    public void onClosed(Miner miner, int unanswered, String reason) {
         outstanding -= unanswered;
         tally.lost += unanswered;
         tally.disconnects++;
         miners.remove(miner);
-        arrivals.get().gone(miner, why);
+        arrivals.get().onClosed(miner, reason);
     }
 
     @Override
-    public void onUnasked() {
-        tally.unasked++;
+    public void onUnsolicitedReply() {
+        tally.unsolicited++;
     }
 
     @Override
     public void onReply(Miner miner, Miner.Submit submit, int code, String message) {
         boolean wasFull = outstanding-- == capacity();
-        tally.answered(submit, code, message);
+        tally.recordResponse(submit, code, message);
         long now = System.nanoTime();
         if (pace.isMax() && miner.hasRoom()) {
             submit(miner, now, now);
-        } else if (isPaced() && wasFull && due.isDue(now) && miner.hasRoom()) {
+        } else if (isPaced() && wasFull && schedule.isDue(now) && miner.hasRoom()) {
             // This is the only miner with room, so there is no need to search thousands of busy ones.
-            submit(miner, due.take(), now);
+            submit(miner, schedule.take(), now);
         }
     }
 
@@ -161,8 +161,8 @@ final class LoadLoop implements Miner.Listener {
      * Sends the shares that are due, and reschedules itself until another phase starts. The timer of an earlier phase
      * may still fire.
      */
-    private void turn(int ofPhase) {
-        if (ofPhase != phase || eventLoop.isShuttingDown()) {
+    private void tick(int scheduledPhase) {
+        if (scheduledPhase != phase || eventLoop.isShuttingDown()) {
             return;
         }
         try {
@@ -171,23 +171,23 @@ final class LoadLoop implements Miner.Listener {
             failure = e; // Store the failure, because an exception from a timer task would go unnoticed.
             return;
         }
-        long wait = Math.max(TURN_NS, due.nextNs() - System.nanoTime());
-        eventLoop.schedule(() -> turn(ofPhase), wait, TimeUnit.NANOSECONDS);
+        long delayNs = Math.max(MIN_TICK_NS, schedule.nextNs() - System.nanoTime());
+        eventLoop.schedule(() -> tick(scheduledPhase), delayNs, TimeUnit.NANOSECONDS);
     }
 
     private void sendDue() {
         long now = System.nanoTime();
         int busy = 0;
-        while (due.isDue(now) && outstanding < capacity() && busy < miners.size()) {
+        while (schedule.isDue(now) && outstanding < capacity() && busy < miners.size()) {
             next = next + 1 < miners.size() ? next + 1 : 0;
             Miner miner = miners.get(next);
             busy = miner.hasRoom() ? 0 : busy + 1;
             if (busy == 0) {
-                submit(miner, due.take(), now);
-                touched.add(miner);
+                submit(miner, schedule.take(), now);
+                toFlush.add(miner);
             }
         }
-        for (Miner miner = touched.poll(); miner != null; miner = touched.poll()) {
+        for (Miner miner = toFlush.poll(); miner != null; miner = toFlush.poll()) {
             miner.flush();
         }
     }
@@ -196,16 +196,16 @@ final class LoadLoop implements Miner.Listener {
      * The schedule of a paced loop: shares are due at even intervals, whether or not they can be sent. Confined to the
      * event loop.
      */
-    static final class DueTimes {
+    static final class SendSchedule {
         /** Shares that were never sent are recorded in at most this many groups, each with its mean wait. */
         private static final int MAX_GROUPS = 1_000;
 
         private double nextNs;
-        private double gapNs;
+        private double intervalNs;
 
-        void begin(double firstNs, double distanceNs) {
+        void start(double firstNs, double intervalNs) {
             nextNs = firstNs;
-            gapNs = distanceNs;
+            this.intervalNs = intervalNs;
         }
 
         long nextNs() {
@@ -218,25 +218,25 @@ final class LoadLoop implements Miner.Listener {
 
         /** Takes the next share from the schedule, and returns when it was due. */
         long take() {
-            long due = (long) nextNs;
-            nextNs += gapNs;
-            return due;
+            long dueNs = (long) nextNs;
+            nextNs += intervalNs;
+            return dueNs;
         }
 
         /**
          * Ends a phase. Overdue shares are recorded with their wait so far, and do not carry over to the next phase.
          */
-        void settle(long nowNs, Tally into) {
+        void settle(long nowNs, Tally tally) {
             if (!isDue(nowNs)) {
                 return;
             }
-            long overdue = (long) ((nowNs - nextNs) / gapNs) + 1;
+            long overdue = (long) ((nowNs - nextNs) / intervalNs) + 1;
             long groups = Math.min(overdue, MAX_GROUPS);
             for (long group = 0; group < groups; group++) {
                 long from = overdue * group / groups;
                 long to = overdue * (group + 1) / groups;
-                double meanDue = nextNs + gapNs * (from + to - 1) / 2;
-                into.latency.add(nowNs - (long) meanDue, to - from);
+                double meanDue = nextNs + intervalNs * (from + to - 1) / 2;
+                tally.latency.add(nowNs - (long) meanDue, to - from);
             }
             nextNs = nowNs;
         }

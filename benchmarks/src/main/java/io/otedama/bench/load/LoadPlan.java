@@ -164,55 +164,55 @@ public final class LoadPlan {
      * @throws IllegalArgumentException listing every error, one per line
      */
     LoadPlan check() {
-        List<String> wrong = new ArrayList<>();
-        InetSocketAddress address = target(server, owned, wrong);
-        ResultOutput.checkRange("--connections", connections, 1, MAX_CONNECTIONS, wrong::add);
-        ResultOutput.checkRange("--source-addresses", sourceAddresses, 0, SourceAddresses.MAX, wrong::add);
-        ResultOutput.checkRange("--ramp", ramp, 0, MAX_CONNECTIONS, wrong::add);
-        ResultOutput.checkRange("--depth", depth, 1, MAX_DEPTH, wrong::add);
-        ResultOutput.checkRange("--premine", premine, 0, 1 << 20, wrong::add);
-        ResultOutput.checkRange("--threads", threads, 1, 64, wrong::add);
-        ResultOutput.checkRange("--slow-readers", slowReaders, 0, Math.max(0, connections - 1), wrong::add);
-        ResultOutput.checkRange("--connect-seconds", connectSeconds, 1, MAX_SECONDS, wrong::add);
-        Machine.checkOpenFiles("--connections", connections, wrong::add);
-        pids().forEach(pid -> ServerProcess.check(pid, wrong::add));
+        List<String> errors = new ArrayList<>();
+        InetSocketAddress address = parseTarget(server, owned, errors);
+        ResultOutput.checkRange("--connections", connections, 1, MAX_CONNECTIONS, errors::add);
+        ResultOutput.checkRange("--source-addresses", sourceAddresses, 0, SourceAddresses.MAX, errors::add);
+        ResultOutput.checkRange("--ramp", ramp, 0, MAX_CONNECTIONS, errors::add);
+        ResultOutput.checkRange("--depth", depth, 1, MAX_DEPTH, errors::add);
+        ResultOutput.checkRange("--premine", premine, 0, 1 << 20, errors::add);
+        ResultOutput.checkRange("--threads", threads, 1, 64, errors::add);
+        ResultOutput.checkRange("--slow-readers", slowReaders, 0, Math.max(0, connections - 1), errors::add);
+        ResultOutput.checkRange("--connect-seconds", connectSeconds, 1, MAX_SECONDS, errors::add);
+        Machine.checkOpenFiles("--connections", connections, errors::add);
+        pids().forEach(pid -> ServerProcess.check(pid, errors::add));
         if (!roll.equals("extranonce2") && !roll.equals("nonce")) {
-            wrong.add("--roll: '" + roll + "' is neither extranonce2 nor nonce");
+            errors.add("--roll: '" + roll + "' is neither extranonce2 nor nonce");
         }
-        checkText("--mix", mix, ShareMix::parse, wrong);
-        checkText("--algorithm", algorithm, ProofOfWorks::byName, wrong);
-        checkText("--difficulty", difficulty, Difficulty::of, wrong);
-        checkText("--authority", authority, AuthorityKey::parse, wrong);
-        checkProtocol(address, wrong);
-        if (!wrong.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", wrong));
+        checkText("--mix", mix, ShareMix::parse, errors);
+        checkText("--algorithm", algorithm, ProofOfWorks::byName, errors);
+        checkText("--difficulty", difficulty, Difficulty::of, errors);
+        checkText("--authority", authority, AuthorityKey::parse, errors);
+        checkProtocol(address, errors);
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
         }
         return this;
     }
 
-    private static void checkText(String option, @Nullable String text, Consumer<String> reader, List<String> wrong) {
+    private static void checkText(String option, @Nullable String text, Consumer<String> reader, List<String> errors) {
         try {
             Optional.ofNullable(text).ifPresent(reader);
         } catch (IllegalArgumentException | ConfigurationException e) {
-            wrong.add(option + ": " + e.getMessage());
+            errors.add(option + ": " + e.getMessage());
         }
     }
 
-    private void checkProtocol(InetSocketAddress address, List<String> wrong) {
+    private void checkProtocol(InetSocketAddress address, List<String> errors) {
         if (!sv2 && (channel != null || authority != null || plain)) {
-            wrong.add("--channel, --authority and --sv2-plain have no effect without --sv2");
+            errors.add("--channel, --authority and --sv2-plain have no effect without --sv2");
         }
         if (sv2 && (password != null || difficulty != null)) {
-            wrong.add("--password and --difficulty have no effect with --sv2");
+            errors.add("--password and --difficulty have no effect with --sv2");
         }
         if (!channel().equals("standard") && !channel().equals("extended")) {
-            wrong.add("--channel: '" + channel + "' is neither standard nor extended");
+            errors.add("--channel: '" + channel + "' is neither standard nor extended");
         }
         if (plain && !address.getAddress().isLoopbackAddress()) {
-            wrong.add("--sv2-plain: " + address.getAddress().getHostAddress() + " is not this host");
+            errors.add("--sv2-plain: " + address.getAddress().getHostAddress() + " is not this host");
         }
         if (plain && authority != null) {
-            wrong.add("--authority: has no effect with --sv2-plain, which uses no certificate");
+            errors.add("--authority: has no effect with --sv2-plain, which uses no certificate");
         }
     }
 
@@ -273,19 +273,19 @@ public final class LoadPlan {
      *
      * @param owned whether the user has confirmed owning a server on another host
      */
-    static InetSocketAddress target(String text, boolean owned, List<String> wrong) {
+    static InetSocketAddress parseTarget(String text, boolean owned, List<String> errors) {
         InetSocketAddress address;
         try {
             address = LoopbackAddress.parse(text);
         } catch (TypeConversionException e) {
-            wrong.add("--server: " + e.getMessage());
+            errors.add("--server: " + e.getMessage());
             return LoopbackAddress.ANY_PORT;
         }
         if (address.getPort() == 0) {
-            wrong.add("--server: '" + text + "' is not HOST:PORT");
+            errors.add("--server: '" + text + "' is not HOST:PORT");
         }
         if (!address.getAddress().isLoopbackAddress() && !owned) {
-            wrong.add("--server: " + address.getAddress().getHostAddress()
+            errors.add("--server: " + address.getAddress().getHostAddress()
                     + " is not this host. A load generator can take a server down; add --i-own-this-server if the"
                     + " server is yours");
         }

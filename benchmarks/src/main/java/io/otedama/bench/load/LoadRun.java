@@ -5,7 +5,7 @@ import static io.otedama.bench.run.BenchResult.round;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
 import io.netty.util.concurrent.Future;
-import io.otedama.bench.load.FanoutLog.Wave;
+import io.otedama.bench.load.FanoutLog.Broadcast;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.MinerLoops;
 import io.otedama.bench.miner.MinerSettings;
@@ -39,7 +39,7 @@ public final class LoadRun implements AutoCloseable {
     private static final long DRAIN_SECONDS = 10;
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    private static final int PROBE_MS = 1_000;
+    private static final int PROBE_TIMEOUT_MS = 1_000;
     private static final long PROBE_PAUSE_MS = 100;
 
     private final LoadPlan plan;
@@ -51,7 +51,7 @@ public final class LoadRun implements AutoCloseable {
     private volatile Arrivals arrivals = new Arrivals(0);
 
     /** Statistics on how a group of miners connected and received their first job. */
-    public record Crowd(int connections, double seconds, LatencyHistogram connectLatency, long residentBytes) {
+    public record ConnectStats(int connections, double seconds, LatencyHistogram connectLatency, long residentBytes) {
         public ObjectNode toJson() {
             ObjectNode node = BenchResult.object();
             node.put("connections", connections);
@@ -71,10 +71,10 @@ public final class LoadRun implements AutoCloseable {
      * @param crowd the new connections
      * @param established the existing connections during the storm
      */
-    public record Storm(Crowd crowd, Measurement established) {}
+    public record Storm(ConnectStats crowd, Measurement established) {}
 
     public LoadRun(LoadPlan plan) {
-        this(plan, SourceAddresses.inTurn(plan.sourceAddresses()));
+        this(plan, SourceAddresses.roundRobin(plan.sourceAddresses()));
     }
 
     /**
@@ -98,11 +98,11 @@ public final class LoadRun implements AutoCloseable {
      *
      * @throws IllegalStateException if not all have a job in time, or the port belongs to another process
      */
-    public Crowd connect() {
+    public ConnectStats connect() {
         awaitPort(plan.server(), plan.connectSeconds);
         server.requirePort(plan.server());
         long resident = server.residentBytes();
-        List<Miner> miners = gather(plan.connections, plan.ramp, loops);
+        List<Miner> miners = connectMiners(plan.connections, plan.ramp, loops);
         for (Miner miner : miners) {
             LoadLoop loop = loops.get(miner.number % loops.size());
             loop.eventLoop.execute(() -> {
@@ -113,17 +113,17 @@ public final class LoadRun implements AutoCloseable {
                 }
             });
         }
-        return arrivals.crowd(server.residentBytes() - resident);
+        return arrivals.toStats(server.residentBytes() - resident);
     }
 
     /** Opens the given number of connections, at a rate or all at once, and returns when all have a job. */
-    private List<Miner> gather(int count, int perSecond, List<LoadLoop> on) {
+    private List<Miner> connectMiners(int count, int perSecond, List<LoadLoop> targetLoops) {
         MinerSettings settings = plan.miners();
         InetSocketAddress address = plan.server();
         List<Miner> miners = new ArrayList<>();
         arrivals = new Arrivals(count);
-        for (int i = 0; i < count && !arrivals.isGivenUp(); i++) {
-            LoadLoop loop = on.get(i % on.size());
+        for (int i = 0; i < count && !arrivals.hasFailed(); i++) {
+            LoadLoop loop = targetLoops.get(i % targetLoops.size());
             Miner miner = new Miner(settings, i, loop);
             miners.add(miner);
             loop.eventLoop.execute(() -> miner.connect(loop.eventLoop, address, addresses.apply(miner.number)));
@@ -136,10 +136,10 @@ public final class LoadRun implements AutoCloseable {
     /** Mines shares for every connection before the measurement starts, and returns how many seconds that took. */
     public double premine() {
         long start = System.nanoTime();
-        List<Future<?>> all = new ArrayList<>();
+        List<Future<?>> tasks = new ArrayList<>();
         loops.forEach(loop ->
-                all.add(loop.eventLoop.submit(() -> loop.miners.forEach(miner -> miner.premine(plan.premine)))));
-        all.forEach(MinerLoops::await);
+                tasks.add(loop.eventLoop.submit(() -> loop.miners.forEach(miner -> miner.premine(plan.premine)))));
+        tasks.forEach(MinerLoops::await);
         return (System.nanoTime() - start) / 1e9;
     }
 
@@ -169,7 +169,7 @@ public final class LoadRun implements AutoCloseable {
     public void requireConnections() {
         if (sum(loop -> loop.miners.size()) == 0) {
             throw new IllegalStateException("the server has closed all " + (plan.connections - plan.slowReaders)
-                    + " connections; the last: " + arrivals.trouble);
+                    + " connections; the last: " + arrivals.lastCloseReason);
         }
     }
 
@@ -179,17 +179,17 @@ public final class LoadRun implements AutoCloseable {
     }
 
     /** Like {@link #measure(Pace, double)}, for as long as {@code action} runs. */
-    public Measurement measure(Pace pace, Runnable meanwhile) {
-        begin(pace);
+    public Measurement measure(Pace pace, Runnable action) {
+        startPhase(pace);
         long startNs = System.nanoTime();
         long serverNs = server.cpuNs();
-        long ownNs = SYSTEM.getProcessCpuTime();
-        meanwhile.run();
-        Tally tally = begin(pace);
-        int left = sum(loop -> loop.miners.size());
+        long generatorNs = SYSTEM.getProcessCpuTime();
+        action.run();
+        Tally tally = startPhase(pace);
+        int remaining = sum(loop -> loop.miners.size());
         double seconds = (System.nanoTime() - startNs) / 1e9;
         serverNs = server.isKnown() ? server.cpuNs() - serverNs : -1;
-        return new Measurement(pace, seconds, tally, left, serverNs, SYSTEM.getProcessCpuTime() - ownNs);
+        return new Measurement(pace, seconds, tally, remaining, serverNs, SYSTEM.getProcessCpuTime() - generatorNs);
     }
 
     /**
@@ -197,20 +197,22 @@ public final class LoadRun implements AutoCloseable {
      * pace. Returns when the server has seen all new miners disconnect, so that this does not affect the next storm.
      */
     public Storm storm(Pace pace, int newcomers) {
-        List<Miner> crowd = new ArrayList<>();
-        Measurement meanwhile = measure(pace, () -> crowd.addAll(gather(newcomers, 0, List.of(stormLoop))));
-        stormLoop.eventLoop.execute(() -> crowd.forEach(Miner::leave));
+        List<Miner> newMiners = new ArrayList<>();
+        Measurement established =
+                measure(pace, () -> newMiners.addAll(connectMiners(newcomers, 0, List.of(stormLoop))));
+        stormLoop.eventLoop.execute(() -> newMiners.forEach(Miner::shutdownOutput));
         Waits.await(
-                () -> MinerLoops.ask(stormLoop.eventLoop, () -> crowd.stream().noneMatch(Miner::isConnected)),
+                () -> MinerLoops.callOn(
+                        stormLoop.eventLoop, () -> newMiners.stream().noneMatch(Miner::isConnected)),
                 DRAIN_SECONDS);
-        stormLoop.eventLoop.execute(() -> crowd.forEach(Miner::close));
-        return new Storm(arrivals.crowd(0), meanwhile);
+        stormLoop.eventLoop.execute(() -> newMiners.forEach(Miner::close));
+        return new Storm(arrivals.toStats(0), established);
     }
 
     /** Returns the new-block jobs that have reached nearly all connections so far, keyed by previous block hash. */
-    Map<String, Wave> fanouts() {
-        int atLeast = (plan.connections - plan.slowReaders) * 9 / 10;
-        return FanoutLog.merge(ask(loop -> loop.fanout.waves()), Math.max(1, atLeast));
+    Map<String, Broadcast> fanouts() {
+        int minConnections = (plan.connections - plan.slowReaders) * 9 / 10;
+        return FanoutLog.merge(queryLoops(loop -> loop.fanout.broadcasts()), Math.max(1, minConnections));
     }
 
     /** Stops submitting and waits for the outstanding responses. Returns how many never arrived. */
@@ -222,29 +224,29 @@ public final class LoadRun implements AutoCloseable {
      * Like {@link #drain()}, and adds the responses that arrived meanwhile to a tally. Together with the preceding
      * measurement, this accounts for every submit.
      */
-    public int drain(Tally since) {
-        since.add(begin(Pace.NONE));
+    public int drain(Tally lateResponses) {
+        lateResponses.add(startPhase(Pace.NONE));
         Waits.await(() -> sum(loop -> loop.outstanding) == 0, DRAIN_SECONDS);
-        int left = sum(loop -> loop.outstanding);
-        since.add(begin(Pace.NONE));
-        return left;
+        int remaining = sum(loop -> loop.outstanding);
+        lateResponses.add(startPhase(Pace.NONE));
+        return remaining;
     }
 
-    private Tally begin(Pace pace) {
+    private Tally startPhase(Pace pace) {
         Tally sum = new Tally();
-        ask(loop -> loop.begin(pace, loops.size())).forEach(sum::add);
+        queryLoops(loop -> loop.start(pace, loops.size())).forEach(sum::add);
         return sum;
     }
 
     /** Runs a query on each loop's own thread. */
-    private <T> List<T> ask(Function<LoadLoop, T> question) {
+    private <T> List<T> queryLoops(Function<LoadLoop, T> query) {
         return loops.stream()
-                .map(loop -> MinerLoops.ask(loop.eventLoop, () -> question.apply(loop)))
+                .map(loop -> MinerLoops.callOn(loop.eventLoop, () -> query.apply(loop)))
                 .toList();
     }
 
-    private int sum(Function<LoadLoop, Integer> question) {
-        return ask(question).stream().mapToInt(Integer::intValue).sum();
+    private int sum(Function<LoadLoop, Integer> query) {
+        return queryLoops(query).stream().mapToInt(Integer::intValue).sum();
     }
 
     @Override
@@ -261,7 +263,7 @@ public final class LoadRun implements AutoCloseable {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             try (Socket probe = new Socket()) {
-                probe.connect(server, PROBE_MS);
+                probe.connect(server, PROBE_TIMEOUT_MS);
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() - deadline > 0 || !Threads.sleep(PROBE_PAUSE_MS)) {

@@ -33,11 +33,11 @@ public abstract class LoadingCommand implements Callable<Integer> {
     /**
      * Returns the validated plan from the command line.
      *
-     * @param otherwise a suffix for the error message about a missing {@code --server}
+     * @param alternativeHint a suffix for the error message about a missing {@code --server}
      */
-    protected final LoadPlan plan(String otherwise) {
+    protected final LoadPlan plan(String alternativeHint) {
         if (options == null) {
-            throw output.wrong("Missing required option: --server HOST:PORT" + otherwise);
+            throw output.usageError("Missing required option: --server HOST:PORT" + alternativeHint);
         }
         return output.checked("", options::check);
     }
@@ -51,12 +51,12 @@ public abstract class LoadingCommand implements Callable<Integer> {
             LoadPlan plan, BiConsumer<LoadRun, BenchResult> measure, Consumer<BenchResult> show) throws IOException {
         BenchResult result = new BenchResult(label == null ? output.command() : label);
         plan.describe(result);
-        output.measures(plan.pids());
+        output.trackProcesses(plan.pids());
         try (LoadRun run = new LoadRun(plan)) {
             measure.accept(run, result);
             return result;
         } catch (RuntimeException e) {
-            result.failed(e);
+            result.markFailed(e);
             throw e;
         } finally {
             output.finish(result);

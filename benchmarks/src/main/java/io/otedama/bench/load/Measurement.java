@@ -72,7 +72,7 @@ public record Measurement(
         node.put("disconnects", tally.disconnects);
         node.put("lostAnswers", tally.lost);
         node.set("latencyMicros", tally.latency.toJson());
-        node.set("sentToAnswerMicros", tally.service.toJson());
+        node.set("sentToAnswerMicros", tally.serviceTime.toJson());
         if (serverCpuNs >= 0) {
             node.put("serverCpuMicrosPerShare", round(serverMicrosPerShare()));
             node.put("serverCpuSecondsPerMillionShares", round(serverMicrosPerShare()));

@@ -45,10 +45,10 @@ public record ShareMix(Map<ShareKind, Integer> weights, int sum) {
     }
 
     ShareKind draw(SplittableRandom random) {
-        int at = random.nextInt(sum);
+        int remaining = random.nextInt(sum);
         for (Map.Entry<ShareKind, Integer> entry : weights.entrySet()) {
-            at -= entry.getValue();
-            if (at < 0) {
+            remaining -= entry.getValue();
+            if (remaining < 0) {
                 return entry.getKey();
             }
         }

@@ -21,7 +21,7 @@ public final class SourceAddresses {
      *
      * @param count the number of addresses; 0 lets the system choose
      */
-    public static IntFunction<@Nullable SocketAddress> inTurn(int count) {
+    public static IntFunction<@Nullable SocketAddress> roundRobin(int count) {
         return miner ->
                 count == 0 ? null : loopback(1, miner % count / PER_THIRD_BYTE, 1 + miner % count % PER_THIRD_BYTE);
     }

@@ -17,8 +17,8 @@ public final class Tally {
      */
     public final LatencyHistogram latency = new LatencyHistogram();
 
-    final LatencyHistogram service = new LatencyHistogram();
-    final long[] answered = new long[OTHER_CODES + 1];
+    final LatencyHistogram serviceTime = new LatencyHistogram();
+    final long[] responsesByCode = new long[OTHER_CODES + 1];
     /** Submits of all kinds. */
     public long submitted;
 
@@ -29,7 +29,7 @@ public final class Tally {
     public long lost;
 
     /** Responses that matched no outstanding submit. */
-    public long unasked;
+    public long unsolicited;
 
     /** Connections that the server closed. */
     public long disconnects;
@@ -42,9 +42,9 @@ public final class Tally {
      *
      * @param code 0 if the share was accepted, otherwise the error code
      */
-    void answered(Miner.Submit submit, int code, String message) {
+    void recordResponse(Miner.Submit submit, int code, String message) {
         long nowNs = System.nanoTime();
-        answered[code >= 0 && code < OTHER_CODES ? code : OTHER_CODES]++;
+        responsesByCode[code >= 0 && code < OTHER_CODES ? code : OTHER_CODES]++;
         if ((submit.kind == ShareKind.GOOD) != (code == 0)) {
             unexpected++;
             example = example.isEmpty()
@@ -52,40 +52,40 @@ public final class Tally {
                     : example;
         }
         latency.add(nowNs - submit.dueNs, 1);
-        service.add(nowNs - submit.sentNs, 1);
+        serviceTime.add(nowNs - submit.sentNs, 1);
     }
 
     /** Adds the counters of another tally. */
     public void add(Tally other) {
         latency.add(other.latency);
-        service.add(other.service);
+        serviceTime.add(other.serviceTime);
         submitted += other.submitted;
-        for (int i = 0; i < answered.length; i++) {
-            answered[i] += other.answered[i];
+        for (int i = 0; i < responsesByCode.length; i++) {
+            responsesByCode[i] += other.responsesByCode[i];
         }
         unexpected += other.unexpected;
         lost += other.lost;
-        unasked += other.unasked;
+        unsolicited += other.unsolicited;
         disconnects += other.disconnects;
         example = example.isEmpty() ? other.example : example;
     }
 
     /** Returns the number of accepted shares. */
     public long accepted() {
-        return answered[0];
+        return responsesByCode[0];
     }
 
     /** Returns the number of responses to submits, whether accepted or rejected. */
-    public long answers() {
-        return LongStream.of(answered).sum();
+    public long responses() {
+        return LongStream.of(responsesByCode).sum();
     }
 
     ObjectNode rejectedByCode() {
         ObjectNode node = BenchResult.object();
-        for (int code = 1; code < answered.length; code++) {
-            if (answered[code] > 0) {
+        for (int code = 1; code < responsesByCode.length; code++) {
+            if (responsesByCode[code] > 0) {
                 String name = code == OTHER_CODES ? "other" : Integer.toString(code);
-                node.put(name, answered[code]);
+                node.put(name, responsesByCode[code]);
             }
         }
         return node;

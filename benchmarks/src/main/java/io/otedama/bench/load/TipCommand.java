@@ -1,6 +1,6 @@
 package io.otedama.bench.load;
 
-import io.otedama.bench.load.FanoutLog.Wave;
+import io.otedama.bench.load.FanoutLog.Broadcast;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.Waits;
@@ -35,9 +35,9 @@ import picocli.CommandLine.Option;
         description = "Time from a daemon's new block until the last miner of a Stratum server has a job on it.")
 public final class TipCommand extends LoadingCommand {
     /** Polls rarely, because each poll runs on the miners' event loops and disturbs them. */
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_INTERVAL_MILLIS = 100;
 
-    private static final Duration WAIT = Duration.ofSeconds(5);
+    private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(5);
 
     @Option(
             names = "--node",
@@ -54,7 +54,7 @@ public final class TipCommand extends LoadingCommand {
     private int seconds = 600;
 
     /** When the daemon announced each block, as seen by a thread that only waits for that. */
-    private final Map<String, Long> toldNs = new ConcurrentHashMap<>();
+    private final Map<String, Long> announcedNs = new ConcurrentHashMap<>();
 
     private volatile @Nullable NodeException failure;
 
@@ -75,7 +75,7 @@ public final class TipCommand extends LoadingCommand {
             return NodeEndpoint.parse(node);
         } catch (ConfigurationException e) {
             ConfigProblem problem = e.problems().get(0);
-            throw output.wrong("--node: " + problem.problem() + ". " + problem.remedy());
+            throw output.usageError("--node: " + problem.problem() + ". " + problem.remedy());
         }
     }
 
@@ -83,11 +83,11 @@ public final class TipCommand extends LoadingCommand {
     private void listen(CoinRpc daemon) {
         try {
             while (true) {
-                long askedNs = System.nanoTime();
-                String tip = String.valueOf(daemon.awaitBlock(WAIT).orElse(null));
+                long requestedNs = System.nanoTime();
+                String tip = String.valueOf(daemon.awaitBlock(LONG_POLL_TIMEOUT).orElse(null));
                 long now = System.nanoTime();
-                if (now - askedNs < WAIT.toNanos()) { // Otherwise the call merely timed out.
-                    toldNs.putIfAbsent(tip, now);
+                if (now - requestedNs < LONG_POLL_TIMEOUT.toNanos()) { // Otherwise the call merely timed out.
+                    announcedNs.putIfAbsent(tip, now);
                 }
             }
         } catch (NodeException e) {
@@ -96,35 +96,35 @@ public final class TipCommand extends LoadingCommand {
     }
 
     /** Returns the job broadcasts for the blocks that the daemon has announced to this process. */
-    private Map<String, Wave> named(LoadRun run) {
-        Map<String, Wave> waves = run.fanouts();
-        waves.keySet().retainAll(toldNs.keySet());
-        return waves;
+    private Map<String, Broadcast> announcedBroadcasts(LoadRun run) {
+        Map<String, Broadcast> broadcasts = run.fanouts();
+        broadcasts.keySet().retainAll(announcedNs.keySet());
+        return broadcasts;
     }
 
     private void measure(CoinRpc daemon, LoadRun run, BenchResult report) {
         run.connect();
         Threads.of("tips", () -> listen(daemon)).start();
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (failure == null && named(run).size() < blocks && System.nanoTime() - endNs < 0) {
-            Waits.millis(LOOK_MILLIS);
+        while (failure == null && announcedBroadcasts(run).size() < blocks && System.nanoTime() - endNs < 0) {
+            Waits.millis(POLL_INTERVAL_MILLIS);
         }
         if (failure != null) {
             throw new IllegalStateException("--node: " + failure.getMessage(), failure);
         }
         run.requireConnections();
-        Map<String, Wave> measured = named(run);
+        Map<String, Broadcast> measured = announcedBroadcasts(run);
         if (measured.isEmpty()) {
             throw new IllegalStateException("no new block reached both the daemon and the server's miners in " + seconds
                     + " s. Does the server use this daemon?");
         }
         LatencyHistogram first = new LatencyHistogram();
         LatencyHistogram last = new LatencyHistogram();
-        measured.forEach((block, wave) -> {
+        measured.forEach((block, broadcast) -> {
             // The server may learn of the block a moment before this process does.
-            long namedNs = Objects.requireNonNull(toldNs.get(block));
-            first.add(wave.firstNs() - namedNs, 1);
-            last.add(wave.lastNs() - namedNs, 1);
+            long tipNs = Objects.requireNonNull(announcedNs.get(block));
+            first.add(broadcast.firstNs() - tipNs, 1);
+            last.add(broadcast.lastNs() - tipNs, 1);
         });
         report.number("tipToFirstMinerMicros", first.toJson());
         report.number("tipToLastMinerMicros", last.toJson());

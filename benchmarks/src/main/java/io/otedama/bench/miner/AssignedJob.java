@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The job of one connection, in either Stratum version. Its arrays are never modified. */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
+record AssignedJob(SharedFields shared, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
     /**
      * The part of a job that is the same for all miners.
      *
      * @param root the merkle root; null if it is computed from the coinbase (prefix, both extranonces, suffix)
      */
-    record Notice(int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
+    record SharedFields(int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
 
     /** The chain tip that a job builds on. */
     record Tip(Hash256 previousBlock, int time, int bits) {}
 
     /** Returns the block header for an extranonce2, with nonce 0. */
     byte[] header(byte[] extranonce2) {
-        Hash256 root = notice.root;
+        Hash256 root = shared.root;
         if (root == null) {
-            byte[] coinbase = ByteArrays.concat(notice.prefix, extranonce1, extranonce2, notice.suffix);
-            root = MerkleTree.fold(Sha256d.of(coinbase), notice.branch);
+            byte[] coinbase = ByteArrays.concat(shared.prefix, extranonce1, extranonce2, shared.suffix);
+            root = MerkleTree.fold(Sha256d.of(coinbase), shared.branch);
         }
-        return new BlockHeader(notice.version, tip.previousBlock, root, tip.time, tip.bits, 0).toBytes();
+        return new BlockHeader(shared.version, tip.previousBlock, root, tip.time, tip.bits, 0).toBytes();
     }
 }

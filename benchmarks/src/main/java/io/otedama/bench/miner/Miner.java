@@ -35,13 +35,13 @@ public final class Miner {
         void onReply(Miner miner, Submit submit, int code, String message);
 
         /** Called for a response that matches no outstanding submit. */
-        default void onUnasked() {}
+        default void onUnsolicitedReply() {}
 
         /** Called at the end of a socket read. Shares submitted during the read are then sent in one write. */
         default void onReadComplete() {}
 
         /** Called when the connection has closed, or could not be established. */
-        default void onClosed(Miner miner, int unanswered, String why) {}
+        default void onClosed(Miner miner, int unanswered, String reason) {}
     }
 
     /** A share in flight. Instances are reused; times are {@code System.nanoTime()}. */
@@ -89,7 +89,7 @@ public final class Miner {
      */
     public void connect(EventLoop loop, SocketAddress server, @Nullable SocketAddress from) {
         connectNs = System.nanoTime();
-        MinerLoops.dial(loop, this::join).connect(server, from).addListener(done -> {
+        MinerLoops.dial(loop, this::attach).connect(server, from).addListener(done -> {
             if (!done.isSuccess()) {
                 onClosed(String.valueOf(done.cause()));
             }
@@ -97,7 +97,7 @@ public final class Miner {
     }
 
     /** Attaches this miner to a channel that the caller is about to connect. */
-    public void join(Channel channel) {
+    public void attach(Channel channel) {
         MinerSettings.Sv2 sv2 = settings.sv2();
         connection = sv2 == null ? new V1Socket(channel, this) : new V2Socket(channel, this, sv2);
         channel.pipeline().addLast(connection);
@@ -154,10 +154,10 @@ public final class Miner {
      *
      * @param dueNs the scheduled time; {@code nowNs} for a share that is due when it is sent
      */
-    public Submit submit(ShareKind wanted, long dueNs, long nowNs) {
+    public Submit submit(ShareKind requestedKind, long dueNs, long nowNs) {
         ShareSource shares = Objects.requireNonNull(source);
         Submit submit = slot(lastId + 1);
-        submit.kind = wanted == ShareKind.DUPLICATE && !sentGood ? ShareKind.GOOD : wanted;
+        submit.kind = requestedKind == ShareKind.DUPLICATE && !sentGood ? ShareKind.GOOD : requestedKind;
         boolean searched = shares.next(submit.kind);
         sentGood = submit.kind == ShareKind.GOOD || (sentGood && !searched);
         submit.id = ++lastId;
@@ -187,7 +187,7 @@ public final class Miner {
     }
 
     /** Shuts down the output. The connection closes once the server has noticed. */
-    public void leave() {
+    public void shutdownOutput() {
         if (connection != null) {
             ((DuplexChannel) connection.channel).shutdownOutput();
         }
@@ -227,7 +227,7 @@ public final class Miner {
     void onReply(long id, int code, String message) {
         Submit submit = slot(id);
         if (id <= 0 || submit.id != id) {
-            listener.onUnasked();
+            listener.onUnsolicitedReply();
             return;
         }
         submit.id = 0;
@@ -244,12 +244,12 @@ public final class Miner {
         }
     }
 
-    void onClosed(String why) {
+    void onClosed(String reason) {
         int unanswered = outstanding;
         connection = null;
         source = null;
         outstanding = 0;
         Arrays.fill(submits, null);
-        listener.onClosed(this, unanswered, why);
+        listener.onClosed(this, unanswered, reason);
     }
 }

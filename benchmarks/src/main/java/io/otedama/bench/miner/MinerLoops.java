@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 /** The event loops that run simulated miners and open their connections. Their threads end with {@link #close}. */
 public final class MinerLoops implements AutoCloseable {
     private static final boolean EPOLL = Epoll.isAvailable();
-    private static final int CONNECT_MILLIS = 30_000;
-    private static final long ANSWER_SECONDS = 600;
+    private static final int CONNECT_TIMEOUT_MILLIS = 30_000;
+    private static final long TASK_TIMEOUT_SECONDS = 600;
 
     private final LoopGroup group;
 
@@ -37,35 +37,35 @@ public final class MinerLoops implements AutoCloseable {
     /**
      * Returns a bootstrap for a connection on one of these loops.
      *
-     * @param join attaches a miner to the channel before it connects
+     * @param onChannel attaches a miner to the channel before it connects
      */
-    public static Bootstrap dial(EventLoop loop, Consumer<Channel> join) {
+    public static Bootstrap dial(EventLoop loop, Consumer<Channel> onChannel) {
         return new Bootstrap()
                 .group(loop)
                 .channel(EPOLL ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .handler(initializer(join));
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .handler(initializer(onChannel));
     }
 
     /** Returns an initializer that passes each new channel, of any transport, to the consumer. */
-    public static ChannelInitializer<Channel> initializer(Consumer<Channel> join) {
+    public static ChannelInitializer<Channel> initializer(Consumer<Channel> onChannel) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                join.accept(channel);
+                onChannel.accept(channel);
             }
         };
     }
 
     /** Runs a task on a loop's own thread, and waits for its result. */
-    public static <T> T ask(EventLoop loop, Callable<T> question) {
-        return await(loop.submit(question));
+    public static <T> T callOn(EventLoop loop, Callable<T> task) {
+        return await(loop.submit(task));
     }
 
     /** Waits for a task on a loop, and rethrows its exception. */
     public static <T> T await(Future<T> task) {
-        if (!task.awaitUninterruptibly(ANSWER_SECONDS, TimeUnit.SECONDS)) {
+        if (!task.awaitUninterruptibly(TASK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("the miners' event loop does not respond");
         }
         return task.syncUninterruptibly().getNow();

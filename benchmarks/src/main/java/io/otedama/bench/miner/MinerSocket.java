@@ -17,13 +17,13 @@ abstract class MinerSocket extends ChannelInboundHandlerAdapter {
     static final String AGENT = "otedama-load";
     static final String VERSION = "0.1";
 
-    private static final int FIRST_BYTES = 512;
+    private static final int INITIAL_BUFFER_BYTES = 512;
 
     final Channel channel;
     final Miner miner;
 
-    private @Nullable ByteBuf gathered;
-    private @Nullable String closedFor;
+    private @Nullable ByteBuf writeBuffer;
+    private @Nullable String closeReason;
 
     MinerSocket(Channel channel, Miner miner) {
         this.channel = channel;
@@ -37,29 +37,29 @@ abstract class MinerSocket extends ChannelInboundHandlerAdapter {
     abstract void release();
 
     /** Returns the buffer to which the next message is appended. */
-    final ByteBuf gathered() {
-        if (gathered == null) {
-            gathered = channel.alloc().directBuffer(FIRST_BYTES);
+    final ByteBuf writeBuffer() {
+        if (writeBuffer == null) {
+            writeBuffer = channel.alloc().directBuffer(INITIAL_BUFFER_BYTES);
         }
-        return gathered;
+        return writeBuffer;
     }
 
     final void flush() {
-        ByteBuf out = gathered;
+        ByteBuf out = writeBuffer;
         if (out != null) {
-            gathered = null;
+            writeBuffer = null;
             channel.writeAndFlush(out, channel.voidPromise());
         }
     }
 
-    final void close(String why) {
-        closedFor = Objects.requireNonNullElse(closedFor, why);
+    final void close(String reason) {
+        closeReason = Objects.requireNonNullElse(closeReason, reason);
         channel.close();
     }
 
     /** Returns whether input from the server should still be processed. */
     public boolean isReady() {
-        return closedFor == null;
+        return closeReason == null;
     }
 
     @Override
@@ -71,9 +71,9 @@ abstract class MinerSocket extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         release();
-        ReferenceCountUtil.release(gathered);
-        gathered = null;
-        miner.onClosed(Objects.requireNonNullElse(closedFor, "the server closed the connection"));
+        ReferenceCountUtil.release(writeBuffer);
+        writeBuffer = null;
+        miner.onClosed(Objects.requireNonNullElse(closeReason, "the server closed the connection"));
     }
 
     @Override

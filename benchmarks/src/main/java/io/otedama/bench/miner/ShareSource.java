@@ -19,7 +19,8 @@ import java.util.Map;
  */
 final class ShareSource {
     /** At this target or an easier one, shares are sent without hashing. */
-    private static final Target SURE = Target.of(BigInteger.ONE.shiftLeft(256).subtract(BigInteger.ONE.shiftLeft(241)));
+    private static final Target TRIVIAL_TARGET =
+            Target.of(BigInteger.ONE.shiftLeft(256).subtract(BigInteger.ONE.shiftLeft(241)));
 
     /** The number of hashes after which the search for a share that misses the target is abandoned. */
     private static final int MAX_LOW_TRIES = 1 << 20;
@@ -47,7 +48,7 @@ final class ShareSource {
     private long counter = System.nanoTime();
 
     /** The counter and nonce of each premined share. */
-    private LongBuffer stock = LongBuffer.allocate(0);
+    private LongBuffer premined = LongBuffer.allocate(0);
 
     ShareSource(AssignedJob job, MinerSettings settings) {
         this.job = job;
@@ -57,24 +58,24 @@ final class ShareSource {
     }
 
     void premine(int shares) {
-        if (!isSure()) {
-            stock = LongBuffer.allocate(2 * shares);
-            while (stock.hasRemaining()) {
+        if (!hasTrivialTarget()) {
+            premined = LongBuffer.allocate(2 * shares);
+            while (premined.hasRemaining()) {
                 search(job.target(), true);
-                stock.put(counter).put(nonce);
+                premined.put(counter).put(nonce);
             }
-            stock.flip();
+            premined.flip();
         }
     }
 
     /** Advances to a share of the given kind. Returns true if that required hashing. */
     boolean next(ShareKind kind) {
-        if (kind == ShareKind.RANDOM || (kind == ShareKind.GOOD && isSure())) {
+        if (kind == ShareKind.RANDOM || (kind == ShareKind.GOOD && hasTrivialTarget())) {
             roll(NONCE_STEP);
             return false;
         }
-        if (kind == ShareKind.GOOD && stock.hasRemaining()) {
-            set(stock.get(), (int) stock.get());
+        if (kind == ShareKind.GOOD && premined.hasRemaining()) {
+            set(premined.get(), (int) premined.get());
             return false;
         }
         switch (kind) {
@@ -87,13 +88,13 @@ final class ShareSource {
         return true;
     }
 
-    private boolean isSure() {
-        return job.target().compareTo(SURE) >= 0;
+    private boolean hasTrivialTarget() {
+        return job.target().compareTo(TRIVIAL_TARGET) >= 0;
     }
 
-    private void search(Target target, boolean meets) {
+    private void search(Target target, boolean shouldMeet) {
         BigInteger meanHashes = Work.of(target).toBigInteger();
-        if (meets && meanHashes.compareTo(MAX_MEAN_HASHES) > 0) {
+        if (shouldMeet && meanHashes.compareTo(MAX_MEAN_HASHES) > 0) {
             throw new IllegalStateException(
                     "a share of this server takes " + meanHashes + " hashes on average, which is more than "
                             + MAX_MEAN_HASHES + ": lower its initial difficulty, or request one with --difficulty");
@@ -105,9 +106,9 @@ final class ShareSource {
                         name -> settings.algorithm().newHasher());
         ByteBuffer header = ByteBuffer.wrap(job.header(extranonce2)).order(ByteOrder.LITTLE_ENDIAN);
         byte[] hash = new byte[Hash256.BYTES];
-        for (int tries = 0; tries < MAX_LOW_TRIES || meets; tries++) {
+        for (int tries = 0; tries < MAX_LOW_TRIES || shouldMeet; tries++) {
             hasher.hash(header.putInt(BlockHeader.NONCE_OFFSET, ++nonce).array(), 0, hash, 0);
-            if (target.isMetBy(hash, 0) == meets) {
+            if (target.isMetBy(hash, 0) == shouldMeet) {
                 return;
             }
         }

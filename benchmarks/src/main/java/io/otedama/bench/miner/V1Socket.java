@@ -46,16 +46,16 @@ final class V1Socket extends MinerSocket implements LineSink {
     private static final HexFormat HEX = HexFormat.of();
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
-    private static final ThreadLocal<KnownLines> OF_THE_LOOP = ThreadLocal.withInitial(KnownLines::new);
+    private static final ThreadLocal<LineCache> LINE_CACHE = ThreadLocal.withInitial(LineCache::new);
 
-    private final KnownLines known = OF_THE_LOOP.get();
-    private final LineDecoder decoder = new LineDecoder(MAX_LINE_BYTES, 2 * MAX_LINE_BYTES, known.line);
+    private final LineCache cache = LINE_CACHE.get();
+    private final LineDecoder decoder = new LineDecoder(MAX_LINE_BYTES, 2 * MAX_LINE_BYTES, cache.line);
     private final String user = quoted(miner.settings.userOf(miner.number));
 
     private Target target = targetOf(Difficulty.ONE);
     private byte[] extranonce1 = {};
     private int extranonce2Size;
-    private int answersMissing = 2;
+    private int pendingHandshakeResponses = 2;
     private @Nullable Notify notify;
 
     /**
@@ -63,7 +63,7 @@ final class V1Socket extends MinerSocket implements LineSink {
      *
      * @param id the job ID as it is written in a submit
      */
-    private record Notify(String id, AssignedJob.Notice notice, AssignedJob.Tip tip) {}
+    private record Notify(String id, AssignedJob.SharedFields notice, AssignedJob.Tip tip) {}
 
     V1Socket(Channel channel, Miner miner) {
         super(channel, miner);
@@ -71,22 +71,22 @@ final class V1Socket extends MinerSocket implements LineSink {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        ask(SUBSCRIBE, "mining.subscribe", quoted(AGENT + "/" + VERSION));
+        request(SUBSCRIBE, "mining.subscribe", quoted(AGENT + "/" + VERSION));
         if (miner.settings.difficulty() != null) {
-            ask(
+            request(
                     SUGGEST,
                     "mining.suggest_difficulty",
                     miner.settings.difficulty().toString());
         }
-        ask(AUTHORIZE, "mining.authorize", user + "," + quoted(miner.settings.password()));
+        request(AUTHORIZE, "mining.authorize", user + "," + quoted(miner.settings.password()));
     }
 
-    private void ask(int id, String method, String parameters) {
+    private void request(int id, String method, String parameters) {
         send("{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[" + parameters + "]}\n");
     }
 
     private void send(String line) {
-        ByteBufUtil.writeUtf8(gathered(), line);
+        ByteBufUtil.writeUtf8(writeBuffer(), line);
         flush();
     }
 
@@ -97,7 +97,7 @@ final class V1Socket extends MinerSocket implements LineSink {
     @Override
     void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
         Notify job = Objects.requireNonNull(notify);
-        StringBuilder line = known.submit;
+        StringBuilder line = cache.submit;
         line.setLength(0);
         line.append("{\"id\":").append(HANDSHAKE_IDS + id).append(",\"method\":\"mining.submit\",\"params\":[");
         line.append(user).append(',');
@@ -108,7 +108,7 @@ final class V1Socket extends MinerSocket implements LineSink {
             HEX.formatHex(line, extranonce2).append("\",\"").append(HEX.toHexDigits(job.tip.time()));
             line.append("\",\"").append(HEX.toHexDigits(nonce)).append("\"]}\n");
         }
-        gathered().writeBytes(line.toString().getBytes(StandardCharsets.UTF_8));
+        writeBuffer().writeBytes(line.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -125,11 +125,11 @@ final class V1Socket extends MinerSocket implements LineSink {
 
     @Override
     public void onLine(byte[] line, int length) {
-        long accepted = known.acceptedId(length);
+        long accepted = cache.acceptedId(length);
         if (accepted > HANDSHAKE_IDS) {
             miner.onReply(accepted - HANDSHAKE_IDS, 0, "");
-        } else if (Arrays.equals(line, 0, length, known.notifyLine, 0, known.notifyLine.length)) {
-            notify = known.notify;
+        } else if (Arrays.equals(line, 0, length, cache.notifyLine, 0, cache.notifyLine.length)) {
+            notify = cache.notify;
             offerJob();
         } else {
             try {
@@ -144,11 +144,11 @@ final class V1Socket extends MinerSocket implements LineSink {
         JsonNode params = message.path("params");
         JsonNode id = message.path("id");
         switch (message.path("method").asText("")) {
-            case "" -> onAnswer(id.asLong(), message, length);
+            case "" -> onResponse(id.asLong(), message, length);
             case "mining.notify" -> {
                 notify = readNotify(params);
-                known.notify = notify;
-                known.notifyLine = Arrays.copyOf(known.line, length);
+                cache.notify = notify;
+                cache.notifyLine = Arrays.copyOf(cache.line, length);
                 offerJob();
             }
             // ckpool has no difficulty between 0 and 1. At -1, to which it can be set, it accepts every hash.
@@ -159,13 +159,13 @@ final class V1Socket extends MinerSocket implements LineSink {
             case "mining.set_target" -> target = Target.ofHex(params.path(0).asText());
             case "mining.set_extranonce" -> useExtranonce(params.path(0), params.path(1));
             case "client.reconnect" -> close("the server asked to reconnect");
-            case "mining.ping" -> answer(id, quoted("pong"), "null");
-            case "client.get_version" -> answer(id, quoted(AGENT + "/" + VERSION), "null");
-            default -> answer(id, "null", "[-3,\"Method not found\",null]");
+            case "mining.ping" -> respond(id, quoted("pong"), "null");
+            case "client.get_version" -> respond(id, quoted(AGENT + "/" + VERSION), "null");
+            default -> respond(id, "null", "[-3,\"Method not found\",null]");
         }
     }
 
-    private void answer(JsonNode id, String result, String error) {
+    private void respond(JsonNode id, String result, String error) {
         if (!id.isMissingNode() && !id.isNull()) {
             send("{\"id\":" + id + ",\"result\":" + result + ",\"error\":" + error + "}\n");
         }
@@ -191,32 +191,32 @@ final class V1Socket extends MinerSocket implements LineSink {
         params.path(4).forEach(node -> branch.add(Hash256.ofInternal(Hex.decode(node.asText()))));
         return new Notify(
                 quoted(params.path(0).asText()),
-                new AssignedJob.Notice(number.applyAsInt(5), null, bytes.apply(2), bytes.apply(3), branch),
+                new AssignedJob.SharedFields(number.applyAsInt(5), null, bytes.apply(2), bytes.apply(3), branch),
                 new AssignedJob.Tip(previous, number.applyAsInt(7), number.applyAsInt(6)));
     }
 
     private void offerJob() {
-        if (answersMissing <= 0 && notify != null) {
+        if (pendingHandshakeResponses <= 0 && notify != null) {
             miner.onJob(new AssignedJob(notify.notice, notify.tip, extranonce1, extranonce2Size, target));
         }
     }
 
-    private void onAnswer(long id, JsonNode answer, int length) {
-        Refusal refusal = Refusal.read(answer);
-        if (id > HANDSHAKE_IDS && refusal == null) {
-            known.keepAccept(id, length);
+    private void onResponse(long id, JsonNode response, int length) {
+        Refusal rejection = Refusal.read(response);
+        if (id > HANDSHAKE_IDS && rejection == null) {
+            cache.cacheAcceptResponse(id, length);
             miner.onReply(id - HANDSHAKE_IDS, 0, "");
-        } else if (id > HANDSHAKE_IDS && refusal != null) {
-            int code = refusal.code() == 0 ? SubmitReply.OTHER : refusal.code(); // Code 0 would mean accepted.
-            miner.onReply(id - HANDSHAKE_IDS, code, refusal.message());
-        } else if ((id == SUBSCRIBE || id == AUTHORIZE) && refusal != null) {
-            close("refused: mining." + (id == SUBSCRIBE ? "subscribe: " : "authorize: ") + refusal.code() + " "
-                    + refusal.message());
+        } else if (id > HANDSHAKE_IDS && rejection != null) {
+            int code = rejection.code() == 0 ? SubmitReply.OTHER : rejection.code(); // Code 0 would mean accepted.
+            miner.onReply(id - HANDSHAKE_IDS, code, rejection.message());
+        } else if ((id == SUBSCRIBE || id == AUTHORIZE) && rejection != null) {
+            close("refused: mining." + (id == SUBSCRIBE ? "subscribe: " : "authorize: ") + rejection.code() + " "
+                    + rejection.message());
         } else if (id == SUBSCRIBE || id == AUTHORIZE) {
             if (id == SUBSCRIBE) {
-                useExtranonce(answer.at("/result/1"), answer.at("/result/2"));
+                useExtranonce(response.at("/result/1"), response.at("/result/2"));
             }
-            answersMissing--;
+            pendingHandshakeResponses--;
             offerJob();
         }
     }
@@ -225,7 +225,7 @@ final class V1Socket extends MinerSocket implements LineSink {
      * Caches the two parsed lines that make up nearly all of an event loop's traffic: the job, which is the same for
      * every connection, and the acceptance of a share. Parsing them every time would make the generator the bottleneck.
      */
-    private static final class KnownLines {
+    private static final class LineCache {
         /** The line buffer shared by the decoders of all connections. */
         private final byte[] line = new byte[MAX_LINE_BYTES];
 
@@ -237,7 +237,7 @@ final class V1Socket extends MinerSocket implements LineSink {
         private byte[] beforeId = {0};
         private byte[] afterId = {};
 
-        private void keepAccept(long id, int length) {
+        private void cacheAcceptResponse(long id, int length) {
             String text = new String(line, 0, length, StandardCharsets.ISO_8859_1);
             int start = text.indexOf(Long.toString(id), text.indexOf("\"id\""));
             if (start >= 0) {
@@ -255,11 +255,11 @@ final class V1Socket extends MinerSocket implements LineSink {
                 return 0;
             }
             long id = 0;
-            for (int at = beforeId.length; at < end; at++) {
-                if (line[at] < '0' || line[at] > '9') {
+            for (int offset = beforeId.length; offset < end; offset++) {
+                if (line[offset] < '0' || line[offset] > '9') {
                     return 0;
                 }
-                id = 10 * id + line[at] - '0';
+                id = 10 * id + line[offset] - '0';
             }
             return id;
         }

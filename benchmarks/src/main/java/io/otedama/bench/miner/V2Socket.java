@@ -3,7 +3,7 @@ package io.otedama.bench.miner;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.otedama.bench.miner.AssignedJob.Notice;
+import io.otedama.bench.miner.AssignedJob.SharedFields;
 import io.otedama.bench.miner.AssignedJob.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
@@ -59,22 +59,22 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     /** A tiny nominal hash rate, so that a server with vardiff starts at a difficulty that the generator can meet. */
     private static final float HASHES_PER_SECOND = 1;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final ThreadLocal<Buffers> OF_THE_LOOP =
+    private static final ThreadLocal<Buffers> LOOP_BUFFERS =
             ThreadLocal.withInitial(() -> new Buffers(new FrameBuffers(), new FrameWriter(), new MessageReader()));
 
-    private final Buffers buffers = OF_THE_LOOP.get();
-    private final MinerSettings.Sv2 terms;
+    private final Buffers buffers = LOOP_BUFFERS.get();
+    private final MinerSettings.Sv2 sv2;
 
     /** Future jobs that wait for their {@code SetNewPrevHash}, by job ID. */
-    private final Map<Long, AssignedJob> future = RecentMap.byAge(MAX_FUTURE_JOBS);
+    private final Map<Long, AssignedJob> futureJobs = RecentMap.byAge(MAX_FUTURE_JOBS);
 
     private @Nullable NoiseKeys keys;
     private @Nullable FrameDecoder decoder;
     private @Nullable FrameEncoder encoder;
     private long channelId;
-    private byte[] extranonce1 = NOTHING;
+    private byte[] extranonce1 = EMPTY;
     private int extranonce2Size;
     private Target target = Target.MAX;
     private Tip tip = new Tip(Hash256.ZERO, 0, 0);
@@ -83,25 +83,25 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
 
     private record Buffers(FrameBuffers frames, FrameWriter out, MessageReader in) {}
 
-    V2Socket(Channel channel, Miner miner, MinerSettings.Sv2 terms) {
+    V2Socket(Channel channel, Miner miner, MinerSettings.Sv2 sv2) {
         super(channel, miner);
-        this.terms = terms;
-        if (!terms.plain()) {
-            channel.pipeline().addLast(new Handshake(terms.authority(), RANDOM, this));
+        this.sv2 = sv2;
+        if (!sv2.plain()) {
+            channel.pipeline().addLast(new Handshake(sv2.authority(), RANDOM, this));
         }
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        if (terms.plain()) {
-            begin(new PlainCipher(), new PlainCipher());
+        if (sv2.plain()) {
+            sendSetup(new PlainCipher(), new PlainCipher());
         }
     }
 
     @Override
     public void agreed(NoiseKeys agreed) {
         keys = agreed;
-        begin(agreed.receiving(), agreed.sending());
+        sendSetup(agreed.receiving(), agreed.sending());
     }
 
     @Override
@@ -109,11 +109,11 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         close("handshake: " + error.getMessage());
     }
 
-    private void begin(FrameCipher in, FrameCipher out) {
+    private void sendSetup(FrameCipher in, FrameCipher out) {
         decoder = new FrameDecoder(in, Sv2ClientBuilder.DEFAULT_FRAME_BYTES, buffers.frames, this);
         encoder = new FrameEncoder(out, buffers.frames);
         InetSocketAddress server = (InetSocketAddress) channel.remoteAddress();
-        long flags = terms.extended() ? 0 : SetupFlags.REQUIRES_STANDARD_JOBS;
+        long flags = sv2.extended() ? 0 : SetupFlags.REQUIRES_STANDARD_JOBS;
         send(new SetupConnection(
                 Protocol.MINING,
                 Protocol.VERSION,
@@ -129,12 +129,12 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
 
     private void send(Message message) {
         message.encode(buffers.out);
-        seal();
+        encodeFrame();
         flush();
     }
 
-    private void seal() {
-        Objects.requireNonNull(encoder).encode(buffers.out, gathered());
+    private void encodeFrame() {
+        Objects.requireNonNull(encoder).encode(buffers.out, writeBuffer());
         buffers.out.reset();
     }
 
@@ -142,9 +142,9 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     @Override
     void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
         long job = kind == ShareKind.STALE ? UNKNOWN_JOB : jobId;
-        byte[] rolled = terms.extended() != (kind == ShareKind.MALFORMED) ? extranonce2 : null;
+        byte[] rolled = sv2.extended() != (kind == ShareKind.MALFORMED) ? extranonce2 : null;
         SubmittedShare.write(buffers.out, channelId, id, job, nonce, tip.time(), version, rolled);
-        seal();
+        encodeFrame();
     }
 
     @Override
@@ -185,8 +185,8 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
                 message.u32("channel_id");
                 miner.onAcceptedThrough(message.u32("last_sequence_number"));
             }
-            case SUBMIT_SHARES_ERROR -> onRefusal(message.read(SubmitSharesError.class));
-            case SETUP_CONNECTION_SUCCESS -> open(miner.settings.userOf(miner.number));
+            case SUBMIT_SHARES_ERROR -> onShareRejected(message.read(SubmitSharesError.class));
+            case SETUP_CONNECTION_SUCCESS -> openChannel(miner.settings.userOf(miner.number));
             case OPEN_STANDARD_MINING_CHANNEL_SUCCESS -> {
                 OpenStandardMiningChannelSuccess opened = message.read(OpenStandardMiningChannelSuccess.class);
                 onOpened(opened.channelId(), opened.target(), opened.extranoncePrefix(), 0);
@@ -209,43 +209,43 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         }
     }
 
-    private void open(String user) {
+    private void openChannel(String user) {
         send(
-                terms.extended()
+                sv2.extended()
                         ? new OpenExtendedMiningChannel(1, user, HASHES_PER_SECOND, Target.MAX, 0)
                         : new OpenStandardMiningChannel(1, user, HASHES_PER_SECOND, Target.MAX));
     }
 
-    private void onOpened(long id, Target first, byte[] prefix, int size) {
+    private void onOpened(long id, Target initialTarget, byte[] prefix, int size) {
         channelId = id;
-        target = first;
+        target = initialTarget;
         extranonce1 = prefix;
         extranonce2Size = size;
     }
 
     private void onJob(NewMiningJob job) {
-        Notice notice = new Notice((int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of());
-        onJob(job.jobId(), job.minNtime(), notice);
+        SharedFields shared = new SharedFields((int) job.version(), job.merkleRoot(), EMPTY, EMPTY, List.of());
+        onJob(job.jobId(), job.minNtime(), shared);
     }
 
     private void onJob(NewExtendedMiningJob job) {
-        Notice notice =
-                new Notice((int) job.version(), null, job.coinbaseTxPrefix(), job.coinbaseTxSuffix(), job.merklePath());
-        onJob(job.jobId(), job.minNtime(), notice);
+        SharedFields shared = new SharedFields(
+                (int) job.version(), null, job.coinbaseTxPrefix(), job.coinbaseTxSuffix(), job.merklePath());
+        onJob(job.jobId(), job.minNtime(), shared);
     }
 
-    private void onJob(long id, long minTime, Notice notice) {
-        AssignedJob job = new AssignedJob(notice, tip, extranonce1, extranonce2Size, target);
+    private void onJob(long id, long minTime, SharedFields shared) {
+        AssignedJob job = new AssignedJob(shared, tip, extranonce1, extranonce2Size, target);
         if (minTime == FrameWriter.ABSENT) {
-            future.put(id, job);
+            futureJobs.put(id, job);
         } else {
             activate(id, job, new Tip(tip.previousBlock(), (int) minTime, tip.bits()));
         }
     }
 
     private void onNewBlock(SetNewPrevHash block) {
-        AssignedJob job = future.get(block.jobId());
-        future.clear();
+        AssignedJob job = futureJobs.get(block.jobId());
+        futureJobs.clear();
         if (job == null) {
             close("not understood: the server sent an invalid message: SetNewPrevHash refers to the unknown job "
                     + block.jobId());
@@ -255,14 +255,14 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     }
 
     /** Makes a job current. It keeps the extranonce that applied when it arrived, but uses the current target. */
-    private void activate(long id, AssignedJob job, Tip on) {
+    private void activate(long id, AssignedJob job, Tip newTip) {
         jobId = id;
-        tip = on;
-        version = job.notice().version();
-        miner.onJob(new AssignedJob(job.notice(), on, job.extranonce1(), extranonce2Size, target));
+        tip = newTip;
+        version = job.shared().version();
+        miner.onJob(new AssignedJob(job.shared(), newTip, job.extranonce1(), extranonce2Size, target));
     }
 
-    private void onRefusal(SubmitSharesError error) {
+    private void onShareRejected(SubmitSharesError error) {
         int code = switch (error.errorCode()) {
             case ErrorCodes.STALE_SHARE, ErrorCodes.INVALID_JOB_ID -> SubmitReply.JOB_NOT_FOUND;
             case ErrorCodes.DUPLICATE_SHARE -> SubmitReply.DUPLICATE_SHARE;

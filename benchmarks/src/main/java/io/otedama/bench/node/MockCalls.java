@@ -21,13 +21,13 @@ import java.util.function.IntConsumer;
  * calls block until a new block arrives.
  */
 final class MockCalls {
-    private static final long NETWORK_HASHES = 1_000_000_000;
+    private static final long NETWORK_HASH_RATE = 1_000_000_000;
 
     /**
      * The name of each method's first parameter, for calls with named parameters. This node ignores all other
      * parameters.
      */
-    private static final Map<String, String> FIRST = Map.of(
+    private static final Map<String, String> FIRST_PARAMETER_NAMES = Map.of(
             "getblocktemplate", "template_request",
             "submitblock", "hexdata",
             "getblockhash", "height",
@@ -42,28 +42,34 @@ final class MockCalls {
     MockCalls(UncheckedChain chain, MockNodeConfig config) {
         String name = config.network().test() ? "regtest" : "main";
         BigDecimal difficulty = Difficulty.exactly(Target.ofCompact(config.bits()), 1);
-        Map<String, RpcMethod> all = chain.methods(config.acceptBlocks());
+        Map<String, RpcMethod> byName = chain.methods(config.acceptBlocks());
         RpcMethods.change(
-                all, "getblockchaininfo", answer -> answer.put("chain", name).put("warnings", ""));
-        all.put(
+                byName,
+                "getblockchaininfo",
+                response -> response.put("chain", name).put("warnings", ""));
+        byName.put(
                 "getmininginfo",
-                a -> Json.object()
+                arguments -> Json.object()
                         .put("blocks", chain.height())
                         .put("difficulty", difficulty)
-                        .put("networkhashps", NETWORK_HASHES)
+                        .put("networkhashps", NETWORK_HASH_RATE)
                         .put("pooledtx", config.transactions())
                         .put("chain", name)
                         .put("warnings", ""));
-        all.put("getchaintips", a -> List.of(chain.tip().put("branchlen", 0).put("status", "active")));
-        all.put("preciousblock", a -> null);
-        all.put("getconnectioncount", a -> 1);
-        all.put("getpeerinfo", a -> List.of());
-        all.put("getdifficulty", a -> difficulty);
-        all.put("getnetworkhashps", a -> NETWORK_HASHES);
-        all.put("getaddressinfo", all.get("validateaddress"));
-        all.put("decoderawtransaction", a -> Json.object()); // Some pools use this call to validate their coinbase.
-        all.put("uptime", a -> 3_600);
-        this.methods = new RpcMethods(all);
+        byName.put(
+                "getchaintips",
+                arguments -> List.of(chain.tip().put("branchlen", 0).put("status", "active")));
+        byName.put("preciousblock", arguments -> null);
+        byName.put("getconnectioncount", arguments -> 1);
+        byName.put("getpeerinfo", arguments -> List.of());
+        byName.put("getdifficulty", arguments -> difficulty);
+        byName.put("getnetworkhashps", arguments -> NETWORK_HASH_RATE);
+        byName.put("getaddressinfo", byName.get("validateaddress"));
+        byName.put(
+                "decoderawtransaction",
+                arguments -> Json.object()); // Some pools use this call to validate their coinbase.
+        byName.put("uptime", arguments -> 3_600);
+        this.methods = new RpcMethods(byName);
     }
 
     /**
@@ -71,7 +77,7 @@ final class MockCalls {
      *
      * @param onBlock receives the size of each submitted block
      */
-    RpcMethods.Answer answer(byte[] body, IntConsumer onBlock) throws InterruptedException {
+    RpcMethods.Answer respond(byte[] body, IntConsumer onBlock) throws InterruptedException {
         JsonNode request;
         try {
             request = Json.parse(body);
@@ -81,19 +87,20 @@ final class MockCalls {
         if (!request.isArray()) {
             return call(request, onBlock);
         }
-        ArrayNode answers = Json.array();
-        for (JsonNode one : request) {
-            answers.add(call(one, onBlock).body());
+        ArrayNode responses = Json.array();
+        for (JsonNode element : request) {
+            responses.add(call(element, onBlock).body());
         }
-        return new RpcMethods.Answer(200, answers);
+        return new RpcMethods.Answer(200, responses);
     }
 
     /** Handles one request, whose parameters may be positional or named. */
     private RpcMethods.Answer call(JsonNode request, IntConsumer onBlock) throws InterruptedException {
         String method = request.path("method").asText();
-        JsonNode given = request.path("params");
-        if (given.isContainerNode()) {
-            JsonNode first = given.isObject() ? given.get(FIRST.getOrDefault(method, "")) : given.get(0);
+        JsonNode params = request.path("params");
+        if (params.isContainerNode()) {
+            JsonNode first =
+                    params.isObject() ? params.get(FIRST_PARAMETER_NAMES.getOrDefault(method, "")) : params.get(0);
             ((ObjectNode) request).putArray("params").add(first);
         }
         int blockBytes = request.at("/params/0").asText("").length() / 2;

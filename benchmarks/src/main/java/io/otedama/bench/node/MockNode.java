@@ -47,18 +47,17 @@ import org.slf4j.LoggerFactory;
  * Serves an {@link UncheckedChain} as a coin daemon on loopback. It accepts any user and password, and trusts every
  * block without validation. It serves until {@link #close}. Thread-safe.
  */
-@SuppressWarnings(
-        "FutureReturnValueIgnored") // The timer's future is not needed, and a failed write or close ends the
-                                    // connection.
+@SuppressWarnings("FutureReturnValueIgnored") // The timer's future is not needed, and a failed write or close ends the
+// connection.
 public final class MockNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MockNode.class);
     private static final int BACKLOG = 1_024;
     private static final int READ_BYTES = 64 << 10;
     private static final int MAX_SUBMISSIONS = 1_024;
-    private static final long SUBMISSION_SECONDS = 60;
+    private static final long SUBMISSION_TIMEOUT_SECONDS = 60;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(Threads.named("mock-node"));
-    private final LoopGroup serving = new LoopGroup("mock-node-serve", 1, NioIoHandler.newFactory());
+    private final LoopGroup eventLoops = new LoopGroup("mock-node-serve", 1, NioIoHandler.newFactory());
     private final BlockingQueue<Submission> submissions = new ArrayBlockingQueue<>(MAX_SUBMISSIONS);
     private final UncheckedChain chain;
     private final MockCalls calls;
@@ -77,7 +76,7 @@ public final class MockNode implements AutoCloseable {
                 config.network(), config.bits(), config.seed(), config.transactions(), config.scriptBytes());
         calls = new MockCalls(chain, config);
         ChannelFuture bound = new ServerBootstrap()
-                .group(serving)
+                .group(eventLoops)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -91,9 +90,10 @@ public final class MockNode implements AutoCloseable {
             throw new IOException("cannot listen on " + config.listen() + "; choose a free port", bound.cause());
         }
         port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
-        long everyNs = config.blockEvery().toNanos();
-        if (everyNs > 0) {
-            serving.scheduleAtFixedRate(() -> threads.execute(chain::newBlock), everyNs, everyNs, TimeUnit.NANOSECONDS);
+        long intervalNs = config.blockEvery().toNanos();
+        if (intervalNs > 0) {
+            eventLoops.scheduleAtFixedRate(
+                    () -> threads.execute(chain::newBlock), intervalNs, intervalNs, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -118,9 +118,10 @@ public final class MockNode implements AutoCloseable {
     public Submission awaitSubmission(long sinceNs) throws InterruptedException {
         Submission next;
         do {
-            next = submissions.poll(SUBMISSION_SECONDS, TimeUnit.SECONDS);
+            next = submissions.poll(SUBMISSION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
-                throw new IllegalStateException("no block has reached the node in " + SUBMISSION_SECONDS + " s");
+                throw new IllegalStateException(
+                        "no block has reached the node in " + SUBMISSION_TIMEOUT_SECONDS + " s");
             }
         } while (next.firstByteNs - sinceNs < 0);
         return next;
@@ -129,7 +130,7 @@ public final class MockNode implements AutoCloseable {
     /** Closes all connections and stops the threads. */
     @Override
     public void close() {
-        serving.end(EventLoops.CLOSE_SECONDS);
+        eventLoops.end(EventLoops.CLOSE_SECONDS);
         threads.shutdownNow();
     }
 
@@ -141,7 +142,7 @@ public final class MockNode implements AutoCloseable {
         /** When the first byte of the current request arrived; 0 between requests. */
         private long firstByteNs;
 
-        private Future<?> underWay = CompletableFuture.completedFuture(null);
+        private Future<?> currentCall = CompletableFuture.completedFuture(null);
 
         /** Sets up the HTTP pipeline. It accepts lines that end with a bare line feed, which some pools send. */
         private void serve(Channel channel) {
@@ -160,23 +161,23 @@ public final class MockNode implements AutoCloseable {
                             new HttpServerKeepAliveHandler(),
                             new HttpObjectAggregator(Json.MAX_REQUEST_BYTES),
                             this);
-            channel.closeFuture().addListener(closed -> underWay.cancel(true));
+            channel.closeFuture().addListener(closed -> currentCall.cancel(true));
         }
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-            long beganNs = firstByteNs;
+            long startNs = firstByteNs;
             firstByteNs = 0;
             byte[] body = ByteBufUtil.getBytes(request.content());
-            IntConsumer onBlock = bytes -> submissions.offer(new Submission(beganNs, bytes));
-            underWay = threads.submit(() -> context.writeAndFlush(response(calls.answer(body, onBlock))));
+            IntConsumer onBlock = bytes -> submissions.offer(new Submission(startNs, bytes));
+            currentCall = threads.submit(() -> context.writeAndFlush(response(calls.respond(body, onBlock))));
         }
 
         /** Builds the HTTP response. The body ends with a newline, because some pools read it line by line. */
-        private static FullHttpResponse response(RpcMethods.Answer answer) {
-            ByteBuf body = Unpooled.wrappedBuffer(Json.write(answer.body()), new byte[] {'\n'});
+        private static FullHttpResponse response(RpcMethods.Answer rpcResponse) {
+            ByteBuf body = Unpooled.wrappedBuffer(Json.write(rpcResponse.body()), new byte[] {'\n'});
             FullHttpResponse response = new DefaultFullHttpResponse(
-                    HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()), body);
+                    HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(rpcResponse.status()), body);
             response.headers().set("content-type", "application/json").setInt("content-length", body.readableBytes());
             return response;
         }

@@ -37,7 +37,7 @@ public record MockNodeConfig(
     /** Every second hash is a block. */
     public static final int REGTEST_BITS = 0x207fffff;
 
-    private static final Duration MAX_BLOCK_EVERY = Duration.ofDays(1);
+    private static final Duration MAX_BLOCK_INTERVAL = Duration.ofDays(1);
 
     /**
      * Validates the settings.
@@ -47,7 +47,7 @@ public record MockNodeConfig(
     public MockNodeConfig {
         LoopbackAddress.require(listen, "a mock node listens on loopback only, not on " + listen);
         ResultOutput.requireRange("transactions", transactions, 0, MAX_TRANSACTIONS);
-        if (blockEvery.isNegative() || blockEvery.compareTo(MAX_BLOCK_EVERY) > 0) {
+        if (blockEvery.isNegative() || blockEvery.compareTo(MAX_BLOCK_INTERVAL) > 0) {
             throw new IllegalArgumentException("the block interval must be 0 s (never) to 1 day, found " + blockEvery);
         }
 

@@ -73,8 +73,8 @@ public final class BenchResult {
     }
 
     /** Marks the run as failed. Earlier measurements are kept. */
-    public void failed(Throwable why) {
-        failure = why.getMessage() == null ? why.toString() : why.getMessage();
+    public void markFailed(Throwable cause) {
+        failure = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 
     /** Returns a copy of the values measured so far. */

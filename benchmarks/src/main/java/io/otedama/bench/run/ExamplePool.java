@@ -33,7 +33,8 @@ public final class ExamplePool implements AutoCloseable {
         /** Returns the jar's path, or fails with a usage error if it cannot be read. */
         public Path require(ResultOutput output) {
             if (!Files.isReadable(path)) {
-                throw output.wrong("--pool: " + path + " cannot be read; build it with ./mvnw -q package -DskipTests");
+                throw output.usageError(
+                        "--pool: " + path + " cannot be read; build it with ./mvnw -q package -DskipTests");
             }
             return path;
         }
@@ -42,13 +43,13 @@ public final class ExamplePool implements AutoCloseable {
     /**
      * Starts the mock node and writes the pool's settings.
      *
-     * @param disk the parent of the pool's data directory; null for the temporary directory
+     * @param parent the parent of the pool's data directory; null for the temporary directory
      * @param transactions the number of transactions per template
      * @param settings YAML in addition to the node, address and data keys
      */
-    public ExamplePool(Path jar, @Nullable Path disk, int transactions, String settings) throws IOException {
+    public ExamplePool(Path jar, @Nullable Path parent, int transactions, String settings) throws IOException {
         this.jar = jar;
-        directory = new ScratchDirectory(disk);
+        directory = new ScratchDirectory(parent);
         node = new MockNode(MockNodeConfig.of(
                 Network.BITCOIN,
                 transactions,

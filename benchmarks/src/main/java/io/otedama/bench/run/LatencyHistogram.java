@@ -20,8 +20,8 @@ public final class LatencyHistogram extends Histogram {
      * Records a latency several times. A negative value counts as zero, because two clock readings may be taken in
      * reverse order.
      */
-    public void add(long nanos, long times) {
-        recordValueWithCount(Math.max(0, Math.min(MAX_NS, nanos)), times);
+    public void add(long nanos, long count) {
+        recordValueWithCount(Math.max(0, Math.min(MAX_NS, nanos)), count);
     }
 
     /** Returns a percentile in microseconds. */

@@ -28,7 +28,7 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
         return new Machine(
                 Runtime.getRuntime().availableProcessors(),
                 field(Path.of("/proc/cpuinfo"), "model name", "unknown"),
-                kibibytes(field(Path.of("/proc/meminfo"), "MemTotal", "0 kB")),
+                parseKibToBytes(field(Path.of("/proc/meminfo"), "MemTotal", "0 kB")),
                 System.getProperty("os.name") + " " + System.getProperty("os.version"),
                 System.getProperty("java.vm.vendor") + " " + System.getProperty("java.runtime.version"));
     }
@@ -39,11 +39,11 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
     }
 
     static long residentBytes(long pid) {
-        return kibibytes(field(Path.of("/proc/" + pid + "/status"), "VmRSS", "0 kB"));
+        return parseKibToBytes(field(Path.of("/proc/" + pid + "/status"), "VmRSS", "0 kB"));
     }
 
     static long peakResidentBytes(long pid) {
-        return kibibytes(field(Path.of("/proc/" + pid + "/status"), "VmHWM", "0 kB"));
+        return parseKibToBytes(field(Path.of("/proc/" + pid + "/status"), "VmHWM", "0 kB"));
     }
 
     /** Returns a one-line description. */
@@ -53,18 +53,18 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
     }
 
     /** Returns the first value of {@code name} in a file of {@code name: value} lines. */
-    static String field(Path file, String name, String otherwise) {
+    static String field(Path file, String name, String defaultValue) {
         try (Stream<String> lines = Files.lines(file)) {
             return lines.filter(line -> line.startsWith(name))
                     .map(line -> line.substring(line.indexOf(':') + 1).strip())
                     .findFirst()
-                    .orElse(otherwise);
+                    .orElse(defaultValue);
         } catch (IOException e) {
-            return otherwise; // Not Linux.
+            return defaultValue; // Not Linux.
         }
     }
 
-    private static long kibibytes(String text) {
+    private static long parseKibToBytes(String text) {
         return Long.parseLong(text.replaceAll("\\D", "")) * KIB;
     }
 
@@ -87,14 +87,14 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
      * Checks that the connections fit within the system's limit of open files.
      *
      * @param option the option that requested them
-     * @param wrong receives the error message if they do not fit
+     * @param onError receives the error message if they do not fit
      */
-    public static void checkOpenFiles(String option, int connections, Consumer<String> wrong) {
+    public static void checkOpenFiles(String option, int connections, Consumer<String> onError) {
         long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
         if (connections > limit - OTHER_FILES) {
-            wrong.accept(option + ": " + connections + " connections exceed the limit of " + limit
+            onError.accept(option + ": " + connections + " connections exceed the limit of " + limit
                     + " open files (ulimit -n); use several processes");
         }
     }

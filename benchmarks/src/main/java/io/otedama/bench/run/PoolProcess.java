@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One running process of the pool jar; {@code close} stops it. Not thread-safe. */
 public final class PoolProcess implements AutoCloseable {
-    private static final long STOP_SECONDS = 60;
+    private static final long STOP_TIMEOUT_SECONDS = 60;
 
     private final Process process;
     private final Path output;
@@ -39,8 +39,8 @@ public final class PoolProcess implements AutoCloseable {
      * process has exited.
      */
     public @Nullable InetSocketAddress await(String port, long seconds) {
-        Waits.await(() -> !process.isAlive() || announced(read(output), port) != null, seconds);
-        return process.isAlive() ? announced(read(output), port) : null;
+        Waits.await(() -> !process.isAlive() || announcedAddress(read(output), port) != null, seconds);
+        return process.isAlive() ? announcedAddress(read(output), port) : null;
     }
 
     /** Like {@link #await}, but fails if the address does not appear. */
@@ -58,7 +58,7 @@ public final class PoolProcess implements AutoCloseable {
     }
 
     /** Parses the address from {@code NAME: listening on HOST:PORT}; returns null if there is no such line. */
-    public static @Nullable InetSocketAddress announced(String output, String name) {
+    public static @Nullable InetSocketAddress announcedAddress(String output, String name) {
         Matcher line = Pattern.compile("(?m)^" + name + ": listening on (\\S+):(\\d+)(?: |$)")
                 .matcher(output);
         return line.find() ? new InetSocketAddress(line.group(1), Integer.parseInt(line.group(2))) : null;
@@ -98,16 +98,16 @@ public final class PoolProcess implements AutoCloseable {
     }
 
     /** Waits for the process to exit. Returns false if that takes longer than a service manager would allow. */
-    public boolean awaitEnd() throws InterruptedException {
-        return process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+    public boolean awaitExit() throws InterruptedException {
+        return process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
         process.destroy();
         try {
-            if (!awaitEnd()) {
-                process.destroyForcibly().waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+            if (!awaitExit()) {
+                process.destroyForcibly().waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();

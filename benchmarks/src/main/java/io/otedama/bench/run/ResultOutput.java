@@ -35,7 +35,7 @@ public final class ResultOutput {
     private OtherProcesses others = new OtherProcesses(List.of());
 
     /** Starts a measurement of the given server processes, in addition to this process and all their descendants. */
-    public void measures(List<Long> servers) {
+    public void trackProcesses(List<Long> servers) {
         others = new OtherProcesses(servers);
     }
 
@@ -61,7 +61,7 @@ public final class ResultOutput {
     /** Reads the result file that an option names. */
     public JsonNode read(String option, Path file) throws IOException {
         if (!Files.isReadable(file)) {
-            throw wrong(option + ": " + file + " cannot be read");
+            throw usageError(option + ": " + file + " cannot be read");
         }
         return BenchResult.JSON.readTree(file.toFile());
     }
@@ -80,7 +80,7 @@ public final class ResultOutput {
     }
 
     /** Returns the exception for an invalid command line, to be thrown before anything has run. */
-    public ParameterException wrong(String message) {
+    public ParameterException usageError(String message) {
         return new ParameterException(spec().commandLine(), message);
     }
 
@@ -94,14 +94,14 @@ public final class ResultOutput {
         try {
             return reader.get();
         } catch (IllegalArgumentException e) {
-            throw wrong(prefix + e.getMessage());
+            throw usageError(prefix + e.getMessage());
         }
     }
 
-    /** Returns an error handler that throws {@link #wrong}. */
-    public Consumer<String> refusal() {
+    /** Returns an error handler that throws {@link #usageError}. */
+    public Consumer<String> usageErrorHandler() {
         return message -> {
-            throw wrong(message);
+            throw usageError(message);
         };
     }
 
@@ -110,18 +110,18 @@ public final class ResultOutput {
      *
      * @throws ParameterException if the value is out of range
      */
-    public void require(String option, Number value, Number least, Number most) {
-        checkRange(option, value, least, most, refusal());
+    public void require(String option, Number value, Number min, Number max) {
+        checkRange(option, value, min, max, usageErrorHandler());
     }
 
     /**
      * Checks that an option is within a range.
      *
-     * @param wrong receives the error message if it is not
+     * @param onError receives the error message if it is not
      */
-    public static void checkRange(String option, Number value, Number least, Number most, Consumer<String> wrong) {
-        if (!(value.doubleValue() >= least.doubleValue() && value.doubleValue() <= most.doubleValue())) {
-            wrong.accept(option + ": " + value + " is outside the range " + least + " to " + most);
+    public static void checkRange(String option, Number value, Number min, Number max, Consumer<String> onError) {
+        if (!(value.doubleValue() >= min.doubleValue() && value.doubleValue() <= max.doubleValue())) {
+            onError.accept(option + ": " + value + " is outside the range " + min + " to " + max);
         }
     }
 
@@ -130,9 +130,9 @@ public final class ResultOutput {
      *
      * @throws IllegalArgumentException if it is not
      */
-    public static void requireRange(String setting, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(setting + " is " + least + " to " + most + ", found " + value);
+    public static void requireRange(String setting, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(setting + " is " + min + " to " + max + ", found " + value);
         }
     }
 
@@ -145,13 +145,13 @@ public final class ResultOutput {
      * processes, from Linux's {@code /proc}.
      */
     private static final class OtherProcesses {
-        private static final Path MACHINE = Path.of("/proc/stat");
+        private static final Path PROC_STAT = Path.of("/proc/stat");
 
         /** The index of the idle time in the first line; the I/O wait time follows it. */
-        private static final int IDLE = 4;
+        private static final int IDLE_FIELD = 4;
 
         /** The index of the guest times, which the earlier fields already include. */
-        private static final int GUEST = 9;
+        private static final int GUEST_FIELD = 9;
 
         private final ServerProcess measured;
         private final long startNs = System.nanoTime();
@@ -178,10 +178,10 @@ public final class ResultOutput {
         }
 
         private long othersNs() {
-            try (Stream<String> lines = Files.lines(MACHINE)) {
+            try (Stream<String> lines = Files.lines(PROC_STAT)) {
                 String[] times = lines.findFirst().orElse("").split("\\s+", -1);
-                long ticks = LongStream.range(1, GUEST)
-                        .filter(i -> i != IDLE && i != IDLE + 1)
+                long ticks = LongStream.range(1, GUEST_FIELD)
+                        .filter(i -> i != IDLE_FIELD && i != IDLE_FIELD + 1)
                         .map(i -> Long.parseLong(times[(int) i]))
                         .sum();
                 return ticks * ServerProcess.NS_PER_TICK - measured.cpuNs();

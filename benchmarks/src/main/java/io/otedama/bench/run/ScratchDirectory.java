@@ -21,8 +21,8 @@ public final class ScratchDirectory implements AutoCloseable {
      * @param parent a directory on the disk to be measured; null for {@code java.io.tmpdir}
      */
     public ScratchDirectory(@Nullable Path parent) throws IOException {
-        Path place = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
-        path = Files.createTempDirectory(place, "otedama-bench");
+        Path base = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
+        path = Files.createTempDirectory(base, "otedama-bench");
     }
 
     public Path path() {
@@ -30,7 +30,7 @@ public final class ScratchDirectory implements AutoCloseable {
     }
 
     /** Configures a pool to keep its journal and all other data here. */
-    public PoolBuilder keep(PoolBuilder pool) {
+    public PoolBuilder configure(PoolBuilder pool) {
         return pool.journal(journal()).dataDirectory(path);
     }
 

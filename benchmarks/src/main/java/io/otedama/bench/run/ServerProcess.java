@@ -26,9 +26,9 @@ public record ServerProcess(List<Long> pids) {
      * The range of {@code stat} fields after the name that hold user and system time, of the process and of its exited
      * children.
      */
-    private static final int FIRST_TIME = 11;
+    private static final int FIRST_TIME_FIELD = 11;
 
-    private static final int LAST_TIME = 14;
+    private static final int LAST_TIME_FIELD = 14;
 
     /** Returns whether the process's CPU time can be read. */
     public static boolean exists(long pid) {
@@ -38,11 +38,11 @@ public record ServerProcess(List<Long> pids) {
     /**
      * Checks that a process exists.
      *
-     * @param wrong receives the error message if it cannot be read
+     * @param onError receives the error message if it cannot be read
      */
-    public static void check(long pid, Consumer<String> wrong) {
+    public static void check(long pid, Consumer<String> onError) {
         if (!exists(pid)) {
-            wrong.accept("--pid: there is no process " + pid + ", or this is not Linux");
+            onError.accept("--pid: there is no process " + pid + ", or this is not Linux");
         }
     }
 
@@ -58,10 +58,10 @@ public record ServerProcess(List<Long> pids) {
      */
     public long cpuNs() {
         long ticks = 0;
-        for (long pid : family()) {
+        for (long pid : processTree()) {
             String stat = stat(pid);
             String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
-            for (int i = FIRST_TIME; i <= LAST_TIME && i < fields.length; i++) {
+            for (int i = FIRST_TIME_FIELD; i <= LAST_TIME_FIELD && i < fields.length; i++) {
                 ticks += Long.parseLong(fields[i]);
             }
         }
@@ -70,12 +70,12 @@ public record ServerProcess(List<Long> pids) {
 
     /** Returns the resident memory of the processes, in bytes. */
     public long residentBytes() {
-        return family().stream().mapToLong(Machine::residentBytes).sum();
+        return processTree().stream().mapToLong(Machine::residentBytes).sum();
     }
 
     /** Returns the sum of each process's peak resident memory, in bytes. */
     public long peakResidentBytes() {
-        return family().stream().mapToLong(Machine::peakResidentBytes).sum();
+        return processTree().stream().mapToLong(Machine::peakResidentBytes).sum();
     }
 
     /**
@@ -87,27 +87,28 @@ public record ServerProcess(List<Long> pids) {
         if (!isKnown()) {
             return;
         }
-        String named = pids.stream().map(String::valueOf).collect(Collectors.joining(","));
-        Set<Long> family = family();
+        String pidList = pids.stream().map(String::valueOf).collect(Collectors.joining(","));
+        Set<Long> processTree = processTree();
         long self = ProcessHandle.current().pid();
-        if (family.contains(self) && !pids.contains(self)) {
-            throw new IllegalStateException("--pid: " + named
+        if (processTree.contains(self) && !pids.contains(self)) {
+            throw new IllegalStateException("--pid: " + pidList
                     + " is an ancestor of this load generator. Give the ID of the server's own process on this host");
         }
-        if (PortOwner.isElsewhere(server.getAddress(), family)) {
+        if (PortOwner.isOnOtherHost(server.getAddress(), processTree)) {
             throw new IllegalStateException("--pid: " + server.getAddress().getHostAddress()
-                    + " is not this host, where process " + named + " runs. Omit --pid");
+                    + " is not this host, where process " + pidList + " runs. Omit --pid");
         }
-        if (server.getAddress().isLoopbackAddress() && PortOwner.isSomebodyElse(server.getPort(), family)) {
-            throw new IllegalStateException("--pid: port " + server.getPort() + " does not belong to process " + named);
+        if (server.getAddress().isLoopbackAddress() && PortOwner.isOwnedByOtherProcess(server.getPort(), processTree)) {
+            throw new IllegalStateException(
+                    "--pid: port " + server.getPort() + " does not belong to process " + pidList);
         }
     }
 
     /** Returns the given processes and all their descendants. */
-    Set<Long> family() {
+    Set<Long> processTree() {
         Set<Long> all = new LinkedHashSet<>(pids);
         for (long pid : pids) {
-            ProcessHandle.of(pid).ifPresent(named -> named.descendants().forEach(child -> all.add(child.pid())));
+            ProcessHandle.of(pid).ifPresent(process -> process.descendants().forEach(child -> all.add(child.pid())));
         }
         return all;
     }
@@ -139,9 +140,9 @@ public record ServerProcess(List<Long> pids) {
          * Returns true if a process listens on the port and it is certainly none of these; false whenever something
          * cannot be read.
          */
-        static boolean isSomebodyElse(int port, Collection<Long> pids) {
+        static boolean isOwnedByOtherProcess(int port, Collection<Long> pids) {
             try {
-                Set<String> sockets = listening(port);
+                Set<String> sockets = listeningSockets(port);
                 for (long pid : pids) {
                     if (!sharesOurNetwork(pid) || holdsOneOf(sockets, pid)) {
                         return false;
@@ -157,7 +158,7 @@ public record ServerProcess(List<Long> pids) {
          * Returns true if the address does not belong to this host, on which these processes run; false whenever
          * something cannot be read.
          */
-        static boolean isElsewhere(InetAddress address, Collection<Long> pids) {
+        static boolean isOnOtherHost(InetAddress address, Collection<Long> pids) {
             try {
                 if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
                     return false;
@@ -174,7 +175,7 @@ public record ServerProcess(List<Long> pids) {
         }
 
         /** Returns the sockets that listen on a port, in the form of the links in {@code /proc/PID/fd}. */
-        private static Set<String> listening(int port) throws IOException {
+        private static Set<String> listeningSockets(int port) throws IOException {
             String suffix = String.format(":%04X", port);
             Set<String> sockets = new HashSet<>();
             for (String table : List.of("tcp", "tcp6")) {
@@ -201,11 +202,11 @@ public record ServerProcess(List<Long> pids) {
 
         private static boolean holdsOneOf(Set<String> sockets, long pid) throws IOException {
             try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
-                return files.anyMatch(file -> sockets.contains(linked(file)));
+                return files.anyMatch(file -> sockets.contains(linkTarget(file)));
             }
         }
 
-        private static String linked(Path file) {
+        private static String linkTarget(Path file) {
             try {
                 return Files.readSymbolicLink(file).toString();
             } catch (IOException closedMeanwhile) {

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /** Waiting helpers for the measuring thread. */
 public final class Waits {
-    private static final long LOOK_NS = 2_000_000;
+    private static final long POLL_INTERVAL_NS = 2_000_000;
 
     private Waits() {}
 
@@ -18,10 +18,10 @@ public final class Waits {
      * @param deadlineNs a {@code System.nanoTime()} value
      */
     public static void untilNs(long deadlineNs) {
-        long left = deadlineNs - System.nanoTime();
-        while (left > 0 && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(left);
-            left = deadlineNs - System.nanoTime();
+        long remainingNs = deadlineNs - System.nanoTime();
+        while (remainingNs > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(remainingNs);
+            remainingNs = deadlineNs - System.nanoTime();
         }
     }
 
@@ -34,14 +34,14 @@ public final class Waits {
      *
      * @param failure the error message for a timeout
      */
-    public static void require(BooleanSupplier event, long seconds, String failure) {
-        if (!await(event, seconds)) {
+    public static void require(BooleanSupplier condition, long seconds, String failure) {
+        if (!await(condition, seconds)) {
             throw new IllegalStateException(failure + " after " + seconds + " s");
         }
     }
 
     /** Polls a condition until it is true. Returns false on a timeout. */
-    public static boolean await(BooleanSupplier event, long seconds) {
-        return Threads.poll(event, Duration.ofSeconds(seconds), LOOK_NS);
+    public static boolean await(BooleanSupplier condition, long seconds) {
+        return Threads.poll(condition, Duration.ofSeconds(seconds), POLL_INTERVAL_NS);
     }
 }

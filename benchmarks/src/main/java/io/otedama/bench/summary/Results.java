@@ -46,13 +46,13 @@ record Results(Path directory) {
          * @param parameters the values that must match, for those parameters that the benchmark has
          */
         double score(String benchmark, Map<String, String> parameters) {
-            for (JsonNode one : json) {
-                boolean alike = parameters.entrySet().stream()
-                        .allMatch(p -> one.at("/params/" + p.getKey())
+            for (JsonNode result : json) {
+                boolean matches = parameters.entrySet().stream()
+                        .allMatch(p -> result.at("/params/" + p.getKey())
                                 .asText(p.getValue())
                                 .equals(p.getValue()));
-                if (alike && one.path("benchmark").asText().endsWith("." + benchmark)) {
-                    return required(one.at("/primaryMetric/score"), benchmark);
+                if (matches && result.path("benchmark").asText().endsWith("." + benchmark)) {
+                    return required(result.at("/primaryMetric/score"), benchmark);
                 }
             }
             throw new IllegalStateException(file + " has no " + benchmark + " with " + parameters);
@@ -61,12 +61,12 @@ record Results(Path directory) {
         /** Returns whether JMH's result file has a benchmark whose name ends with the given text. */
         boolean hasScore(String benchmark) {
             return json.valueStream()
-                    .anyMatch(one -> one.path("benchmark").asText().endsWith("." + benchmark));
+                    .anyMatch(result -> result.path("benchmark").asText().endsWith("." + benchmark));
         }
 
-        private double required(JsonNode value, String what) {
+        private double required(JsonNode value, String name) {
             if (!value.isNumber()) {
-                throw new IllegalStateException(file + " has no number at " + what);
+                throw new IllegalStateException(file + " has no number at " + name);
             }
             return value.doubleValue();
         }
@@ -78,8 +78,8 @@ record Results(Path directory) {
      * @throws IllegalStateException if the directory does not exist
      */
     List<String> names() {
-        try (Stream<Path> all = Files.list(directory)) {
-            return all.map(file -> file.toFile().getName())
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.toFile().getName())
                     .filter(name -> name.endsWith(".json"))
                     .map(name -> name.substring(0, name.length() - ".json".length()))
                     .sorted()
@@ -96,11 +96,11 @@ record Results(Path directory) {
     String origins() {
         Map<String, List<String>> files = new TreeMap<>();
         for (String name : names()) {
-            Result one = get(name);
-            String date = one.text("date"); // JMH's result file has no date.
+            Result result = get(name);
+            String date = result.text("date"); // JMH's result file has no date.
             if (!date.isEmpty()) {
-                String origin = date.substring(0, date.indexOf('T')) + ", " + one.text("machine/cores") + " cores of "
-                        + one.text("machine/cpuModel");
+                String origin = date.substring(0, date.indexOf('T')) + ", " + result.text("machine/cores")
+                        + " cores of " + result.text("machine/cpuModel");
                 files.computeIfAbsent(origin, first -> new ArrayList<>()).add(name);
             }
         }
@@ -111,7 +111,7 @@ record Results(Path directory) {
 
     /** Returns a result; empty if it is missing or its run failed. */
     Optional<Result> find(String name) {
-        return Optional.of(name).filter(names()::contains).map(this::get).filter(one -> !one.json.has("failed"));
+        return Optional.of(name).filter(names()::contains).map(this::get).filter(result -> !result.json.has("failed"));
     }
 
     /**

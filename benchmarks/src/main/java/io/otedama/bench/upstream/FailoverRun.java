@@ -47,7 +47,7 @@ final class FailoverRun implements AutoCloseable {
      */
     private static final long PAUSE_MILLIS = 1_000;
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
     private final AtomicInteger cleanJobs = new AtomicInteger();
     private final AtomicInteger disconnects = new AtomicInteger();
     private volatile long lastCleanJobNs;
@@ -57,15 +57,15 @@ final class FailoverRun implements AutoCloseable {
         List<PoolProcess> upstreams = new ArrayList<>();
         List<String> urls = new ArrayList<>();
         for (int i = 0; i <= kills; i++) {
-            upstreams.add(opened(new ExamplePool(jar, null, TRANSACTIONS, UPSTREAM_SETTINGS))
+            upstreams.add(register(new ExamplePool(jar, null, TRANSACTIONS, UPSTREAM_SETTINGS))
                     .start(UPSTREAM_FLAGS));
         }
         for (PoolProcess upstream : upstreams) {
             urls.add(urls.size() % 2 == 0 ? v1Url(upstream) : v2Url(upstream));
         }
-        OtedamaProxy pool = opened(new OtedamaProxy(jar, flags, urls));
+        OtedamaProxy pool = register(new OtedamaProxy(jar, flags, urls));
         URI status = URI.create("http://127.0.0.1:" + pool.http().getPort() + "/api/v1/upstreams");
-        Waits.require(() -> isSettled(status), Proxy.PATIENCE_SECONDS, "some upstreams have sent no job");
+        Waits.require(() -> isSettled(status), Proxy.TIMEOUT_SECONDS, "some upstreams have sent no job");
         connectMiners(pool.address(), connections);
 
         LatencyHistogram delays = new LatencyHistogram();
@@ -74,7 +74,7 @@ final class FailoverRun implements AutoCloseable {
             cleanJobs.set(0);
             long killedNs = System.nanoTime();
             upstream.kill();
-            Waits.require(() -> cleanJobs.get() >= connections, Proxy.PATIENCE_SECONDS, "some miners have no new work");
+            Waits.require(() -> cleanJobs.get() >= connections, Proxy.TIMEOUT_SECONDS, "some miners have no new work");
             delays.add(lastCleanJobNs - killedNs, 1);
         }
         return BenchResult.object().put("disconnects", disconnects.get()).set("newWorkMicros", delays.toJson());
@@ -82,11 +82,11 @@ final class FailoverRun implements AutoCloseable {
 
     private static String v1Url(PoolProcess upstream) {
         return "stratum+tcp://127.0.0.1:"
-                + upstream.require("stratum", Proxy.PATIENCE_SECONDS).getPort();
+                + upstream.require("stratum", Proxy.TIMEOUT_SECONDS).getPort();
     }
 
     private static String v2Url(PoolProcess upstream) {
-        int port = upstream.require("sv2", Proxy.PATIENCE_SECONDS).getPort();
+        int port = upstream.require("sv2", Proxy.TIMEOUT_SECONDS).getPort();
         Matcher key = AUTHORITY_KEY.matcher(upstream.output());
         if (!key.find()) {
             throw new IllegalStateException("an upstream printed no authority key: " + upstream.output());
@@ -106,35 +106,35 @@ final class FailoverRun implements AutoCloseable {
 
     private void connectMiners(InetSocketAddress pool, int connections) {
         OwnLoop loop = new OwnLoop("miners");
-        open.push(() -> loop.close(EventLoops.CLOSE_SECONDS));
+        closeables.push(() -> loop.close(EventLoops.CLOSE_SECONDS));
         List<StratumClient> miners = new ArrayList<>();
         for (int number = 0; number < connections; number++) {
-            StratumClient miner = opened(StratumClient.builder()
+            StratumClient miner = register(StratumClient.builder()
                     .server(pool)
                     .user("bench.rig" + number)
                     .group(loop.loop())
-                    .listener(new Jobs())
+                    .listener(new CleanJobListener())
                     .build());
             miners.add(miner);
             var unused = miner.start();
         }
         Waits.require(
                 () -> miners.stream().allMatch(miner -> miner.currentJob() != null),
-                Proxy.PATIENCE_SECONDS,
+                Proxy.TIMEOUT_SECONDS,
                 "some miners have no job");
     }
 
-    private <T extends AutoCloseable> T opened(T part) {
-        open.push(part);
+    private <T extends AutoCloseable> T register(T part) {
+        closeables.push(part);
         return part;
     }
 
     @Override
     public void close() {
-        open.forEach(SafeClose::close);
+        closeables.forEach(SafeClose::close);
     }
 
-    private final class Jobs implements ClientListener {
+    private final class CleanJobListener implements ClientListener {
         @Override
         public void onJob(StratumJob job) {
             if (job.clean()) {

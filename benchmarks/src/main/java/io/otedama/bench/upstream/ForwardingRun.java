@@ -38,10 +38,10 @@ final class ForwardingRun implements AutoCloseable {
     private final Map<Integer, Long> firstSeenNs = new ConcurrentHashMap<>();
 
     private final AtomicLong sent = new AtomicLong();
-    private final AtomicLong answered = new AtomicLong();
+    private final AtomicLong responses = new AtomicLong();
     private final AtomicLong accepted = new AtomicLong();
     private final AtomicLong forwarded = new AtomicLong();
-    private final AtomicInteger working = new AtomicInteger();
+    private final AtomicInteger minersWithJob = new AtomicInteger();
 
     /** Guarded by itself. */
     private final LatencyHistogram delays = new LatencyHistogram();
@@ -50,10 +50,10 @@ final class ForwardingRun implements AutoCloseable {
     private final MinerLoops loops = new MinerLoops("miners", 1);
     private final EventLoop loop = loops.next();
     private final List<Miner> miners = new ArrayList<>();
-    private volatile @Nullable String disconnect;
+    private volatile @Nullable String disconnectReason;
 
     /** The index of the miner that sends next. Confined to the event loop. */
-    private int turn;
+    private int nextMiner;
 
     TimingUpstream upstream() {
         return upstream;
@@ -69,13 +69,15 @@ final class ForwardingRun implements AutoCloseable {
             loop.execute(() -> miner.connect(loop, address, null));
         }
         Waits.require(
-                () -> isConnected() && working.get() == connections, Proxy.PATIENCE_SECONDS, "some miners have no job");
+                () -> isConnected() && minersWithJob.get() == connections,
+                Proxy.TIMEOUT_SECONDS,
+                "some miners have no job");
     }
 
     /** Sends shares for the given time, waits for the last ones to reach the upstream, and returns the results. */
     ObjectNode measure(Proxy proxy, int rate, int seconds) {
         ServerProcess process = new ServerProcess(List.of(proxy.pid()));
-        List.of(sent, answered, accepted, forwarded).forEach(counter -> counter.set(0));
+        List.of(sent, responses, accepted, forwarded).forEach(counter -> counter.set(0));
         firstSeenNs.clear(); // Rejected shares leave unmatched entries behind.
         synchronized (delays) {
             delays.reset();
@@ -84,46 +86,46 @@ final class ForwardingRun implements AutoCloseable {
         Future<?> sending =
                 loop.scheduleAtFixedRate(this::sendOne, 0, TimeUnit.SECONDS.toNanos(1) / rate, TimeUnit.NANOSECONDS);
         Waits.millis(TimeUnit.SECONDS.toMillis(seconds));
-        MinerLoops.ask(loop, () -> sending.cancel(false));
+        MinerLoops.callOn(loop, () -> sending.cancel(false));
         Waits.require(
-                () -> isConnected() && answered.get() == sent.get(), Proxy.PATIENCE_SECONDS, "shares have no response");
+                () -> isConnected() && responses.get() == sent.get(), Proxy.TIMEOUT_SECONDS, "shares have no response");
         Waits.await(() -> forwarded.get() >= accepted.get(), DRAIN_SECONDS);
         long cpuNs = process.cpuNs() - cpuBeforeNs;
         if (forwarded.get() == 0) {
             throw new IllegalStateException("the proxy forwarded none of " + sent + " shares");
         }
-        ObjectNode figures = BenchResult.object()
+        ObjectNode results = BenchResult.object()
                 .put("sent", sent.get())
                 .put("accepted", accepted.get())
                 .put("forwarded", forwarded.get())
                 .put("cpuMicrosPerShare", round(cpuNs / 1e3 / forwarded.get()))
                 .put("residentBytes", process.residentBytes());
         synchronized (delays) {
-            return figures.set("delayMicros", delays.toJson());
+            return results.set("delayMicros", delays.toJson());
         }
     }
 
     private boolean isConnected() {
-        String why = disconnect;
-        if (why != null) {
-            throw new IllegalStateException("a miner was disconnected: " + why);
+        String reason = disconnectReason;
+        if (reason != null) {
+            throw new IllegalStateException("a miner was disconnected: " + reason);
         }
         return true;
     }
 
     private void sendOne() {
-        Miner miner = miners.get(turn);
-        turn = (turn + 1) % miners.size();
+        Miner miner = miners.get(nextMiner);
+        nextMiner = (nextMiner + 1) % miners.size();
         if (miner.hasRoom()) {
             Miner.Submit share = miner.submit(ShareKind.GOOD);
-            pair(share.nonce, share.sentNs);
+            recordTimestamp(share.nonce, share.sentNs);
             sent.incrementAndGet();
             miner.flush();
         }
     }
 
     private void onArrival(int nonce, long arrivalNs) {
-        pair(nonce, arrivalNs);
+        recordTimestamp(nonce, arrivalNs);
         forwarded.incrementAndGet();
     }
 
@@ -131,7 +133,7 @@ final class ForwardingRun implements AutoCloseable {
      * Matches a share's send and arrival times. Either may be recorded first, because a miner that had to search for a
      * share writes it before {@code submit} returns.
      */
-    private void pair(int nonce, long timeNs) {
+    private void recordTimestamp(int nonce, long timeNs) {
         Long otherNs = firstSeenNs.putIfAbsent(nonce, timeNs);
         if (otherNs != null) {
             firstSeenNs.remove(nonce);
@@ -150,7 +152,7 @@ final class ForwardingRun implements AutoCloseable {
     private final class Replies implements Miner.Listener {
         @Override
         public void onWork(Miner miner) {
-            working.incrementAndGet();
+            minersWithJob.incrementAndGet();
         }
 
         @Override
@@ -158,12 +160,12 @@ final class ForwardingRun implements AutoCloseable {
             if (code == 0) {
                 accepted.incrementAndGet();
             }
-            answered.incrementAndGet();
+            responses.incrementAndGet();
         }
 
         @Override
-        public void onClosed(Miner miner, int unanswered, String why) {
-            disconnect = why;
+        public void onClosed(Miner miner, int unanswered, String reason) {
+            disconnectReason = reason;
         }
     }
 }

@@ -42,12 +42,12 @@ final class OtedamaProxy implements Proxy {
 
     @Override
     public InetSocketAddress address() {
-        return process.require("stratum", PATIENCE_SECONDS);
+        return process.require("stratum", TIMEOUT_SECONDS);
     }
 
     /** Returns the address of the REST API. */
     InetSocketAddress http() {
-        return process.require("http", PATIENCE_SECONDS);
+        return process.require("http", TIMEOUT_SECONDS);
     }
 
     @Override

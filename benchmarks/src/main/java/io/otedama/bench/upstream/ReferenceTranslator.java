@@ -59,7 +59,7 @@ final class ReferenceTranslator implements Proxy {
 
     @Override
     public InetSocketAddress address() {
-        if (!Waits.await(() -> !process.isAlive() || isListening(), PATIENCE_SECONDS) || !process.isAlive()) {
+        if (!Waits.await(() -> !process.isAlive() || isListening(), TIMEOUT_SECONDS) || !process.isAlive()) {
             throw new IllegalStateException("the translator did not start: " + logText());
         }
         return address;

@@ -104,10 +104,11 @@ final class TimingConnection extends ChannelInboundHandlerAdapter implements Fra
             bytes.release();
         }
         if (!act1.isWritable()) {
-            NoiseResponder.Answer answer = responder.respond(ByteBufUtil.getBytes(act1));
-            decoder = new FrameDecoder(answer.keys().receiving(), Sv2ClientBuilder.DEFAULT_FRAME_BYTES, buffers, this);
-            encoder = new FrameEncoder(answer.keys().sending(), buffers);
-            channel.write(Unpooled.wrappedBuffer(answer.act2()));
+            NoiseResponder.Answer response = responder.respond(ByteBufUtil.getBytes(act1));
+            decoder =
+                    new FrameDecoder(response.keys().receiving(), Sv2ClientBuilder.DEFAULT_FRAME_BYTES, buffers, this);
+            encoder = new FrameEncoder(response.keys().sending(), buffers);
+            channel.write(Unpooled.wrappedBuffer(response.act2()));
         }
     }
 
@@ -135,7 +136,7 @@ final class TimingConnection extends ChannelInboundHandlerAdapter implements Fra
     private void onMessage(MessageReader message) throws FrameException {
         switch (message.type()) {
             case SETUP_CONNECTION -> send(new SetupConnectionSuccess(Protocol.VERSION, 0));
-            case OPEN_EXTENDED_MINING_CHANNEL -> open(message.read(OpenExtendedMiningChannel.class));
+            case OPEN_EXTENDED_MINING_CHANNEL -> openChannel(message.read(OpenExtendedMiningChannel.class));
             case SUBMIT_SHARES_EXTENDED -> {
                 share.read(message);
                 unacknowledged++;
@@ -145,7 +146,7 @@ final class TimingConnection extends ChannelInboundHandlerAdapter implements Fra
         }
     }
 
-    private void open(OpenExtendedMiningChannel request) {
+    private void openChannel(OpenExtendedMiningChannel request) {
         int extranonceBytes = request.minExtranonceSize();
         send(new OpenExtendedMiningChannelSuccess(
                 request.requestId(),

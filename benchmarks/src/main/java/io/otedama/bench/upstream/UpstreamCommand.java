@@ -106,7 +106,8 @@ public final class UpstreamCommand implements Callable<Integer> {
         output.require("--seconds", seconds, 1, MAX_SECONDS);
         output.require("--kills", kills, 0, MAX_KILLS);
         if (translator != null && !(Files.isRegularFile(translator) && Files.isExecutable(translator))) {
-            throw output.wrong("--translator: " + translator + " is not a program; give the path of translator_sv2");
+            throw output.usageError(
+                    "--translator: " + translator + " is not a program; give the path of translator_sv2");
         }
     }
 

@@ -40,8 +40,8 @@ public class JournalAppendBenchmark extends ShortRuns {
                 directory.path().resolve("journal"), JournalConfig.defaults().withRetention(Retention.segments(1)));
         bare = FileChannel.open(
                 directory.path().resolve("bare"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        for (int at = 0; at < FILE_BYTES; at += 1 << 20) {
-            bare.write(ByteBuffer.allocate(1 << 20), at);
+        for (int offset = 0; offset < FILE_BYTES; offset += 1 << 20) {
+            bare.write(ByteBuffer.allocate(1 << 20), offset);
         }
         bare.force(true);
         bytes = ByteBuffer.allocateDirect(batch * FrameFormat.bytes(ShareRecord.BYTES));

@@ -66,7 +66,7 @@ class AttackIT {
     @AfterAll
     void printTheTable() {
         pool.close();
-        System.out.println(AttackTable.HEAD);
+        System.out.println(AttackTable.HEADER);
         rows.forEach(row -> System.out.println(AttackTable.line(row)));
     }
 
@@ -146,7 +146,7 @@ class AttackIT {
                 .setOut(new PrintWriter(out, true))
                 .execute(line.split(" ", -1));
 
-        assertThat(code).isIn(0, AttackCommand.NOT_HELD);
+        assertThat(code).isIn(0, AttackCommand.EXIT_NOT_WITHSTOOD);
         assertThat(out.toString()).contains("malformed-json ").contains("http-flood         skipped");
         JsonNode rows =
                 new ObjectMapper().readTree(json.toFile()).path("numbers").path("attacks");

@@ -46,12 +46,13 @@ class AttackLimitsTest {
     @Test
     void aBudgetIsNotOverdrawn() {
         AttackBudget budget = new AttackBudget(new AttackLimits(1, 50, 50, 16_384), System.nanoTime());
-        assertThat(budget.maySend(AttackWire.MAX_MESSAGE_BYTES + 1)).isFalse();
-        assertThat(budget.maySend(AttackWire.MAX_MESSAGE_BYTES)).isTrue();
-        assertThat(budget.maySend(AttackWire.MAX_MESSAGE_BYTES))
+        assertThat(budget.tryAcquireMessage(AttackConnection.MAX_MESSAGE_BYTES + 1))
+                .isFalse();
+        assertThat(budget.tryAcquireMessage(AttackConnection.MAX_MESSAGE_BYTES)).isTrue();
+        assertThat(budget.tryAcquireMessage(AttackConnection.MAX_MESSAGE_BYTES))
                 .as("a second later")
                 .isFalse();
-        assertThat(budget.mayConnect()).isTrue();
+        assertThat(budget.tryAcquireConnect()).isTrue();
     }
 
     @Test

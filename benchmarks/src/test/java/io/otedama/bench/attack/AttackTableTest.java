@@ -25,9 +25,9 @@ class AttackTableTest {
     void aPoolThatIsTenTimesAsSlowStillHolds() {
         AttackRow.Heap heap = new AttackRow.Heap(1 << 20, 2 << 20, 1 << 20, 0);
         HonestPhase quiet = phase(1, 0, MILLI);
-        assertThat(new AttackRow.Outcome(quiet, phase(1, 0, 9 * MILLI), new AttackCount(), heap).latency())
+        assertThat(new AttackRow.Outcome(quiet, phase(1, 0, 9 * MILLI), new AttackCount(), heap).latencyRatio())
                 .isBetween(8.9, 9.1);
-        assertThat(new AttackRow.Outcome(quiet, phase(1, 1, MILLI), new AttackCount(), heap).isGood())
+        assertThat(new AttackRow.Outcome(quiet, phase(1, 1, MILLI), new AttackCount(), heap).withstood())
                 .as("a share without an answer")
                 .isFalse();
     }
@@ -53,9 +53,9 @@ class AttackTableTest {
     @Test
     void aPoolTellsWhereItListens() {
         String output = "stratum: listening on 127.0.0.1:3333\nsv2: listening on 127.0.0.1:3336 authority=9bX\n";
-        assertThat(PoolProcess.announced(output, "stratum")).isEqualTo(new InetSocketAddress("127.0.0.1", 3333));
-        assertThat(PoolProcess.announced(output, "sv2")).isEqualTo(new InetSocketAddress("127.0.0.1", 3336));
-        assertThat(PoolProcess.announced(output, "http")).isNull();
+        assertThat(PoolProcess.announcedAddress(output, "stratum")).isEqualTo(new InetSocketAddress("127.0.0.1", 3333));
+        assertThat(PoolProcess.announcedAddress(output, "sv2")).isEqualTo(new InetSocketAddress("127.0.0.1", 3336));
+        assertThat(PoolProcess.announcedAddress(output, "http")).isNull();
     }
 
     @Test

@@ -41,16 +41,16 @@ class ReturningMinersTest {
         Map<String, Long> answered = new HashMap<>();
         try (ReturningMiners miners = new ReturningMiners(address, MINERS)) {
 
-            assertThat(Waits.await(() -> miners.returned() == MINERS, PATIENCE_SECONDS))
+            assertThat(Waits.await(() -> miners.reconnectedCount() == MINERS, PATIENCE_SECONDS))
                     .isTrue();
             before.close();
-            miners.countAnew();
+            miners.resetCount();
             StratumServer next =
                     new StratumServer(StratumConfig.builder().listen(address).build());
             try (MeasuredPool after = pool(next)) {
-                assertThat(Waits.await(() -> miners.returned() == MINERS, PATIENCE_SECONDS))
+                assertThat(Waits.await(() -> miners.reconnectedCount() == MINERS, PATIENCE_SECONDS))
                         .isTrue();
-                answered.putAll(miners.rest(PATIENCE_SECONDS).accepted());
+                answered.putAll(miners.stopAndDrain(PATIENCE_SECONDS).accepted());
                 assertThat(after.node.url()).isNotEmpty();
             }
         }

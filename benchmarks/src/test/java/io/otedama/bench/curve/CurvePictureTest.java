@@ -81,7 +81,7 @@ class CurvePictureTest {
 
     @Test
     void aLineForEachSeriesHasACornerForEachStep() throws Exception {
-        Document picture = parsed(CurvePicture.of(Curve.read(report("Otedama & <friends>", 96_500, true))));
+        Document picture = parsed(CurveChart.of(Curve.read(report("Otedama & <friends>", 96_500, true))));
         assertThat(elements(picture, "polyline"))
                 .hasSize(5)
                 .allSatisfy(line ->
@@ -101,7 +101,7 @@ class CurvePictureTest {
 
     @Test
     void aServerWhoseProcessIsUnknownHasNoLineOfItsOwn() throws Exception {
-        Document picture = parsed(CurvePicture.of(Curve.read(report("other", 1_400, false))));
+        Document picture = parsed(CurveChart.of(Curve.read(report("other", 1_400, false))));
         assertThat(elements(picture, "polyline")).hasSize(4);
         assertThat(texts(picture)).doesNotContain("server").contains("load generator", "1,400");
     }
@@ -109,7 +109,7 @@ class CurvePictureTest {
     @Test
     void aNameTooLongForThePictureIsCutThere() throws Exception {
         String name = "x".repeat(100);
-        Document picture = parsed(CurvePicture.of(Curve.read(report(name, 1_000, true))));
+        Document picture = parsed(CurveChart.of(Curve.read(report(name, 1_000, true))));
         assertThat(texts(picture)).contains("Saturation curve: " + "x".repeat(69) + "…");
         assertThat(elements(picture, "title"))
                 .singleElement()
@@ -118,7 +118,7 @@ class CurvePictureTest {
 
     @Test
     void stepsThatWereNotKeptUpWithAreHollow() throws Exception {
-        Document picture = parsed(CurvePicture.of(Curve.read(report("x", 1_000, true))));
+        Document picture = parsed(CurveChart.of(Curve.read(report("x", 1_000, true))));
         String white = "#fff";
         long hollow = elements(picture, "polygon").stream()
                 .filter(triangle -> triangle.getAttribute("fill").equals(white))
@@ -128,7 +128,7 @@ class CurvePictureTest {
 
     @Test
     void itIsSmallAndStandsAlone() {
-        String svg = CurvePicture.of(Curve.read(report("x", 96_500, true)));
+        String svg = CurveChart.of(Curve.read(report("x", 96_500, true)));
         assertThat(svg.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(MAX_BYTES);
         assertThat(svg.replace("http://www.w3.org/2000/svg", ""))
                 .doesNotContain("script", "href", "http", "url(", "@import", "NaN", "Infinity");

@@ -2,7 +2,7 @@ package io.otedama.bench.curve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.bench.curve.CurvePicture.Scale;
+import io.otedama.bench.curve.CurveChart.Scale;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

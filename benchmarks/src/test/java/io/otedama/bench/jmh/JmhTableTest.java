@@ -16,7 +16,7 @@ class JmhTableTest {
     }
 
     private static String ratios(JmhScore of, JmhScore... others) {
-        return new JmhTable(List.of(others)).ratios(of, JmhScore::timesAsFastAs);
+        return new JmhTable(List.of(others)).ratios(of, JmhScore::speedupOver);
     }
 
     @Test
@@ -56,9 +56,9 @@ class JmhTableTest {
     void processorTimeHasItsOwnRatio() {
         JmhScore cheap = new JmhScore("A", "make", Map.of(), false, 9, 1, "us/op", 50.0, null);
         JmhScore dear = new JmhScore("A", "baselineJdk", Map.of(), false, 9, 1, "us/op", 100.0, null);
-        assertThat(new JmhTable(List.of(cheap, dear)).ratios(cheap, JmhScore::timesAsCheapAs))
+        assertThat(new JmhTable(List.of(cheap, dear)).ratios(cheap, JmhScore::cpuSpeedupOver))
                 .isEqualTo("2.00 x jdk");
-        assertThat(new JmhTable(List.of(cheap, time("A", "baselineJdk", 9))).ratios(cheap, JmhScore::timesAsCheapAs))
+        assertThat(new JmhTable(List.of(cheap, time("A", "baselineJdk", 9))).ratios(cheap, JmhScore::cpuSpeedupOver))
                 .isEmpty();
     }
 

@@ -2,18 +2,18 @@ package io.otedama.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.bench.load.LoadLoop.DueTimes;
+import io.otedama.bench.load.LoadLoop.SendSchedule;
 import org.junit.jupiter.api.Test;
 
 class DueTimesTest {
     private static final long MILLI = 1_000_000;
 
-    private final DueTimes due = new DueTimes();
+    private final SendSchedule due = new SendSchedule();
     private final Tally tally = new Tally();
 
     @Test
     void whatWasNeverSentCountsWithItsWaitAndIsThenForgotten() {
-        due.begin(0, 10 * MILLI);
+        due.start(0, 10 * MILLI);
         assertThat(due.take()).isZero();
         due.settle(35 * MILLI, tally);
         assertThat(tally.latency.getTotalCount()).isEqualTo(3); // due at 10, 20 and 30 ms
@@ -25,7 +25,7 @@ class DueTimesTest {
 
     @Test
     void aLongStallAtAHighRateIsCountedWhole() {
-        due.begin(0, 100);
+        due.start(0, 100);
         due.settle(1_000 * MILLI - 1, tally);
         assertThat(tally.latency.getTotalCount()).isEqualTo(10_000_000);
         assertThat(tally.latency.getMean()).isBetween(499.0 * MILLI, 501.0 * MILLI);

@@ -29,10 +29,10 @@ class LoadLoopTest {
 
     @Test
     void theTimerOfAnEarlierPaceDoesNotLiveOnBesideThatOfTheNext() {
-        loop.begin(new Pace(10), 1);
-        loop.begin(Pace.NONE, 1);
-        loop.begin(new Pace(20), 1);
-        loop.begin(new Pace(30), 1);
+        loop.start(new Pace(10), 1);
+        loop.start(Pace.NONE, 1);
+        loop.start(new Pace(20), 1);
+        loop.start(new Pace(30), 1);
         assertThat(timers).hasSize(3);
         List.copyOf(timers).forEach(Runnable::run);
         assertThat(timers).as("only the last goes on").hasSize(4);
@@ -42,20 +42,20 @@ class LoadLoopTest {
     void sharesThatFoundNoRoomCountInTheirPhase() {
         loop.miners.add(new Miner(PLAN.miners(), 0, loop)); // The miner is not connected, so it can never submit.
         Pace pace = new Pace(LoadPlan.MAX_RATE);
-        loop.begin(pace, 1);
+        loop.start(pace, 1);
         long end = System.nanoTime() + 1_000_000;
         while (System.nanoTime() < end) {
             Thread.onSpinWait();
         }
-        Tally tally = loop.begin(pace, 1);
+        Tally tally = loop.start(pace, 1);
         assertThat(tally.submitted).isZero();
         assertThat(tally.latency.getTotalCount()).isGreaterThan(1_000);
     }
 
     @Test
     void aPaceThatGoesOnKeepsItsTimer() {
-        loop.begin(new Pace(10), 1);
-        loop.begin(new Pace(10), 1);
+        loop.start(new Pace(10), 1);
+        loop.start(new Pace(10), 1);
         assertThat(timers).hasSize(1);
         timers.get(0).run();
         assertThat(timers).hasSize(2);

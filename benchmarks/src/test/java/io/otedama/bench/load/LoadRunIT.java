@@ -51,7 +51,7 @@ class LoadRunIT {
             assertThat(measured.accepted()).isGreaterThan(100);
             assertThat(measured.submitted()).isLessThan(LoadPlan.MAX_RATE / 4);
             Histogram fromDue = measured.latency();
-            Histogram fromSent = measured.tally().service;
+            Histogram fromSent = measured.tally().serviceTime;
             assertThat(fromDue.getMean()).isGreaterThan(10 * fromSent.getMean());
             assertThat(fromDue.getMaxValue()).isGreaterThan(200_000_000);
         }
@@ -73,10 +73,10 @@ class LoadRunIT {
         try (TestPool pool = new TestPool(Difficulty.of("1"));
                 LoadRun run = new LoadRun(pool.plan(2, 1, "low=1", 0))) {
             run.connect();
-            Predicate<Measurement> isAnswered = m -> m.tally().answered[SubmitReply.LOW_DIFFICULTY] > 0;
+            Predicate<Measurement> isAnswered = m -> m.tally().responsesByCode[SubmitReply.LOW_DIFFICULTY] > 0;
             Tally tally = LongEnough.measure(run, new Pace(200), isAnswered).tally();
             assertThat(run.drain()).isZero();
-            assertThat(tally.answered[SubmitReply.LOW_DIFFICULTY]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.LOW_DIFFICULTY]).isPositive();
             assertThat(tally.unexpected).isZero();
         }
     }
@@ -94,9 +94,9 @@ class LoadRunIT {
             assertThat(tally.example).isEmpty();
             assertThat(tally.unexpected).isZero();
             assertThat(tally.accepted()).isPositive();
-            assertThat(tally.answered[SubmitReply.LOW_DIFFICULTY]).isPositive();
-            assertThat(tally.answered[SubmitReply.DUPLICATE_SHARE]).isPositive();
-            assertThat(tally.answered[SubmitReply.JOB_NOT_FOUND]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.LOW_DIFFICULTY]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.DUPLICATE_SHARE]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.JOB_NOT_FOUND]).isPositive();
         }
     }
 
@@ -125,7 +125,7 @@ class LoadRunIT {
             run.measure(Pace.MAX, 0.5);
             await().until(() -> !run.fanouts().isEmpty());
             assertThat(run.fanouts().values())
-                    .extracting(FanoutLog.Wave::spreadNs)
+                    .extracting(FanoutLog.Broadcast::spreadNs)
                     .singleElement()
                     .satisfies(ns -> assertThat(ns).isPositive());
         }

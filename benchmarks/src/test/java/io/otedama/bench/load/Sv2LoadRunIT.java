@@ -56,9 +56,9 @@ class Sv2LoadRunIT {
             assertThat(tally.example).isEmpty();
             assertThat(tally.unexpected).isZero();
             assertThat(tally.accepted()).isPositive();
-            assertThat(tally.answered[SubmitReply.LOW_DIFFICULTY]).isPositive();
-            assertThat(tally.answered[SubmitReply.DUPLICATE_SHARE]).isPositive();
-            assertThat(tally.answered[SubmitReply.JOB_NOT_FOUND]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.LOW_DIFFICULTY]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.DUPLICATE_SHARE]).isPositive();
+            assertThat(tally.responsesByCode[SubmitReply.JOB_NOT_FOUND]).isPositive();
         }
     }
 
@@ -74,7 +74,7 @@ class Sv2LoadRunIT {
             run.measure(Pace.MAX, 0.5);
             await().until(() -> !run.fanouts().isEmpty());
             assertThat(run.fanouts().values())
-                    .extracting(FanoutLog.Wave::spreadNs)
+                    .extracting(FanoutLog.Broadcast::spreadNs)
                     .singleElement()
                     .satisfies(ns -> assertThat(ns).isPositive());
         }

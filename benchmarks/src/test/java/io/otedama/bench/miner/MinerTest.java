@@ -39,7 +39,7 @@ class MinerTest implements Miner.Listener {
     }
 
     @Override
-    public void onUnasked() {
+    public void onUnsolicitedReply() {
         unasked++;
     }
 
@@ -54,7 +54,7 @@ class MinerTest implements Miner.Listener {
 
     /** Completes the handshake. The job arrives before the handshake responses, as with some servers. */
     private void begin(String difficulty) {
-        miner.join(channel);
+        miner.attach(channel);
         hear("{'method':'mining.set_difficulty','params':[" + difficulty + "]}");
         hear("{'method':'mining.notify','params':['1','" + "00000001".repeat(8)
                 + "','01','02',[],'20000000','1d00ffff','60000000',true]}");
@@ -124,7 +124,7 @@ class MinerTest implements Miner.Listener {
                 "no JSON                                          | not understood"
             })
     void whyAConnectionEndsIsTold(String line, String why) {
-        miner.join(channel);
+        miner.attach(channel);
         hear(line);
         assertThat(closed).startsWith(why);
     }

@@ -32,7 +32,7 @@ class ShareSourceTest {
         ProofOfWork algorithm = new Mixing("mixing", ProofOfWork.CostClass.CHEAP, 1);
         byte[] none = {};
         AssignedJob ofAStandardChannel = new AssignedJob(
-                new AssignedJob.Notice(0, Hash256.ZERO, none, none, List.of()),
+                new AssignedJob.SharedFields(0, Hash256.ZERO, none, none, List.of()),
                 new AssignedJob.Tip(Hash256.ZERO, 0, 0x1d00ffff),
                 none,
                 0,

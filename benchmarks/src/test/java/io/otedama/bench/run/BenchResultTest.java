@@ -43,7 +43,7 @@ class BenchResultTest {
     void aFailureIsSaidBesideWhatWasMeasured() {
         BenchResult result = new BenchResult("x").number("a", 1);
         assertThat(result.toJson().has("failed")).isFalse();
-        result.failed(new IllegalStateException("the server has gone"));
+        result.markFailed(new IllegalStateException("the server has gone"));
         assertThat(result.toJson().path("failed").asText()).isEqualTo("the server has gone");
         assertThat(result.toJson().at("/numbers/a").asInt()).isOne();
     }

@@ -31,7 +31,7 @@ class ServerProcessTest {
         Process child = new ProcessBuilder("sleep", "600").start();
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             InetSocketAddress server = (InetSocketAddress) port.getLocalSocketAddress();
-            assertThat(self.family()).contains(child.pid());
+            assertThat(self.processTree()).contains(child.pid());
             self.requirePort(server);
             ServerProcess other = new ServerProcess(List.of(child.pid()));
             assertThatThrownBy(() -> other.requirePort(server))

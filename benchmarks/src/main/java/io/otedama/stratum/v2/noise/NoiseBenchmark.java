@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Setup;
  */
 public class NoiseBenchmark extends ShortRuns {
     private static final byte[] KEY = new byte[ChaChaPoly.KEY_BYTES];
-    private static final int COUNTER_AT = 4;
+    private static final int COUNTER_OFFSET = 4;
 
     @Param({"6", "24", "400"})
     private int plainBytes;
@@ -71,7 +71,7 @@ public class NoiseBenchmark extends ShortRuns {
     @Benchmark
     public byte[] baselineJdk() throws GeneralSecurityException {
         plain[0]++;
-        nonce.putLong(COUNTER_AT, ++counter);
+        nonce.putLong(COUNTER_OFFSET, ++counter);
         jdkSender.init(Cipher.ENCRYPT_MODE, jdkKey, new IvParameterSpec(nonce.array()));
         int size = jdkSender.doFinal(plain, 0, plain.length, sealed, 0);
         jdkReceiver.init(Cipher.DECRYPT_MODE, jdkKey, new IvParameterSpec(nonce.array()));
@@ -82,7 +82,7 @@ public class NoiseBenchmark extends ShortRuns {
     @Benchmark
     public byte[] baselineBouncyCastle() throws InvalidCipherTextException {
         plain[0]++;
-        nonce.putLong(COUNTER_AT, ++counter);
+        nonce.putLong(COUNTER_OFFSET, ++counter);
         ParametersWithIV sameKey = new ParametersWithIV(null, nonce.array());
         bouncySender.init(true, sameKey);
         int size = bouncySender.processBytes(plain, 0, plain.length, sealed, 0);

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 
 /** One attacker's socket, limited by the attack's budget. Confined to the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // Failed writes and closes show up as channelInactive.
-final class AttackWire extends ChannelInboundHandlerAdapter {
+final class AttackConnection extends ChannelInboundHandlerAdapter {
     /** The largest message that is sent in one write. */
     static final int MAX_MESSAGE_BYTES = 16_384;
 
     /** The maximum number of bytes that may be queued for a server that does not read. */
-    static final int MAX_WAITING_BYTES = 65_536;
+    static final int MAX_QUEUED_BYTES = 65_536;
 
     /** Allows more pending submits than can be queued for a server that does not read. */
     private static final MinerSettings MINERS = MinerSettings.plain("attacker.{n}", 1_000);
@@ -29,18 +29,18 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     private final AttackRun run;
     private final Channel channel;
 
-    private final int seat;
+    private final int slot;
 
     /** Set as soon as this handler has been added to the channel. */
     Attacker attacker = () -> {};
 
     private long openedNs;
-    private boolean answered;
-    private boolean leaving;
-    private boolean speaksItself;
+    private boolean serverResponded;
+    private boolean closing;
+    private boolean hasMiner;
 
-    AttackWire(AttackRun run, Channel channel, int seat, int number) {
-        this.seat = seat;
+    AttackConnection(AttackRun run, Channel channel, int slot, int number) {
+        this.slot = slot;
         this.run = run;
         this.channel = channel;
         this.number = number;
@@ -53,7 +53,7 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
      * exhausted.
      */
     boolean send(byte[] bytes) {
-        if (!maySend(bytes.length)) {
+        if (!tryAcquire(bytes.length)) {
             return false;
         }
         channel.writeAndFlush(channel.alloc().buffer(bytes.length).writeBytes(bytes), channel.voidPromise());
@@ -66,12 +66,12 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     }
 
     /** Takes one message from the budget, for a caller that sends it by other means. */
-    boolean maySend(int bytes) {
-        if (leaving
+    boolean tryAcquire(int bytes) {
+        if (closing
                 || !channel.isActive()
                 || channel.unsafe().outboundBuffer() == null
-                || channel.unsafe().outboundBuffer().totalPendingWriteBytes() > MAX_WAITING_BYTES
-                || !run.budget.maySend(bytes)) {
+                || channel.unsafe().outboundBuffer().totalPendingWriteBytes() > MAX_QUEUED_BYTES
+                || !run.budget.tryAcquireMessage(bytes)) {
             return false;
         }
         run.count.messages++;
@@ -84,8 +84,8 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     }
 
     /** Closes the connection. */
-    void leave() {
-        leaving = true;
+    void disconnect() {
+        closing = true;
         channel.close();
     }
 
@@ -96,13 +96,13 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     }
 
     /** Attaches a Stratum V1 miner, which receives everything that the server sends. */
-    Miner mine() {
-        speaksItself = true;
+    Miner attachMiner() {
+        hasMiner = true;
         Miner miner = new Miner(MINERS, number, (from, submit, code, message) -> {
             run.count.sharesAccepted += code == 0 ? 1 : 0;
             run.count.sharesRejected += code == 0 ? 0 : 1;
         });
-        miner.join(channel);
+        miner.attach(channel);
         return miner;
     }
 
@@ -111,14 +111,14 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns how long the connection has been open, in milliseconds. */
-    long millis() {
+    long ageMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - openedNs);
     }
 
     // ---- callbacks from the run and the channel
 
     void onTurn() {
-        if (!leaving && channel.isActive()) {
+        if (!closing && channel.isActive()) {
             attacker.onTurn();
         }
     }
@@ -133,14 +133,14 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        answered = true;
+        serverResponded = true;
         run.count.bytesReceived += bytes.readableBytes();
-        if (speaksItself) {
+        if (hasMiner) {
             context.fireChannelRead(bytes);
             return;
         }
         try {
-            if (!leaving) {
+            if (!closing) {
                 attacker.onBytes(bytes);
             }
         } finally {
@@ -151,7 +151,7 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         context.fireChannelInactive();
-        run.onClosed(seat, leaving, answered);
+        run.onClosed(slot, closing, serverResponded);
     }
 
     @Override

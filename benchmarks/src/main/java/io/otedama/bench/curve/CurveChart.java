@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * shares per second on the horizontal axis, with a vertical line at the maximum throughput. The last line names the
  * host and the date.
  */
-final class CurvePicture {
+final class CurveChart {
     private static final double WIDTH = 960;
     private static final double HEIGHT = 640;
     private static final double LEFT = 88;
@@ -33,9 +33,9 @@ final class CurvePicture {
     private static final int CORE_TICKS = 4;
 
     /** The maximum title length in the large font, and in the small font. */
-    private static final int TITLE_LETTERS = 60;
+    private static final int LARGE_TITLE_MAX_CHARS = 60;
 
-    private static final int MAX_LETTERS = 88;
+    private static final int TITLE_MAX_CHARS = 88;
 
     private static final String FONTS = "system-ui, 'Segoe UI', Helvetica, Arial, sans-serif";
     private static final String LABEL = "font-size='12' fill='#4a4f57'";
@@ -67,20 +67,21 @@ final class CurvePicture {
      * @param pointer JSON pointer to its value within a step
      */
     private record Series(String label, String pointer, String colour, String dashes, String marker) {
-        String look() {
+        String style() {
             return "stroke='" + colour + "' stroke-width='2' stroke-linejoin='round' stroke-dasharray='" + dashes + "'";
         }
     }
 
-    private CurvePicture(Curve curve) {
+    private CurveChart(Curve curve) {
         this.curve = curve;
-        double most = curve.steps().stream().mapToDouble(Curve.Step::offered).reduce(curve.saturated(), Math::max);
-        this.rates = Scale.linear(most, RATE_TICKS);
+        double maxRate =
+                curve.steps().stream().mapToDouble(Curve.Step::offered).reduce(curve.saturationRate(), Math::max);
+        this.rates = Scale.linear(maxRate, RATE_TICKS);
     }
 
     /** Returns the SVG document for a curve. */
     static String of(Curve curve) {
-        return new CurvePicture(curve).draw();
+        return new CurveChart(curve).draw();
     }
 
     private String draw() {
@@ -92,25 +93,26 @@ final class CurvePicture {
         add(
                 "<rect x='0.5' y='0.5' width='%s' height='%s' rx='8' fill='#fff' stroke='#d0d7de'/>",
                 WIDTH - 1, HEIGHT - 1);
-        String look = "font-weight='600' fill='#1f2328' font-size='" + (title.length() > TITLE_LETTERS ? 14 : 20) + "'";
+        String style = "font-weight='600' fill='#1f2328' font-size='"
+                + (title.length() > LARGE_TITLE_MAX_CHARS ? 14 : 20) + "'";
         text(
                 LEFT,
                 38,
                 "start",
-                look,
-                title.length() <= MAX_LETTERS ? title : title.substring(0, MAX_LETTERS - 1) + "…");
+                style,
+                title.length() <= TITLE_MAX_CHARS ? title : title.substring(0, TITLE_MAX_CHARS - 1) + "…");
         text(LEFT, 60, "start", NAME, curve.setup());
         curve.steps().stream()
                 .filter(step -> step.at("/percentOfSaturation") == 50)
-                .forEach(this::drawHalf);
+                .forEach(this::drawHalfLoadSummary);
         drawLegend();
         drawPanels();
-        text(LEFT, HEIGHT - 34, "start", LABEL, curve.machine());
-        text(LEFT, HEIGHT - 16, "start", LABEL, curve.measured());
+        text(LEFT, HEIGHT - 34, "start", LABEL, curve.hostDescription());
+        text(LEFT, HEIGHT - 16, "start", LABEL, curve.measurementDescription());
         return svg + "</svg>\n";
     }
 
-    private void drawHalf(Curve.Step half) {
+    private void drawHalfLoadSummary(Curve.Step half) {
         String latencies = Stream.of(P50, P99, P999)
                 .map(series -> series.label + " " + Scale.duration(half.at(series.pointer)))
                 .collect(Collectors.joining(", "));
@@ -131,12 +133,17 @@ final class CurvePicture {
             x += 300;
         }
         line(x, y, x + LEGEND_LINE, y, SATURATION);
-        text(x + 41, y + 4, "start", NAME, String.format(Locale.ROOT, "saturated: %,.0f shares/s", curve.saturated()));
+        text(
+                x + 41,
+                y + 4,
+                "start",
+                NAME,
+                String.format(Locale.ROOT, "saturated: %,.0f shares/s", curve.saturationRate()));
     }
 
     /** Draws a legend entry. Returns the x position of the next one, leaving room for wide fonts. */
     private double legend(Series series, double x, double y) {
-        line(x, y, x + LEGEND_LINE, y, series.look());
+        line(x, y, x + LEGEND_LINE, y, series.style());
         marker(series.marker, series.colour, x + LEGEND_LINE / 2, y, true);
         text(x + 41, y + 4, "start", NAME, series.label);
         return x + 67 + 7 * series.label.length();
@@ -161,8 +168,8 @@ final class CurvePicture {
         text(LEFT + PLOT_WIDTH / 2, bottom + 40, "middle", NAME, "shares offered per second");
     }
 
-    private DoubleStream values(Series... of) {
-        return Stream.of(of)
+    private DoubleStream values(Series... allSeries) {
+        return Stream.of(allSeries)
                 .flatMapToDouble(series -> curve.steps().stream().mapToDouble(step -> step.at(series.pointer)))
                 .filter(value -> value > 0);
     }
@@ -176,15 +183,15 @@ final class CurvePicture {
      */
     private DoubleUnaryOperator panel(double top, double height, Scale scale, String name) {
         DoubleUnaryOperator yOf = value -> top + height * (1 - scale.at(value));
-        scale.minorTicks().forEach(value -> across(yOf.applyAsDouble(value), "stroke='#f0f2f4'"));
+        scale.minorTicks().forEach(value -> horizontalLine(yOf.applyAsDouble(value), "stroke='#f0f2f4'"));
         rates.ticks().keySet().forEach(rate -> line(xOf(rate), top, xOf(rate), top + height, GRID));
         scale.ticks().forEach((value, label) -> {
-            across(yOf.applyAsDouble(value), GRID);
+            horizontalLine(yOf.applyAsDouble(value), GRID);
             text(LEFT - 8, yOf.applyAsDouble(value) + 4, "end", LABEL, label);
         });
         add("<rect x='%s' y='%s' width='%s' height='%s' fill='none' stroke='#8b929b'/>", LEFT, top, PLOT_WIDTH, height);
         text(-(top + height / 2), LEFT - 62, "middle", NAME + " transform='rotate(-90)'", name);
-        line(xOf(curve.saturated()), top, xOf(curve.saturated()), top + height, SATURATION);
+        line(xOf(curve.saturationRate()), top, xOf(curve.saturationRate()), top + height, SATURATION);
         return yOf;
     }
 
@@ -199,7 +206,7 @@ final class CurvePicture {
         }
         Stream<String> corners =
                 steps.stream().map(step -> number(xOf(step.offered())) + "," + number(y.applyAsDouble(step)));
-        add("<polyline points='%s' " + series.look() + " fill='none'/>", corners.collect(Collectors.joining(" ")));
+        add("<polyline points='%s' " + series.style() + " fill='none'/>", corners.collect(Collectors.joining(" ")));
         for (Curve.Step step : steps) {
             marker(series.marker, series.colour, xOf(step.offered()), y.applyAsDouble(step), step.keptUp());
         }
@@ -207,28 +214,28 @@ final class CurvePicture {
     }
 
     private void marker(String shape, String colour, double x, double y, boolean filled) {
-        String look = " fill='" + (filled ? colour : "#fff") + "' stroke='" + colour + "' stroke-width='1.6'";
-        add("<" + shape + " transform='translate(%s %s)'" + look + "/>", x, y);
+        String style = " fill='" + (filled ? colour : "#fff") + "' stroke='" + colour + "' stroke-width='1.6'";
+        add("<" + shape + " transform='translate(%s %s)'" + style + "/>", x, y);
     }
 
-    private void across(double y, String look) {
-        line(LEFT, y, LEFT + PLOT_WIDTH, y, look);
+    private void horizontalLine(double y, String style) {
+        line(LEFT, y, LEFT + PLOT_WIDTH, y, style);
     }
 
-    private void line(double x1, double y1, double x2, double y2, String look) {
-        add("<line x1='%s' y1='%s' x2='%s' y2='%s' " + look + "/>", x1, y1, x2, y2);
+    private void line(double x1, double y1, double x2, double y2, String style) {
+        add("<line x1='%s' y1='%s' x2='%s' y2='%s' " + style + "/>", x1, y1, x2, y2);
     }
 
-    private void text(double x, double y, String anchor, String look, String content) {
-        add("<text x='%s' y='%s' text-anchor='%s' " + look + ">%s</text>", x, y, anchor, content);
+    private void text(double x, double y, String anchor, String style, String content) {
+        add("<text x='%s' y='%s' text-anchor='%s' " + style + ">%s</text>", x, y, anchor, content);
     }
 
     /** Appends an SVG element. Its values are either lengths or text, which is escaped. */
     private void add(String element, Object... values) {
-        Object[] written = Stream.of(values)
+        Object[] formatted = Stream.of(values)
                 .map(value -> value instanceof Double length ? number(length) : escaped(value.toString()))
                 .toArray();
-        svg.append(element.replace('\'', '"').formatted(written)).append('\n');
+        svg.append(element.replace('\'', '"').formatted(formatted)).append('\n');
     }
 
     /** Formats a length with one decimal, which is finer than any screen resolves. */
@@ -260,7 +267,7 @@ final class CurvePicture {
             double power = Math.pow(10, Math.floor(Math.log10(rough)));
             double step = DoubleStream.of(1, 2, 5, 10)
                     .map(nice -> nice * power)
-                    .filter(one -> one >= rough * (1 - TOLERANCE))
+                    .filter(candidate -> candidate >= rough * (1 - TOLERANCE))
                     .findFirst()
                     .orElseThrow();
             int decimals = (int) Math.max(0, Math.ceil(-Math.log10(step) - TOLERANCE));
@@ -291,8 +298,8 @@ final class CurvePicture {
          * not clamped.
          */
         double at(double value) {
-            double begin = spacing.applyAsDouble(ticks.firstKey());
-            return (spacing.applyAsDouble(value) - begin) / (spacing.applyAsDouble(ticks.lastKey()) - begin);
+            double start = spacing.applyAsDouble(ticks.firstKey());
+            return (spacing.applyAsDouble(value) - start) / (spacing.applyAsDouble(ticks.lastKey()) - start);
         }
 
         /** Formats a duration in a natural unit with at least two digits: {@code 85 µs}, {@code 1.2 ms}. */
