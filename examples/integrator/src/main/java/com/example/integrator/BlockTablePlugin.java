@@ -21,7 +21,7 @@ public class BlockTablePlugin implements ListenerPlugin {
     public Callable<PoolListener> configure(PluginParameters parameters) {
         String url = parameters.text("url");
         return () -> {
-            change(
+            executeUpdate(
                     url,
                     "CREATE TABLE IF NOT EXISTS blocks (hash TEXT PRIMARY KEY, height INTEGER, worker TEXT, reward BIGINT, status TEXT)");
             return event -> write(url, event);
@@ -34,7 +34,7 @@ public class BlockTablePlugin implements ListenerPlugin {
      */
     private static void write(String url, PoolEvent event) {
         if (event instanceof PoolEvent.BlockFound found) {
-            change(
+            executeUpdate(
                     url,
                     "INSERT INTO blocks VALUES (?, ?, ?, ?, 'FOUND') ON CONFLICT DO NOTHING",
                     found.hash().toString(),
@@ -42,7 +42,7 @@ public class BlockTablePlugin implements ListenerPlugin {
                     found.worker(),
                     found.coinbaseValue());
         } else if (event instanceof PoolEvent.BlockStatusChanged changed) {
-            change(
+            executeUpdate(
                     url,
                     "UPDATE blocks SET status = ? WHERE hash = ?",
                     changed.status().name(),
@@ -51,7 +51,7 @@ public class BlockTablePlugin implements ListenerPlugin {
     }
 
     /** Executes one update. Blocks are rare, so each update opens its own connection. */
-    private static void change(String url, String sql, Object... values) {
+    private static void executeUpdate(String url, String sql, Object... values) {
         try (Connection database = DriverManager.getConnection(url);
                 PreparedStatement statement = database.prepareStatement(sql)) {
             for (int i = 0; i < values.length; i++) {

@@ -29,12 +29,12 @@ import java.util.concurrent.TimeUnit;
  * health status reports it.
  */
 final class Customers implements MinerAuthenticator, PoolComponent {
-    private static final int QUERY_SECONDS = 30;
+    private static final int QUERY_TIMEOUT_SECONDS = 30;
 
     private final String url;
-    private final long seconds;
+    private final long reloadSeconds;
     private final Network chain;
-    private final ScheduledExecutorService reader = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService reloader = Executors.newSingleThreadScheduledExecutor();
     private volatile Map<String, Customer> customers = Map.of();
     private volatile String failure = "";
 
@@ -45,19 +45,19 @@ final class Customers implements MinerAuthenticator, PoolComponent {
      */
     private record Customer(String passwordSha256, String address) {}
 
-    Customers(String url, long seconds, Network chain) throws SQLException {
+    Customers(String url, long reloadSeconds, Network chain) throws SQLException {
         this.url = url;
-        this.seconds = seconds;
+        this.reloadSeconds = reloadSeconds;
         this.chain = chain;
         read();
     }
 
     @Override
     public void start() {
-        var unused = reader.scheduleWithFixedDelay(this::readAgain, seconds, seconds, TimeUnit.SECONDS);
+        var unused = reloader.scheduleWithFixedDelay(this::reload, reloadSeconds, reloadSeconds, TimeUnit.SECONDS);
     }
 
-    void readAgain() {
+    void reload() {
         try {
             read();
             failure = "";
@@ -67,17 +67,17 @@ final class Customers implements MinerAuthenticator, PoolComponent {
     }
 
     private void read() throws SQLException {
-        Map<String, Customer> read = new HashMap<>();
+        Map<String, Customer> loaded = new HashMap<>();
         try (Connection database = DriverManager.getConnection(url);
                 Statement query = database.createStatement()) {
-            query.setQueryTimeout(QUERY_SECONDS);
+            query.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
             ResultSet rows = query.executeQuery(
                     "SELECT lower(name), lower(password_sha256), coalesce(address, '') FROM customers WHERE password_sha256 IS NOT NULL");
             while (rows.next()) {
-                read.put(rows.getString(1), new Customer(rows.getString(2), rows.getString(3)));
+                loaded.put(rows.getString(1), new Customer(rows.getString(2), rows.getString(3)));
             }
         }
-        customers = read;
+        customers = loaded;
     }
 
     @Override
@@ -115,15 +115,15 @@ final class Customers implements MinerAuthenticator, PoolComponent {
 
     @Override
     public ComponentHealth health() {
-        String why = failure;
-        return why.isEmpty()
+        String lastFailure = failure;
+        return lastFailure.isEmpty()
                 ? ComponentHealth.up(name(), customers.size() + " customers may mine")
-                : ComponentHealth.degraded(name(), why)
+                : ComponentHealth.degraded(name(), lastFailure)
                         .because("customers cannot be read", "Check the customer database");
     }
 
     @Override
     public void close() {
-        reader.shutdownNow();
+        reloader.shutdownNow();
     }
 }

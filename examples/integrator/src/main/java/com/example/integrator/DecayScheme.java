@@ -56,12 +56,14 @@ public final class DecayScheme implements PayoutScheme {
 
         @Override
         public BlockWeights weigh(int finder) {
-            Set<Worker> mining = windows.get(0).byWorker().keySet();
+            Set<Worker> activeWorkers = windows.get(0).byWorker().keySet();
             Map<Integer, BigInteger> weights = new TreeMap<>();
             for (SlidingWindow window : windows) {
                 window.byWorker()
                         .forEach((worker, work) -> weights.merge(
-                                worker.account(), mining.contains(worker) ? work.add(work) : work, BigInteger::add));
+                                worker.account(),
+                                activeWorkers.contains(worker) ? work.add(work) : work,
+                                BigInteger::add));
             }
             return weights.isEmpty() ? BlockWeights.single(finder) : BlockWeights.of(weights, BigInteger.ZERO);
         }

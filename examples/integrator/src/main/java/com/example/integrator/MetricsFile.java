@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * A metrics sink that counts in memory, because the share path must not block. A background thread writes the file.
  */
 final class MetricsFile implements MetricsSink, AutoCloseable {
-    private final InMemoryMetrics numbers = new InMemoryMetrics();
+    private final InMemoryMetrics metrics = new InMemoryMetrics();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
     private final Path file;
 
@@ -29,25 +29,25 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
         if (!Files.isWritable(file.toAbsolutePath().resolveSibling(""))) {
             throw new AccessDeniedException(file.toString());
         }
-        var unused = writer.scheduleWithFixedDelay(this::writeAgain, seconds, seconds, TimeUnit.SECONDS);
+        var unused = writer.scheduleWithFixedDelay(this::writeOrLog, seconds, seconds, TimeUnit.SECONDS);
     }
 
     @Override
     public Counter counter(String name, String description) {
-        return numbers.counter(name, description);
+        return metrics.counter(name, description);
     }
 
     @Override
     public LatencyRecorder latency(String name, String description) {
-        return numbers.latency(name, description);
+        return metrics.latency(name, description);
     }
 
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        return numbers.gauge(name, description, value);
+        return metrics.gauge(name, description, value);
     }
 
-    private void writeAgain() {
+    private void writeOrLog() {
         try {
             write();
         } catch (IOException e) {
@@ -57,26 +57,26 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
 
     /** Replaces the file atomically, so that a reader never sees a partial one. */
     synchronized void write() throws IOException {
-        MetricsSnapshot now = numbers.snapshot();
+        MetricsSnapshot snapshot = metrics.snapshot();
         List<String> lines = new ArrayList<>();
-        now.counters().forEach((name, count) -> lines.add(name + "=" + count));
-        now.gauges().forEach((name, value) -> lines.add(name + "=" + value));
-        now.latencies().forEach((name, times) -> {
-            lines.add(name + ".count=" + times.count());
-            lines.add(name + ".maxNs=" + times.maxNs());
+        snapshot.counters().forEach((name, count) -> lines.add(name + "=" + count));
+        snapshot.gauges().forEach((name, value) -> lines.add(name + "=" + value));
+        snapshot.latencies().forEach((name, latency) -> {
+            lines.add(name + ".count=" + latency.count());
+            lines.add(name + ".maxNs=" + latency.maxNs());
         });
-        Path next = Files.write(
+        Path temporary = Files.write(
                 file.resolveSibling(
                         file.getFileName() + "." + ProcessHandle.current().pid()),
                 lines);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void close() throws IOException {
         writer.shutdown();
         // The check command also opens and closes the plug-in, and must not overwrite the file of a running pool.
-        if (!numbers.snapshot().counters().isEmpty()) {
+        if (!metrics.snapshot().counters().isEmpty()) {
             write();
         }
     }

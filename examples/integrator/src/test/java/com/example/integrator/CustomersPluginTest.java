@@ -71,9 +71,9 @@ class CustomersPluginTest extends LoginPluginContract {
     void aNewCustomerGetsInWithTheNextCopyAndKnownOnesWhileTheDatabaseIsAway() throws SQLException {
         Customers customers = (Customers) part();
         add("carol", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn");
-        customers.readAgain();
+        customers.reload();
         change("DROP TABLE customers");
-        customers.readAgain();
+        customers.reload();
         assertThat(customers.admit("carol", password("carol"))).isInstanceOf(Admission.Admitted.class);
         assertThat(customers.admit("dave", "x"))
                 .isInstanceOfSatisfying(

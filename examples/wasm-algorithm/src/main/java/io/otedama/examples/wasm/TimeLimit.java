@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimeLimit {
     private static final long MAX_NS = 1_000_000_000L;
-    private static final long PAUSE_MS = 100;
-    private static final long UNSEEN = -1;
+    private static final long POLL_INTERVAL_MS = 100;
+    private static final long NOT_OBSERVED = -1;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    private static final List<WeakReference<TimeLimit>> ALL = new CopyOnWriteArrayList<>();
+    private static final List<WeakReference<TimeLimit>> INSTANCES = new CopyOnWriteArrayList<>();
 
     static {
         Thread watch = new Thread(TimeLimit::watch, "otedama-wasm-time");
@@ -24,23 +24,23 @@ final class TimeLimit {
         watch.start();
     }
 
-    private @Nullable Thread working;
+    private @Nullable Thread hashingThread;
     private long sinceNs; // The hashing thread's CPU time when the watchdog first saw this hash.
     private boolean interrupted;
 
     TimeLimit() {
-        ALL.add(new WeakReference<>(this));
+        INSTANCES.add(new WeakReference<>(this));
     }
 
     private static void watch() {
         try {
             while (true) {
-                Thread.sleep(PAUSE_MS);
-                ALL.removeIf(one -> one.get() == null);
-                for (WeakReference<TimeLimit> one : ALL) {
-                    TimeLimit limit = one.get();
+                Thread.sleep(POLL_INTERVAL_MS);
+                INSTANCES.removeIf(reference -> reference.get() == null);
+                for (WeakReference<TimeLimit> reference : INSTANCES) {
+                    TimeLimit limit = reference.get();
                     if (limit != null) {
-                        limit.look();
+                        limit.check();
                     }
                 }
             }
@@ -49,13 +49,13 @@ final class TimeLimit {
         }
     }
 
-    private synchronized void look() {
-        Thread thread = working;
+    private synchronized void check() {
+        Thread thread = hashingThread;
         if (thread == null) {
             return;
         }
         long nowNs = THREADS.getThreadCpuTime(thread.getId());
-        if (sinceNs == UNSEEN) {
+        if (sinceNs == NOT_OBSERVED) {
             sinceNs = nowNs;
         } else if (nowNs - sinceNs > MAX_NS) {
             interrupted = true;
@@ -63,19 +63,19 @@ final class TimeLimit {
         }
     }
 
-    synchronized void begin() {
-        working = Thread.currentThread();
-        sinceNs = UNSEEN;
+    synchronized void start() {
+        hashingThread = Thread.currentThread();
+        sinceNs = NOT_OBSERVED;
     }
 
     /** Stops timing the current hash and returns whether it timed out. Clears the interrupt that the timeout caused. */
-    synchronized boolean end() {
-        boolean over = interrupted;
-        working = null;
+    synchronized boolean stop() {
+        boolean timedOut = interrupted;
+        hashingThread = null;
         interrupted = false;
-        if (over) {
+        if (timedOut) {
             Thread.interrupted(); // Clears the interrupt flag.
         }
-        return over;
+        return timedOut;
     }
 }

@@ -14,23 +14,23 @@ import java.util.stream.Stream;
 
 /** Provides each {@code .wasm} file in this jar's directory as a proof-of-work algorithm named after the file. */
 public final class WasmAlgorithms implements ProofOfWorkSource {
-    private static final String ENDING = ".wasm";
+    private static final String EXTENSION = ".wasm";
 
     /** Cached so that each module is compiled and verified once per process, however often algorithms are looked up. */
-    private static final Map<Path, ProofOfWork> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<Path, ProofOfWork> CACHE = new ConcurrentHashMap<>();
 
     private final Path folder;
 
     /** Provides the modules in this jar's directory. */
     public WasmAlgorithms() {
-        this(ownFolder());
+        this(jarFolder());
     }
 
     WasmAlgorithms(Path folder) {
         this.folder = folder;
     }
 
-    private static Path ownFolder() {
+    private static Path jarFolder() {
         try {
             return Path.of(WasmAlgorithms.class
                             .getProtectionDomain()
@@ -46,9 +46,9 @@ public final class WasmAlgorithms implements ProofOfWorkSource {
     @Override
     public List<ProofOfWork> algorithms() {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(ENDING))
+            return files.filter(file -> file.toString().endsWith(EXTENSION))
                     .sorted()
-                    .map(file -> KNOWN.computeIfAbsent(file, WasmAlgorithms::of))
+                    .map(file -> CACHE.computeIfAbsent(file, WasmAlgorithms::of))
                     .toList();
         } catch (IOException e) {
             throw new ConfigurationException(
@@ -58,6 +58,6 @@ public final class WasmAlgorithms implements ProofOfWorkSource {
 
     private static ProofOfWork of(Path file) {
         String name = String.valueOf(file.getFileName());
-        return new WasmProofOfWork(file, name.substring(0, name.length() - ENDING.length()));
+        return new WasmProofOfWork(file, name.substring(0, name.length() - EXTENSION.length()));
     }
 }

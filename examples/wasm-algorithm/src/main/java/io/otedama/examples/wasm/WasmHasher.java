@@ -30,7 +30,7 @@ final class WasmHasher implements PowHasher {
     private final TimeLimit limit = new TimeLimit();
     private Memory memory;
     private ExportFunction function;
-    private int at;
+    private int headerAddress;
 
     /**
      * Creates a hasher.
@@ -43,12 +43,13 @@ final class WasmHasher implements PowHasher {
         Instance instance = instances.get();
         this.memory = instance.memory();
         this.function = instance.export(FUNCTION);
-        this.at = memory.grow(1) * Memory.PAGE_SIZE;
+        this.headerAddress = memory.grow(1) * Memory.PAGE_SIZE;
     }
 
     /** Creates a module's memory, capped at {@code MAX_PAGES} regardless of what the module requests. */
-    static Memory memory(MemoryLimits wanted) {
-        return new ByteArrayMemory(new MemoryLimits(wanted.initialPages(), Math.min(MAX_PAGES, wanted.maximumPages())));
+    static Memory memory(MemoryLimits requested) {
+        return new ByteArrayMemory(
+                new MemoryLimits(requested.initialPages(), Math.min(MAX_PAGES, requested.maximumPages())));
     }
 
     @Override
@@ -83,24 +84,24 @@ final class WasmHasher implements PowHasher {
 
     private String hashOnce(byte[] header, int headerOffset, byte[] out, int outOffset) {
         String fault = "";
-        limit.begin();
+        limit.start();
         try {
-            memory.write(at, header, headerOffset, BlockHeader.BYTES);
-            function.apply(at, at + BlockHeader.BYTES);
+            memory.write(headerAddress, header, headerOffset, BlockHeader.BYTES);
+            function.apply(headerAddress, headerAddress + BlockHeader.BYTES);
             for (int i = 0; i < HASH_BYTES; i++) {
-                out[outOffset + i] = memory.read(at + BlockHeader.BYTES + i);
+                out[outOffset + i] = memory.read(headerAddress + BlockHeader.BYTES + i);
             }
         } catch (ChicoryException | StackOverflowError | IndexOutOfBoundsException e) {
             fault = "fails: " + e;
         }
-        if (limit.end()) {
+        if (limit.stop()) {
             fault = "takes longer than a second";
         }
         if (!fault.isEmpty()) {
             Instance instance = instances.get();
             memory = instance.memory();
             function = instance.export(FUNCTION);
-            at = memory.grow(1) * Memory.PAGE_SIZE;
+            headerAddress = memory.grow(1) * Memory.PAGE_SIZE;
         }
         return fault;
     }

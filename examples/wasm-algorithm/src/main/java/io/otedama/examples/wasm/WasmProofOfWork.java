@@ -35,21 +35,21 @@ final class WasmProofOfWork implements ProofOfWork {
     /** The size limit of a module or test vector file, in MiB. */
     private static final int MAX_FILE_MIB = 16;
 
-    private static final long CHEAP_NS = 10_000;
+    private static final long CHEAP_LIMIT_NS = 10_000;
 
     private static final long WARM_UP_NS = 300_000_000;
     private static final int BATCH = 50;
-    private static final int NONCE_AT = 76;
+    private static final int NONCE_OFFSET = 76;
     private static final String KEY = "algorithm";
     private static final String MULTIPLIER = "multiplier:";
     private static final Logger LOG = LoggerFactory.getLogger(WasmProofOfWork.class);
 
     private final Path file;
     private final String name;
-    private @Nullable Tried tried; // Guarded by this.
+    private @Nullable VerifiedModule verified; // Guarded by this.
 
     /** A module that has passed its test vectors, with its multiplier and measured cost. */
-    private record Tried(Supplier<Instance> instances, long multiplier, CostClass cost) {}
+    private record VerifiedModule(Supplier<Instance> instances, long multiplier, CostClass cost) {}
 
     /** One test vector from the text file, in hex. */
     private record Vector(String header, String hash) {}
@@ -66,33 +66,33 @@ final class WasmProofOfWork implements ProofOfWork {
 
     @Override
     public CostClass costClass() {
-        return tried().cost();
+        return verified().cost();
     }
 
     @Override
     public long shareMultiplier() {
-        return tried().multiplier();
+        return verified().multiplier();
     }
 
     @Override
     public PowHasher newHasher() {
-        return new WasmHasher(name, tried().instances());
+        return new WasmHasher(name, verified().instances());
     }
 
-    private synchronized Tried tried() {
-        if (tried == null) {
-            tried = tryOut();
+    private synchronized VerifiedModule verified() {
+        if (verified == null) {
+            verified = loadAndVerify();
         }
-        return tried;
+        return verified;
     }
 
-    private Tried tryOut() {
-        Path text = file.resolveSibling(name + ".txt");
+    private VerifiedModule loadAndVerify() {
+        Path vectorFile = file.resolveSibling(name + ".txt");
         long multiplier = 1;
         List<Vector> vectors = new ArrayList<>();
         try {
             for (String line :
-                    new String(read(text), StandardCharsets.UTF_8).lines().toList()) {
+                    new String(read(vectorFile), StandardCharsets.UTF_8).lines().toList()) {
                 String[] words = line.strip().split("\\s+", -1);
                 if (words[0].equals(MULTIPLIER)) {
                     multiplier = Long.parseLong(words[1]);
@@ -101,45 +101,48 @@ final class WasmProofOfWork implements ProofOfWork {
                 }
             }
         } catch (IOException | IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw wrong("has no readable test vectors: " + e, "Write a header and its hash on each line of " + text);
+            throw configurationError(
+                    "has no readable test vectors: " + e, "Write a header and its hash on each line of " + vectorFile);
         }
         if (vectors.isEmpty()) {
-            throw wrong("has no test vectors", "Write a header and its hash on each line of " + text);
+            throw configurationError(
+                    "has no test vectors", "Write a header and its hash on each line of " + vectorFile);
         }
         Supplier<Instance> instances = compile();
         WasmHasher hasher = new WasmHasher(name, instances);
         vectors.forEach(vector -> check(hasher, vector));
-        long ns = time(hasher, Hex.decode(vectors.get(0).header()));
+        long ns = measureHashNs(hasher, Hex.decode(vectors.get(0).header()));
         LOG.info("{}: test vectors passed, {} hashes per second on one thread", file, 1_000_000_000 / Math.max(1, ns));
-        return new Tried(instances, multiplier, ns < CHEAP_NS ? CostClass.CHEAP : CostClass.EXPENSIVE);
+        return new VerifiedModule(instances, multiplier, ns < CHEAP_LIMIT_NS ? CostClass.CHEAP : CostClass.EXPENSIVE);
     }
 
     private void check(WasmHasher hasher, Vector vector) {
         byte[] out = new byte[32];
         String fault = hasher.tryToHash(Hex.decode(vector.header()), 0, out, 0);
         if (!fault.isEmpty()) {
-            throw wrong(fault, "Repair or remove it");
+            throw configurationError(fault, "Repair or remove it");
         }
         if (!Hex.encode(out).equals(vector.hash())) {
-            throw wrong("hashes a header to " + Hex.encode(out) + ", not to " + vector.hash(), "Repair or remove it");
+            throw configurationError(
+                    "hashes a header to " + Hex.encode(out) + ", not to " + vector.hash(), "Repair or remove it");
         }
     }
 
     /** Returns the CPU time of one hash in nanoseconds, after JIT warm-up. */
-    private static long time(WasmHasher hasher, byte[] header) {
+    private static long measureHashNs(WasmHasher hasher, byte[] header) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         byte[] out = new byte[32];
-        byte[] other = header.clone();
+        byte[] headerCopy = header.clone();
         long best = Long.MAX_VALUE;
         long endNs = threads.getCurrentThreadCpuTime() + WARM_UP_NS;
         for (long now = 0; now < endNs; ) {
-            long beginNs = threads.getCurrentThreadCpuTime();
+            long startNs = threads.getCurrentThreadCpuTime();
             for (int i = 0; i < BATCH; i++) {
-                other[NONCE_AT]++;
-                hasher.hash(other, 0, out, 0);
+                headerCopy[NONCE_OFFSET]++;
+                hasher.hash(headerCopy, 0, out, 0);
             }
             now = threads.getCurrentThreadCpuTime();
-            best = Math.min(best, (now - beginNs) / BATCH);
+            best = Math.min(best, (now - startNs) / BATCH);
         }
         return best;
     }
@@ -159,7 +162,7 @@ final class WasmProofOfWork implements ProofOfWork {
         try {
             WasmModule module = Parser.parse(read(file));
             if (module.importSection().importCount() > 0) {
-                throw wrong("imports host functions", "Build it without imports and without WASI");
+                throw configurationError("imports host functions", "Build it without imports and without WASI");
             }
             Function<Instance, Machine> machines = MachineFactoryCompiler.builder(module)
                     .withInterpreterFallback(InterpreterFallback.FAIL)
@@ -171,13 +174,13 @@ final class WasmProofOfWork implements ProofOfWork {
             var unused = new WasmHasher(name, instances);
             return instances;
         } catch (IOException | ChicoryException | IllegalStateException | NullPointerException e) {
-            throw wrong(
+            throw configurationError(
                     "is not a usable WebAssembly module: " + e.getMessage(),
                     "The module must export its memory and the function " + WasmHasher.FUNCTION);
         }
     }
 
-    private ConfigurationException wrong(String problem, String remedy) {
+    private ConfigurationException configurationError(String problem, String remedy) {
         return new ConfigurationException(KEY, file + " " + problem, remedy);
     }
 }
