@@ -66,7 +66,7 @@ public final class StoreProjector implements AutoCloseable {
             return false; // the store can be rebuilt, or no retained record contradicts it
         }
         try (JournalCursor records = journal.readFrom(stored.sequence())) {
-            return !records.next() || !StoreProjection.isBehind(records.record(), stored);
+            return !records.next() || !StoreProjection.isAfter(records.record(), stored);
         } catch (JournalException e) {
             return true; // the journal has no record at the store's position
         }

@@ -119,7 +119,7 @@ class PoolHealthTest {
             pool.start();
             node.health = ComponentHealth.down("fake", "unreachable");
             assertThat(pool.health().ready()).as("work is good for a while").isTrue();
-            clock.advance(Duration.ofSeconds(WorkWatch.MAX_BLIND_SECONDS + 1));
+            clock.advance(Duration.ofSeconds(WorkWatch.MAX_TEMPLATE_AGE_SECONDS + 1));
             PoolHealth health = pool.health();
             assertThat(health.ready()).isFalse();
             assertThat(health.live()).isTrue();

@@ -68,19 +68,19 @@ class PortWatchTest {
         try (PortWatch watch =
                 new PortWatch(Duration.ofDays(1), patience -> work, (where, e, fatal) -> errors.add(e))) {
             watch.open(List.of(frontEnd));
-            watch.look();
+            watch.check();
             assertThat(done).isEmpty();
             work = false;
-            watch.look();
+            watch.check();
             assertThat(done).containsExactly("closed");
             work = true;
             portsAreTaken = true;
-            watch.look();
-            watch.look();
+            watch.check();
+            watch.check();
             assertThat(errors).as("told once, tried again").hasSize(1);
             portsAreTaken = false;
-            watch.look();
-            watch.look();
+            watch.check();
+            watch.check();
             assertThat(done).containsExactly("closed", "open");
         }
     }

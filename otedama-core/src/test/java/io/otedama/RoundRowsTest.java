@@ -234,7 +234,7 @@ class RoundRowsTest {
 
     @Test
     void blocksOutsideTheChainAreRememberedUpToALimit() {
-        for (int block = 1; block <= RoundRows.MAX_DEAD + 1; block++) {
+        for (int block = 1; block <= RoundRows.MAX_ORPHANS + 1; block++) {
             find(block);
         }
         shares(1);
@@ -243,7 +243,7 @@ class RoundRowsTest {
                 .as("with that of the first, which is forgotten")
                 .isEqualTo(2);
         tell(1, Status.IN_CHAIN);
-        assertThat(project().get(1).shares()).isEqualTo(RoundRows.MAX_DEAD);
+        assertThat(project().get(1).shares()).isEqualTo(RoundRows.MAX_ORPHANS);
     }
 
     private long countShares() {

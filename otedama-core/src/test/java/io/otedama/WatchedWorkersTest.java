@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class WatchedWorkersTest {
     private static final long START = 1_700_000_000_000L;
-    private static final long DAY = WatchedWorkers.GONE_MS;
+    private static final long DAY = WatchedWorkers.MAX_IDLE_MS;
 
     @Test
     void aWorkerLeavesADayAfterItsLastShareAndMayComeBack() {

@@ -17,14 +17,14 @@ public class CoinbaseBenchmark extends ShortRuns {
     private final CoinbaseBuilder builder = new CoinbaseBuilder(
             ExtranonceLayout.DEFAULT, SCRIPT, "/otedama/", (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY);
     private final JobVariant finished =
-            builder.plan(template, null, new byte[0], 1, 1).get(0).payRestTo("", SCRIPT);
+            builder.plan(template, null, new byte[0], 1, 1).get(0).payRemainderTo("", SCRIPT);
     private long job;
 
     @Benchmark
     public List<JobVariant> build() {
         job++;
         return builder.plan(template, null, new byte[0], 1, job).stream()
-                .map(plan -> plan.payRestTo("", SCRIPT))
+                .map(plan -> plan.payRemainderTo("", SCRIPT))
                 .toList();
     }
 

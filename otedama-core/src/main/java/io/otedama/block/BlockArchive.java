@@ -46,7 +46,7 @@ final class BlockArchive {
     static final int MAX_PENDING = 1024;
 
     /** The number of finished blocks whose files are kept. */
-    static final int KEPT_DONE = 64;
+    static final int MAX_DONE_FILES = 64;
 
     private static final Pattern PENDING_NAME = Pattern.compile("([0-9]{1,10})-([0-9a-f]{64})\\.block");
     private static final Pattern DONE_NAME = Pattern.compile("([0-9]{1,9})-[0-9a-f]{64}\\.block\\.done");
@@ -64,7 +64,7 @@ final class BlockArchive {
     /** The error message for each file that cannot be read. */
     private final Map<Path, String> unreadable = new ConcurrentHashMap<>();
 
-    private volatile @Nullable String unwritable;
+    private volatile @Nullable String writeError;
 
     /** What the archive stores: full blocks, or AuxPoW proofs for a merge-mined chain. */
     enum Content {
@@ -74,14 +74,14 @@ final class BlockArchive {
         /** Proofs fit into the reserved files, even with the largest coinbase. */
         PROOFS(0, ClaimReserve.MAX_FILES, 32_768);
 
-        private final long journalFirstMs;
+        private final long journalHeadStartMs;
         private final int reservedFiles;
 
         /** The size of each reserved file; larger than a claim without its payees. */
         private final int reservedBytes;
 
-        Content(long journalFirstMs, int reservedFiles, int reservedBytes) {
-            this.journalFirstMs = journalFirstMs;
+        Content(long journalHeadStartMs, int reservedFiles, int reservedBytes) {
+            this.journalHeadStartMs = journalHeadStartMs;
             this.reservedFiles = reservedFiles;
             this.reservedBytes = reservedBytes;
         }
@@ -95,38 +95,38 @@ final class BlockArchive {
     }
 
     /** Returns whether blocks are saved at all. */
-    boolean isKeeping() {
+    boolean isEnabled() {
         return directory != null;
     }
 
     /** Returns the head start that the journal gets before a block is saved. */
-    long journalFirstNs() {
-        return TimeUnit.MILLISECONDS.toNanos(content.journalFirstMs);
+    long journalHeadStartNs() {
+        return TimeUnit.MILLISECONDS.toNanos(content.journalHeadStartMs);
     }
 
     private interface Change {
-        void makeIn(Path directory) throws IOException;
+        void applyTo(Path directory) throws IOException;
     }
 
     /**
      * Applies a change to the directory and returns whether it succeeded. A disk error is reported, but never stops the
      * submission.
      */
-    private boolean make(Change change) {
+    private boolean tryChange(Change change) {
         if (directory == null) {
             return false;
         }
         try {
-            change.makeIn(directory);
+            change.applyTo(directory);
             return true;
         } catch (IOException e) {
-            unwritable = directory + " cannot be written: " + e;
+            writeError = directory + " cannot be written: " + e;
             errors.onError(NAME + " " + directory, e, false);
             return false;
         }
     }
 
-    void notRead(Path file, Exception e) {
+    void reportUnreadable(Path file, Exception e) {
         unreadable.put(file, file + " cannot be read: " + e);
         errors.onError(NAME + " " + file, e, false);
     }
@@ -139,17 +139,18 @@ final class BlockArchive {
      */
     boolean save(BlockClaim claim, byte @Nullable [] rawBlock) {
         String name = name(claim.block().height(), claim.block().hash());
-        return make(place -> {
-            WholeFile.makeDirectory(place);
-            if (saveClaim(place.resolve(name + CLAIM), claim)) {
-                WholeFile.forceNames(place); // Make the claim durable now, because there may be no room for the block.
+        return tryChange(dir -> {
+            WholeFile.makeDirectory(dir);
+            if (saveClaim(dir.resolve(name + CLAIM), claim)) {
+                WholeFile.fsyncDirectory(
+                        dir); // Make the claim durable now, because there may be no room for the block.
             }
             if (rawBlock != null && content == Content.PROOFS) {
-                ClaimReserve.write(place.resolve(name), rawBlock);
+                ClaimReserve.write(dir.resolve(name), rawBlock);
             } else if (rawBlock != null) {
-                WholeFile.write(place.resolve(name), rawBlock);
+                WholeFile.write(dir.resolve(name), rawBlock);
             }
-            WholeFile.forceNames(place);
+            WholeFile.fsyncDirectory(dir);
         });
     }
 
@@ -170,24 +171,24 @@ final class BlockArchive {
 
     /** Preallocates space for claims, because the disk may be full when a block is found. */
     void reserve() {
-        make(this::fillReserve);
+        tryChange(this::fillReserve);
     }
 
-    private void fillReserve(Path place) throws IOException {
-        ClaimReserve.fill(place, content.reservedFiles, content.reservedBytes);
+    private void fillReserve(Path dir) throws IOException {
+        ClaimReserve.fill(dir, content.reservedFiles, content.reservedBytes);
     }
 
     /**
      * Marks a block as done, so that the next start skips it, unless its claim was unreadable and thus never journaled.
      */
-    void settle(int height, Hash256 hash) {
+    void markDone(int height, Hash256 hash) {
         String name = name(height, hash);
-        make(place -> {
-            if (Files.exists(place.resolve(name)) && !unreadable.containsKey(place.resolve(name + CLAIM))) {
-                Files.move(place.resolve(name), place.resolve(name + DONE), StandardCopyOption.ATOMIC_MOVE);
-                Files.deleteIfExists(place.resolve(name + CLAIM));
-                deleteOldest(place);
-                fillReserve(place);
+        tryChange(dir -> {
+            if (Files.exists(dir.resolve(name)) && !unreadable.containsKey(dir.resolve(name + CLAIM))) {
+                Files.move(dir.resolve(name), dir.resolve(name + DONE), StandardCopyOption.ATOMIC_MOVE);
+                Files.deleteIfExists(dir.resolve(name + CLAIM));
+                deleteOldest(dir);
+                fillReserve(dir);
             }
         });
     }
@@ -196,7 +197,7 @@ final class BlockArchive {
         List<Path> done = Directories.list(directory, "*.block" + DONE);
         done.removeIf(file -> height(file) < 0);
         done.sort(Comparator.comparingInt(BlockArchive::height));
-        for (Path file : done.subList(0, Math.max(0, done.size() - KEPT_DONE))) {
+        for (Path file : done.subList(0, Math.max(0, done.size() - MAX_DONE_FILES))) {
             Files.deleteIfExists(file);
         }
     }
@@ -220,19 +221,19 @@ final class BlockArchive {
         return blocks;
     }
 
-    private List<Path> list(String names) {
+    private List<Path> list(String glob) {
         if (directory != null) {
             try {
-                return Directories.list(directory, names);
+                return Directories.list(directory, glob);
             } catch (IOException e) {
-                notRead(directory, e);
+                reportUnreadable(directory, e);
             }
         }
         return List.of();
     }
 
     /** Returns the pending blocks that are complete and can be relayed to peer pools. */
-    List<FoundBlock> pendingWhole() {
+    List<FoundBlock> pendingComplete() {
         List<FoundBlock> blocks = new ArrayList<>();
         for (StoredBlock stored : pending()) {
             try {
@@ -258,9 +259,9 @@ final class BlockArchive {
                     Integer.parseInt(name.group(1)),
                     Hash256.ofDisplay(name.group(2)),
                     Files.readAllBytes(file),
-                    claim(file)));
+                    readClaim(file)));
         } catch (IOException | NumberFormatException e) {
-            notRead(file, e);
+            reportUnreadable(file, e);
         }
     }
 
@@ -268,13 +269,13 @@ final class BlockArchive {
      * Returns the claims that have no block file, because the process died between writing the two files or during
      * cleanup. The block may still be in the chain. Also deletes partially written files.
      */
-    List<BlockClaim> claimsAlone() {
+    List<BlockClaim> claimsWithoutBlock() {
         List<BlockClaim> claims = new ArrayList<>();
-        list("*{" + CLAIM + "," + PART + "}").forEach(file -> readAlone(file, claims));
+        list("*{" + CLAIM + "," + PART + "}").forEach(file -> readIfWithoutBlock(file, claims));
         return claims;
     }
 
-    private void readAlone(Path file, List<BlockClaim> claims) {
+    private void readIfWithoutBlock(Path file, List<BlockClaim> claims) {
         String name = file.getFileName().toString();
         try {
             if (name.endsWith(PART)) {
@@ -282,27 +283,27 @@ final class BlockArchive {
                 return;
             }
             Path block = file.resolveSibling(name.substring(0, name.length() - CLAIM.length()));
-            BlockClaim claim = Files.exists(block) ? null : claim(block);
+            BlockClaim claim = Files.exists(block) ? null : readClaim(block);
             if (claim != null) {
                 claims.add(claim);
             }
         } catch (IOException e) {
-            notRead(file, e);
+            reportUnreadable(file, e);
         }
     }
 
     /** Deletes a claim once it has been journaled. */
-    void forget(BlockClaim claim) {
-        make(place -> Files.deleteIfExists(
-                place.resolve(name(claim.block().height(), claim.block().hash()) + CLAIM)));
+    void deleteClaim(BlockClaim claim) {
+        tryChange(dir -> Files.deleteIfExists(
+                dir.resolve(name(claim.block().height(), claim.block().hash()) + CLAIM)));
     }
 
     /** Returns the archive's problem, or null if there is none. */
     @Nullable
     ComponentHealth health() {
-        String why = unwritable;
-        if (why != null) {
-            return ComponentHealth.degraded(NAME, why)
+        String error = writeError;
+        if (error != null) {
+            return ComponentHealth.degraded(NAME, error)
                     .because(
                             "found blocks cannot be saved to disk",
                             "Free space in the data directory, and make all of it writable for the pool.");
@@ -317,14 +318,14 @@ final class BlockArchive {
     }
 
     /** Clears problems that have been fixed, since the next block may be months away. */
-    void lookAgain() {
+    void recheck() {
         unreadable.keySet().removeIf(Files::notExists);
-        if (directory != null && unwritable != null) {
+        if (directory != null && writeError != null) {
             try {
                 fillReserve(directory);
                 WholeFile.write(directory.resolve(PROBE), new byte[content.reservedBytes]);
                 Files.delete(directory.resolve(PROBE));
-                unwritable = null;
+                writeError = null;
             } catch (IOException e) {
                 LOG.debug("Block archive {} is still not writable", directory, e);
             }
@@ -332,7 +333,7 @@ final class BlockArchive {
     }
 
     /** Reads a block's claim. Returns null if it is missing or unreadable, so that the block is still submitted. */
-    private @Nullable BlockClaim claim(Path block) {
+    private @Nullable BlockClaim readClaim(Path block) {
         Path file = block.resolveSibling(block.getFileName() + CLAIM);
         if (!Files.exists(file)) {
             return null;
@@ -340,7 +341,7 @@ final class BlockArchive {
         try {
             return BlockClaim.parse(Files.readString(file));
         } catch (IOException | IllegalArgumentException e) {
-            notRead(file, e);
+            reportUnreadable(file, e);
             return null;
         }
     }

@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockAssembler {
     /** The maximum number of attempts; with their pauses they take at least ten seconds. */
-    private static final int TRIES = 50;
+    private static final int MAX_ATTEMPTS = 50;
 
     private static final long PAUSE_MS = 200;
 
-    private final Function<FoundBlock, byte[]> format;
+    private final Function<FoundBlock, byte[]> serializer;
     private final ErrorHandler errors;
     private final AtomicReference<@Nullable Unsolved> ready = new AtomicReference<>();
 
     /** The serialised block of the newest job, with a placeholder for its header and coinbase. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Unsolved(List<TemplateTransaction> transactions, int frontBytes, byte[] block) {
-        boolean isOf(@Nullable BlockTemplate template) {
+        boolean isFor(@Nullable BlockTemplate template) {
             return template != null
                     && template.transactions()
                             == transactions; // Compare by identity, because comparing the lists would be slow.
@@ -42,8 +42,8 @@ final class BlockAssembler {
     }
 
     /** @param format serialises a block */
-    BlockAssembler(Function<FoundBlock, byte[]> format, ErrorHandler errors) {
-        this.format = format;
+    BlockAssembler(Function<FoundBlock, byte[]> serializer, ErrorHandler errors) {
+        this.serializer = serializer;
         this.errors = errors;
     }
 
@@ -67,8 +67,8 @@ final class BlockAssembler {
      * @param unsolved a placeholder block of the same length as the real one
      */
     void prepare(FoundBlock unsolved, BlockTemplate template) {
-        Unsolved known = ready.get();
-        if (known == null || !known.isOf(template)) {
+        Unsolved existing = ready.get();
+        if (existing == null || !existing.isFor(template)) {
             ready.set(new Unsolved(template.transactions(), unsolved.front().length, unsolved.toBytes()));
         }
     }
@@ -79,29 +79,29 @@ final class BlockAssembler {
      * @param template the block's template; null if it has no transactions
      * @throws OutOfMemoryError if memory stays short, or the thread is interrupted
      */
-    byte[] of(FoundBlock block, @Nullable BlockTemplate template) {
-        for (int tries = 1; ; tries++) {
+    byte[] serialize(FoundBlock block, @Nullable BlockTemplate template) {
+        for (int attempt = 1; ; attempt++) {
             try {
-                return made(block, template);
+                return serializeOnce(block, template);
             } catch (OutOfMemoryError e) {
-                if (tries == 1) {
+                if (attempt == 1) {
                     errors.guard("serialising a found block (out of memory; retrying)", () -> {
                         throw e;
                     });
                 }
-                if (tries == TRIES || !Threads.sleep(PAUSE_MS)) {
+                if (attempt == MAX_ATTEMPTS || !Threads.sleep(PAUSE_MS)) {
                     throw e;
                 }
             }
         }
     }
 
-    private byte[] made(FoundBlock block, @Nullable BlockTemplate template) {
+    private byte[] serializeOnce(FoundBlock block, @Nullable BlockTemplate template) {
         // The buffer serves only one block, because the threads that submit or save it may still be reading it.
         Unsolved prepared = ready.getAndSet(null);
         byte[] front = block.front();
-        if (prepared == null || !prepared.isOf(template) || prepared.frontBytes != front.length) {
-            return format.apply(block);
+        if (prepared == null || !prepared.isFor(template) || prepared.frontBytes != front.length) {
+            return serializer.apply(block);
         }
         System.arraycopy(front, 0, prepared.block, 0, front.length);
         return prepared.block;

@@ -69,8 +69,8 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
 
     /** Returns a smaller copy for a full disk; the payees can be recovered from the journal. */
     BlockClaim withoutPayees() {
-        Finding bare = new Finding(finding.epochMillis, finding.boot, finding.sequence, List.of());
-        return new BlockClaim(block, workerName, account, bare);
+        Finding withoutPayees = new Finding(finding.epochMillis, finding.boot, finding.sequence, List.of());
+        return new BlockClaim(block, workerName, account, withoutPayees);
     }
 
     /** Serialises the claim in Java properties format. */
@@ -119,19 +119,20 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
                 Integer.parseInt(value(properties, WORKER_ID)),
                 Long.parseLong(value(properties, VALUE)),
                 Long.parseLong(value(properties, SPLIT)));
-        Finding finding =
-                properties.containsKey(FOUND) ? finding(properties) : new Finding(date(text), 0, 0, List.of());
+        Finding finding = properties.containsKey(FOUND)
+                ? finding(properties)
+                : new Finding(parseDateComment(text), 0, 0, List.of());
         return new BlockClaim(block, value(properties, WORKER), value(properties, ACCOUNT), finding);
     }
 
     private static Finding finding(Properties properties) {
         List<Payee> payees = new ArrayList<>();
         while (properties.containsKey(PAYEE + payees.size())) {
-            String[] words = value(properties, PAYEE + payees.size()).split(" ", 3);
-            if (words.length < 3) {
+            String[] fields = value(properties, PAYEE + payees.size()).split(" ", 3);
+            if (fields.length < 3) {
                 throw new IllegalArgumentException(PAYEE + payees.size() + " is truncated");
             }
-            payees.add(new Payee(words[2], Long.parseLong(words[0]), Long.parseLong(words[1])));
+            payees.add(new Payee(fields[2], Long.parseLong(fields[0]), Long.parseLong(fields[1])));
         }
         return new Finding(
                 Long.parseLong(value(properties, FOUND)),
@@ -146,8 +147,8 @@ public record BlockClaim(TrackedBlock block, String workerName, String account, 
      */
     @SuppressWarnings(
             "JavaUtilDate") // java.util.Date wrote that line, and its parser resolves an ambiguous zone name to this
-                            // host's zone.
-    private static long date(String text) {
+    // host's zone.
+    private static long parseDateComment(String text) {
         try {
             return new SimpleDateFormat(DATE, Locale.US).parse(text).getTime();
         } catch (ParseException e) {

@@ -20,38 +20,39 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class BlockMeters {
     /** A rejected block is reported as a problem for this long, or until another block is accepted. */
-    private static final long REFUSAL_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long REJECTION_REPORT_NS = TimeUnit.DAYS.toNanos(1);
 
     private final PoolClock clock;
     private final Counter found;
     private final Counter accepted;
-    private final Counter refused;
+    private final Counter rejected;
     private final Counter unanswered;
-    private final LatencyRecorder firstAnswer;
-    private final LatencyRecorder allAnswers;
-    private volatile @Nullable Refusal refusal;
+    private final LatencyRecorder firstResponse;
+    private final LatencyRecorder allResponses;
+    private volatile @Nullable Rejection rejection;
 
-    private record Refusal(String words, long atNs) {}
+    private record Rejection(String message, long atNs) {}
 
     public BlockMeters(MetricsSink sink, PoolClock clock) {
         this.clock = clock;
         found = sink.counter("block.found", "Distinct hashes that met the network target");
         accepted = sink.counter("block.submissions.accepted", "Blocks that at least one node accepted");
-        refused = sink.counter("block.submissions.refused", "Blocks that every node rejected");
+        rejected = sink.counter("block.submissions.refused", "Blocks that every node rejected");
         unanswered = sink.counter(
                 "block.submissions.unanswered",
                 "Blocks that no node accepted and at least one node did not respond to");
-        firstAnswer =
+        firstResponse =
                 sink.latency("block.first.answer.latency", "Time from finding a block to the first node's response");
-        allAnswers = sink.latency("block.all.answers.latency", "Time from finding a block to the last node's response");
+        allResponses =
+                sink.latency("block.all.answers.latency", "Time from finding a block to the last node's response");
     }
 
     /** Returns a problem if every node recently rejected a block, and null otherwise. */
     public @Nullable ComponentHealth health() {
-        Refusal last = refusal;
-        return last == null || clock.nanoTime() - last.atNs > REFUSAL_NS
+        Rejection last = rejection;
+        return last == null || clock.nanoTime() - last.atNs > REJECTION_REPORT_NS
                 ? null
-                : ComponentHealth.degraded("found blocks", last.words)
+                : ComponentHealth.degraded("found blocks", last.message)
                         .because(
                                 "every node rejected a found block",
                                 "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
@@ -67,8 +68,8 @@ public final class BlockMeters {
     final class Timing {
         private final Solution solution;
         private final long foundNs;
-        private final AtomicBoolean answered = new AtomicBoolean();
-        private final AtomicBoolean ended = new AtomicBoolean();
+        private final AtomicBoolean hasResponse = new AtomicBoolean();
+        private final AtomicBoolean finished = new AtomicBoolean();
         private final @Nullable BlockSubmissionEvent recording =
                 FlightEvents.begin(BlockSubmissionEvent::beginIfWanted);
 
@@ -82,9 +83,9 @@ public final class BlockMeters {
         }
 
         /** Records that a node has responded. */
-        void answered() {
-            if (answered.compareAndSet(false, true)) {
-                firstAnswer.record(clock.nanoTime() - foundNs);
+        void onResponse() {
+            if (hasResponse.compareAndSet(false, true)) {
+                firstResponse.record(clock.nanoTime() - foundNs);
             }
         }
 
@@ -93,19 +94,19 @@ public final class BlockMeters {
          * resubmitted.
          */
         void end(SubmissionReport report) {
-            if (!ended.compareAndSet(false, true)) {
+            if (!finished.compareAndSet(false, true)) {
                 return;
             }
-            allAnswers.record(clock.nanoTime() - foundNs);
-            (report.isAccepted() ? accepted : report.isRefused() ? refused : unanswered).increment();
+            allResponses.record(clock.nanoTime() - foundNs);
+            (report.isAccepted() ? accepted : report.isRefused() ? rejected : unanswered).increment();
             if (report.isAccepted()) {
-                refusal = null;
+                rejection = null;
             } else if (report.isRefused()) {
                 List<String> reasons = report.answers().values().stream()
                         .map(SubmitResult::reason)
                         .distinct()
                         .toList();
-                refusal = new Refusal(
+                rejection = new Rejection(
                         "at height " + solution.job().height() + ": " + String.join(", ", reasons), clock.nanoTime());
             }
             if (recording != null) {

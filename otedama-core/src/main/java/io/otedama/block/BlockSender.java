@@ -48,10 +48,13 @@ public final class BlockSender implements AutoCloseable {
     private final List<NodeSubmitter> nodes;
     private final BlockArchive archive;
     private final ErrorHandler errors;
-    private final BiConsumer<byte[], Runnable> undecided;
-    private final ThreadPoolExecutor afterwards = Threads.ready("otedama-block-follow-up", NodeSubmitter.MAX_WAITING);
-    private final ThreadPoolExecutor notices = Threads.ready("otedama-block-notices", NodeSubmitter.MAX_WAITING);
-    private final ThreadPoolExecutor disk = Threads.ready("otedama-block-archive", NodeSubmitter.MAX_WAITING);
+    private final BiConsumer<byte[], Runnable> onUndecided;
+    private final ThreadPoolExecutor followUpExecutor =
+            Threads.prestarted("otedama-block-follow-up", NodeSubmitter.MAX_WAITING);
+    private final ThreadPoolExecutor listenerExecutor =
+            Threads.prestarted("otedama-block-notices", NodeSubmitter.MAX_WAITING);
+    private final ThreadPoolExecutor archiveExecutor =
+            Threads.prestarted("otedama-block-archive", NodeSubmitter.MAX_WAITING);
 
     /** A found block to submit, with callbacks for the progress of its submission. */
     public interface Found {
@@ -72,7 +75,7 @@ public final class BlockSender implements AutoCloseable {
         default void onSent() {}
 
         /** Called with each node's response, on that node's thread. */
-        default void onAnswer(SubmitResult answer) {}
+        default void onAnswer(SubmitResult response) {}
 
         /** Called when every node has responded or timed out, on the last one's thread. Must not block. */
         default void onEnd(SubmissionReport report) {}
@@ -82,77 +85,77 @@ public final class BlockSender implements AutoCloseable {
     }
 
     /**
-     * @param undecided receives each block that a node may still accept after all nodes have responded or timed out,
+     * @param onUndecided receives each block that a node may still accept after all nodes have responded or timed out,
      *     together with a task that resubmits it
      */
     BlockSender(
             List<NodeSubmitter> nodes,
             BlockArchive archive,
             ErrorHandler errors,
-            BiConsumer<byte[], Runnable> undecided) {
+            BiConsumer<byte[], Runnable> onUndecided) {
         this.nodes = nodes;
         this.archive = archive;
         this.errors = errors;
-        this.undecided = undecided;
+        this.onUndecided = onUndecided;
     }
 
     /** Creates a sender for a merge-mined chain. Proofs are archived in {@code directory}, unless that is null. */
     public static BlockSender ofProofs(BlockSubmitter node, @Nullable Path directory, ErrorHandler errors) {
         BlockArchive archive = new BlockArchive(directory, BlockArchive.Content.PROOFS, errors);
-        return new BlockSender(List.of(new NodeSubmitter(node)), archive, errors, (proof, again) -> {});
+        return new BlockSender(List.of(new NodeSubmitter(node)), archive, errors, (proof, resubmit) -> {});
     }
 
     /** Submits a block. Wakes the nodes' threads before doing anything else, and returns immediately. */
     public void send(Found block) {
-        Keeping keeping = new Keeping();
-        handToAll(block.hash(), block::bytes, keeping::await, block::onAnswer, report -> {
+        PersistenceGate gate = new PersistenceGate();
+        submitToAll(block.hash(), block::bytes, gate::await, block::onAnswer, report -> {
             block.onEnd(report);
-            notice(block, () -> block.report(report));
-            settle(report, keeping.recorded, () -> archive.settle(block.height(), block.hash()));
+            notifyListener(block, () -> block.report(report));
+            markDoneIfSettled(report, gate.recorded, () -> archive.markDone(block.height(), block.hash()));
         });
-        Runnable rest = () -> {
+        Runnable followUp = () -> {
             try {
-                record(block, keeping.recorded);
-                onDisk(() -> save(block, keeping));
+                record(block, gate.recorded);
+                onArchiveThread(() -> save(block, gate));
             } finally {
-                keeping.begun.complete(block);
+                gate.queued.complete(block);
             }
             block.onSent();
         };
-        if (!Threads.offer(afterwards, () -> errors.guard("block " + block.hash(), rest))) {
-            rest.run(); // Running it here is safe, because the block has already been handed to the nodes.
+        if (!Threads.offer(followUpExecutor, () -> errors.guard("block " + block.hash(), followUp))) {
+            followUp.run(); // Running it here is safe, because the block has already been handed to the nodes.
         }
     }
 
     /** Journals a block that only the miner can submit, and archives its claim until the record is durable. */
-    void keep(Found block) {
+    void journalWithoutSubmitting(Found block) {
         CompletableFuture<Object> recorded = new CompletableFuture<>();
         record(block, recorded);
-        onDisk(() -> {
-            if (archive.isKeeping()) {
+        onArchiveThread(() -> {
+            if (archive.isEnabled()) {
                 BlockClaim claim = block.claim();
                 archive.save(claim, null);
-                afterRecord(recorded, () -> archive.forget(claim));
+                afterRecord(recorded, () -> archive.deleteClaim(claim));
             }
         });
     }
 
     /** Submits a block without archiving or journaling it. */
     void forward(Hash256 hash, Supplier<byte[]> bytes) {
-        handToAll(hash, bytes, () -> {}, answer -> {}, report -> {});
+        submitToAll(hash, bytes, () -> {}, response -> {}, report -> {});
     }
 
     private void record(Found block, CompletableFuture<Object> recorded) {
-        notice(block, () -> {
+        notifyListener(block, () -> {
             var unused = block.record().thenRun(() -> recorded.complete(block));
         });
     }
 
-    private void save(Found block, Keeping keeping) {
-        if (archive.isKeeping()) {
-            await(keeping.recorded, System.nanoTime() + archive.journalFirstNs());
+    private void save(Found block, PersistenceGate gate) {
+        if (archive.isEnabled()) {
+            await(gate.recorded, System.nanoTime() + archive.journalHeadStartNs());
             if (archive.save(block.claim(), block.bytes())) {
-                keeping.safe.complete(block);
+                gate.persisted.complete(block);
             }
         }
     }
@@ -161,22 +164,22 @@ public final class BlockSender implements AutoCloseable {
      * Resubmits and journals the blocks that a previous run left unfinished, because it crashed or every node was down.
      * Call once, when the nodes are reachable.
      *
-     * @param books records a claim; its result completes when the record is durable
+     * @param recorder records a claim; its result completes when the record is durable
      * @param isNew called once per block; returns false if the current run is already submitting it
      */
-    public void resume(Function<BlockClaim, CompletableFuture<?>> books, Predicate<Hash256> isNew) {
-        onDisk(() ->
-                archive.claimsAlone().forEach(claim -> afterRecord(books.apply(claim), () -> archive.forget(claim))));
-        onDisk(() -> archive.pending().stream()
+    public void resume(Function<BlockClaim, CompletableFuture<?>> recorder, Predicate<Hash256> isNew) {
+        onArchiveThread(() -> archive.claimsWithoutBlock()
+                .forEach(claim -> afterRecord(recorder.apply(claim), () -> archive.deleteClaim(claim))));
+        onArchiveThread(() -> archive.pending().stream()
                 .filter(block -> isNew.test(block.hash()))
-                .forEach(block -> resume(block, books)));
-        onDisk(archive::reserve);
+                .forEach(block -> resume(block, recorder)));
+        onArchiveThread(archive::reserve);
     }
 
-    private void resume(BlockArchive.StoredBlock block, Function<BlockClaim, CompletableFuture<?>> books) {
+    private void resume(BlockArchive.StoredBlock block, Function<BlockClaim, CompletableFuture<?>> recorder) {
         BlockClaim claim = block.claim();
-        CompletableFuture<?> recorded = claim == null ? CompletableFuture.completedFuture(null) : books.apply(claim);
-        resend(block.hash(), block.rawBlock(), recorded, () -> archive.settle(block.height(), block.hash()));
+        CompletableFuture<?> recorded = claim == null ? CompletableFuture.completedFuture(null) : recorder.apply(claim);
+        resend(block.hash(), block.rawBlock(), recorded, () -> archive.markDone(block.height(), block.hash()));
     }
 
     /**
@@ -187,19 +190,19 @@ public final class BlockSender implements AutoCloseable {
      */
     public void resend(Hash256 hash, byte[] bytes, CompletableFuture<?> recorded, Runnable settled) {
         LOG.warn("Resubmitting block {}, which a previous run left unfinished", hash);
-        handToAll(hash, () -> bytes, () -> {}, answer -> {}, report -> {
+        submitToAll(hash, () -> bytes, () -> {}, response -> {}, report -> {
             LOG.warn("Node responses to block {} from a previous run: {}", hash, report.answers());
-            settle(report, recorded, settled);
+            markDoneIfSettled(report, recorded, settled);
         });
     }
 
     /** Reports an unreadable file from a previous run as a health problem until the file is removed. */
-    public void onUnreadable(Path file, Exception why) {
-        archive.notRead(file, why);
+    public void onUnreadable(Path file, Exception cause) {
+        archive.reportUnreadable(file, cause);
     }
 
     /** Marks a block as done once it has reached both the nodes and the journal, so that the next start skips it. */
-    private void settle(SubmissionReport report, CompletableFuture<?> recorded, Runnable settled) {
+    private void markDoneIfSettled(SubmissionReport report, CompletableFuture<?> recorded, Runnable settled) {
         if (report.isSettled()) {
             afterRecord(recorded, settled); // This is queued behind the saving of the same block.
         }
@@ -207,24 +210,25 @@ public final class BlockSender implements AutoCloseable {
 
     private void afterRecord(CompletableFuture<?> recorded, Runnable task) {
         var unused = recorded.thenRun(() -> {
-            if (!disk.isShutdown()) { // If it is shut down, the next start discovers that there is nothing to do.
-                onDisk(task);
+            if (!archiveExecutor
+                    .isShutdown()) { // If it is shut down, the next start discovers that there is nothing to do.
+                onArchiveThread(task);
             }
         });
     }
 
     /** Runs a task on the archive's thread, which never delays a new block. */
-    void onDisk(Runnable task) {
+    void onArchiveThread(Runnable task) {
         try {
-            disk.execute(() -> errors.guard("block archive", task));
+            archiveExecutor.execute(() -> errors.guard("block archive", task));
         } catch (RejectedExecutionException e) {
             errors.onError("block archive: the disk write queue is full", e, false);
         }
     }
 
-    private void notice(Found block, Runnable notice) {
+    private void notifyListener(Found block, Runnable task) {
         try {
-            notices.execute(() -> errors.guard("listener of block " + block.hash(), notice));
+            listenerExecutor.execute(() -> errors.guard("listener of block " + block.hash(), task));
         } catch (RejectedExecutionException e) {
             errors.onError("block " + block.hash() + ": the listener queue is full", e, false);
         }
@@ -233,17 +237,17 @@ public final class BlockSender implements AutoCloseable {
     /**
      * Queues a block for every node.
      *
-     * @param awaitSafe blocks until the complete block may be sent to a node
+     * @param awaitPersisted blocks until the complete block may be sent to a node
      */
-    private void handToAll(
+    private void submitToAll(
             Hash256 hash,
             Supplier<byte[]> bytes,
-            Runnable awaitSafe,
-            Consumer<SubmitResult> anAnswer,
+            Runnable awaitPersisted,
+            Consumer<SubmitResult> onResponse,
             Consumer<SubmissionReport> done) {
-        Answers answers = new Answers(hash, nodes.size(), anAnswer, report -> {
+        ResponseCollector responses = new ResponseCollector(hash, nodes.size(), onResponse, report -> {
             if (!report.isSettled()) {
-                undecided.accept(bytes.get(), () -> handToAll(hash, bytes, awaitSafe, anAnswer, done));
+                onUndecided.accept(bytes.get(), () -> submitToAll(hash, bytes, awaitPersisted, onResponse, done));
             }
             done.accept(report);
         });
@@ -251,19 +255,19 @@ public final class BlockSender implements AutoCloseable {
             try {
                 node.submit(
                         hash,
-                        submitter -> submitter.submit(bytes.get(), hash, awaitSafe),
-                        answer -> answers.add(node.name(), answer),
-                        why -> answers.oneLess());
+                        submitter -> submitter.submit(bytes.get(), hash, awaitPersisted),
+                        response -> responses.add(node.name(), response),
+                        cause -> responses.onNodeFinished());
             } catch (RejectedExecutionException e) {
                 errors.onError("block " + hash + ": the submission queue is full for " + node.name(), e, false);
-                answers.oneLess();
+                responses.onNodeFinished();
             }
         }
     }
 
-    private static void await(Future<?> safe, long latestNs) {
+    private static void await(Future<?> persisted, long deadlineNs) {
         try {
-            safe.get(latestNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+            persisted.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
             LOG.debug("Submitting a found block without waiting longer for it to be persisted: {}", e.toString());
         } catch (InterruptedException e) {
@@ -273,22 +277,22 @@ public final class BlockSender implements AutoCloseable {
 
     /** Returns the archive's problem, or null if there is none. */
     public @Nullable ComponentHealth health() {
-        ComponentHealth trouble = archive.health();
-        if (trouble != null && disk.getQueue().isEmpty() && !disk.isShutdown()) {
-            onDisk(archive::lookAgain);
+        ComponentHealth problem = archive.health();
+        if (problem != null && archiveExecutor.getQueue().isEmpty() && !archiveExecutor.isShutdown()) {
+            onArchiveThread(archive::recheck);
         }
-        return trouble;
+        return problem;
     }
 
     boolean isClosed() {
-        return afterwards.isShutdown();
+        return followUpExecutor.isShutdown();
     }
 
     /**
      * Stops accepting blocks. With several senders, call this on all before closing any, so that their waits overlap.
      */
     public void shutdown() {
-        Threads.end(afterwards, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(followUpExecutor, CLOSE_WAIT_MS);
         nodes.forEach(NodeSubmitter::shutdown);
     }
 
@@ -297,70 +301,71 @@ public final class BlockSender implements AutoCloseable {
     public void close() {
         shutdown();
         nodes.forEach(node -> node.close(CLOSE_WAIT_MS));
-        Threads.end(notices, CLOSE_WAIT_MS);
-        Threads.end(disk, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(listenerExecutor, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(archiveExecutor, CLOSE_WAIT_MS);
     }
 
     /**
      * Holds back the last bytes of a block until it is persisted locally. The earlier bytes are sent at once, since a
      * node cannot use an incomplete block.
      */
-    private static final class Keeping {
-        private final long latestNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
+    private static final class PersistenceGate {
+        private final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
 
         /**
          * Completes once journaling and archiving are queued, which must precede the handling of the nodes' responses.
          */
-        private final CompletableFuture<Object> begun = new CompletableFuture<>();
+        private final CompletableFuture<Object> queued = new CompletableFuture<>();
 
         private final CompletableFuture<Object> recorded = new CompletableFuture<>();
 
         /** Completes when the block is journaled or archived. */
-        private final CompletableFuture<Object> safe = recorded.copy();
+        private final CompletableFuture<Object> persisted = recorded.copy();
 
         private void await() {
-            BlockSender.await(begun, System.nanoTime() + NodeSubmitter.GIVE_UP_NS);
-            BlockSender.await(safe, latestNs);
+            BlockSender.await(queued, System.nanoTime() + NodeSubmitter.GIVE_UP_NS);
+            BlockSender.await(persisted, deadlineNs);
         }
     }
 
     /** Collects the nodes' responses to a block, and reports once the last node has responded or timed out. */
-    private static final class Answers {
+    private static final class ResponseCollector {
         private final Hash256 hash;
         private final int nodes;
-        private final Consumer<SubmitResult> anAnswer;
+        private final Consumer<SubmitResult> onResponse;
         private final Consumer<SubmissionReport> done;
         private final Map<String, SubmitResult> byNode = new LinkedHashMap<>();
-        private int ended;
+        private int finishedNodes;
 
-        private Answers(Hash256 hash, int nodes, Consumer<SubmitResult> anAnswer, Consumer<SubmissionReport> done) {
+        private ResponseCollector(
+                Hash256 hash, int nodes, Consumer<SubmitResult> onResponse, Consumer<SubmissionReport> done) {
             this.hash = hash;
             this.nodes = nodes;
-            this.anAnswer = anAnswer;
+            this.onResponse = onResponse;
             this.done = done;
         }
 
-        private void add(String node, SubmitResult answer) {
+        private void add(String node, SubmitResult response) {
             LOG.atInfo()
                     .addKeyValue("block", hash)
                     .addKeyValue("node", node)
-                    .addKeyValue("outcome", answer.outcome())
-                    .addKeyValue("reason", answer.reason())
+                    .addKeyValue("outcome", response.outcome())
+                    .addKeyValue("reason", response.reason())
                     .log("Node responded to block submission");
             synchronized (this) {
-                byNode.put(node, answer);
+                byNode.put(node, response);
             }
             try {
-                anAnswer.accept(answer);
+                onResponse.accept(response);
             } finally {
-                oneLess();
+                onNodeFinished();
             }
         }
 
-        private void oneLess() {
+        private void onNodeFinished() {
             SubmissionReport report;
             synchronized (this) {
-                if (++ended < nodes) {
+                if (++finishedNodes < nodes) {
                     return;
                 }
                 report = new SubmissionReport(byNode, nodes);

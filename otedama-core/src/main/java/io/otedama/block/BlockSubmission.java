@@ -41,12 +41,12 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     private final ErrorHandler errors;
     private final BlockMeters meters;
     private final BlockListener listener;
-    private final BlockAssembler bytes;
+    private final BlockAssembler assembler;
     private final CompetingBlocks siblings = new CompetingBlocks();
-    private final UndecidedBlocks unanswered = new UndecidedBlocks();
+    private final UndecidedBlocks undecided = new UndecidedBlocks();
     private volatile Consumer<FoundBlock> relay = block -> {};
-    private final Set<Hash256> recent = RecentMap.sharedSet(REMEMBERED_HASHES);
-    private final Set<Hash256> forwarded = RecentMap.sharedSet(REMEMBERED_HASHES);
+    private final Set<Hash256> recent = RecentMap.synchronizedSet(REMEMBERED_HASHES);
+    private final Set<Hash256> forwarded = RecentMap.synchronizedSet(REMEMBERED_HASHES);
 
     /** Creates an instance that archives raw blocks in {@code directory}, unless that is null. */
     public BlockSubmission(
@@ -64,37 +64,37 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             BlockListener listener,
             ErrorHandler errors,
             BlockMeters meters,
-            long giveUpNs,
-            BlockAssembler bytes) {
-        List<NodeSubmitter> each = submitters.stream()
-                .map(node -> new NodeSubmitter(node, giveUpNs, NodeSubmitter.MAX_WAITING))
+            long timeoutNs,
+            BlockAssembler assembler) {
+        List<NodeSubmitter> nodeSubmitters = submitters.stream()
+                .map(node -> new NodeSubmitter(node, timeoutNs, NodeSubmitter.MAX_WAITING))
                 .toList();
         this.archive = new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors);
-        this.sender = new BlockSender(each, archive, errors, unanswered::keep);
-        this.nodes = each.size();
+        this.sender = new BlockSender(nodeSubmitters, archive, errors, undecided::hold);
+        this.nodes = nodeSubmitters.size();
         this.listener = listener;
         this.errors = errors;
         this.meters = meters;
-        this.bytes = bytes;
+        this.assembler = assembler;
     }
 
     /** Returns the complete blocks in a directory that a previous run found and that no node has accepted. */
     public static List<FoundBlock> leftIn(@Nullable Path directory, ErrorHandler errors) {
-        return new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors).pendingWhole();
+        return new BlockArchive(directory, BlockArchive.Content.BLOCKS, errors).pendingComplete();
     }
 
     /**
      * Sets the relay that receives each submitted block, starting with those left by a previous run. It must not block
      * or throw.
      */
-    public void relayTo(Consumer<FoundBlock> others) {
-        relay = others;
-        sender.onDisk(() -> archive.pendingWhole().forEach(others));
+    public void relayTo(Consumer<FoundBlock> newRelay) {
+        relay = newRelay;
+        sender.onArchiveThread(() -> archive.pendingComplete().forEach(newRelay));
     }
 
     /** Sets the chain whose block format applies. Call before the first block; the default is Bitcoin's. */
     public void useFormatOf(Network chain) {
-        unanswered.useFormatOf(chain);
+        undecided.useFormatOf(chain);
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         BlockMeters.Timing timing = meters.found(solution);
         // A block that the miner's own node submits may enter the chain regardless of what the pool submits, so the
         // ledger must record each one.
-        if (solution.job().isSelectedByMiner() || siblings.mayGo(timing)) {
+        if (solution.job().isSelectedByMiner() || siblings.admit(timing)) {
             queue(timing);
         }
     }
@@ -114,7 +114,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     public void onJob(Solution unsolved) {
         BlockTemplate template = unsolved.job().template();
         if (template != null && template.puzzle() == null) {
-            sender.onDisk(() -> bytes.prepare(BlockAssembler.assemble(unsolved), template));
+            sender.onArchiveThread(() -> assembler.prepare(BlockAssembler.assemble(unsolved), template));
         }
     }
 
@@ -124,10 +124,10 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             if (sender.isClosed()) {
                 throw new RejectedExecutionException("the pool has closed");
             } else if (solution.job().hasAllTransactions()) {
-                sender.send(new Solved(timing));
+                sender.send(new SolvedBlock(timing));
             } else {
-                sender.keep(new Solved(timing));
-                logged(solution).log("Block found on a miner-selected job; the miner's node submits it");
+                sender.journalWithoutSubmitting(new SolvedBlock(timing));
+                blockLogEvent(solution).log("Block found on a miner-selected job; the miner's node submits it");
             }
         } catch (RejectedExecutionException e) {
             recent.remove(solution.blockHash());
@@ -153,7 +153,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     public void onTip(Hash256 previousBlock) {
         siblings.onTip(previousBlock);
         if (!sender.isClosed()) {
-            unanswered.take(previousBlock).forEach(Runnable::run);
+            undecided.take(previousBlock).forEach(Runnable::run);
         }
     }
 
@@ -164,7 +164,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         }
     }
 
-    private static LoggingEventBuilder logged(Solution solution) {
+    private static LoggingEventBuilder blockLogEvent(Solution solution) {
         return LOG.atInfo()
                 .addKeyValue("block", solution.blockHash())
                 .addKeyValue("height", solution.job().height());
@@ -189,7 +189,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     }
 
     /** A solved block that is being submitted. */
-    private final class Solved implements BlockSender.Found {
+    private final class SolvedBlock implements BlockSender.Found {
         private final BlockMeters.Timing timing;
         private final Solution solution;
 
@@ -198,7 +198,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
 
         private byte @Nullable [] rawBlock;
 
-        private Solved(BlockMeters.Timing timing) {
+        private SolvedBlock(BlockMeters.Timing timing) {
             this.timing = timing;
             this.solution = timing.solution();
             this.block = solution.job().puzzle() == null ? BlockAssembler.assemble(solution) : null;
@@ -220,7 +220,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             if (rawBlock == null) {
                 rawBlock = block == null
                         ? solution.header()
-                        : bytes.of(block, solution.job().template());
+                        : assembler.serialize(block, solution.job().template());
             }
             return rawBlock;
         }
@@ -240,19 +240,19 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             if (block != null && solution.job().template() != null) {
                 relay.accept(block);
             }
-            logged(solution)
+            blockLogEvent(solution)
                     .addKeyValue("bytes", bytes().length)
                     .addKeyValue("nodes", nodes)
                     .log("Block found; submitting it to the nodes");
         }
 
         @Override
-        public void onAnswer(SubmitResult answer) {
-            timing.answered();
-            if (answer.outcome() == SubmitResult.Outcome.REJECTED) {
+        public void onAnswer(SubmitResult response) {
+            timing.onResponse();
+            if (response.outcome() == SubmitResult.Outcome.REJECTED) {
                 sendNext(solution);
             } else {
-                siblings.taken(solution);
+                siblings.onAccepted(solution);
                 listener.onTaken(solution);
             }
         }

@@ -55,16 +55,16 @@ public final class BlockTracker implements AutoCloseable {
     static final int RECHECK_ROUNDS = 30;
 
     private static final String NAME = "blocks";
-    private static final String LOSS = "miners were credited with coins that the pool will never receive";
+    private static final String LOSS_CONSEQUENCE = "miners were credited with coins that the pool will never receive";
     private static final Logger LOG = LoggerFactory.getLogger(BlockTracker.class);
 
     private final ChainView chain;
     private final BlockStatusListener listener;
     private final ErrorHandler errors;
     private final int maturity;
-    private final Map<Hash256, Watched> watched = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<Hash256, WatchedBlock> watched = Collections.synchronizedMap(new LinkedHashMap<>());
     private final AtomicInteger tipHeight = new AtomicInteger();
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-block-tracker");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-block-tracker");
     private final AtomicBoolean recheckAll = new AtomicBoolean();
     private int probedTip;
 
@@ -82,12 +82,13 @@ public final class BlockTracker implements AutoCloseable {
     }
 
     public void start(long intervalMs) {
-        var unused = thread.scheduleWithFixedDelay(this::guardedRound, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        var unused =
+                scheduler.scheduleWithFixedDelay(this::guardedRound, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
     /** Starts tracking a block, unless it is already tracked. Thread-safe. */
-    public void watch(TrackedBlock block, Status known) {
-        watched.putIfAbsent(block.hash(), new Watched(block, known));
+    public void watch(TrackedBlock block, Status initialStatus) {
+        watched.putIfAbsent(block.hash(), new WatchedBlock(block, initialStatus));
     }
 
     /** Reports a new chain tip. Thread-safe. */
@@ -97,7 +98,7 @@ public final class BlockTracker implements AutoCloseable {
             recheckAll.set(true);
         }
         if (first) { // Check immediately, so that a pool that restarts often still checks its blocks.
-            Threads.offer(thread, this::guardedRound);
+            Threads.offer(scheduler, this::guardedRound);
         }
     }
 
@@ -107,18 +108,18 @@ public final class BlockTracker implements AutoCloseable {
 
     /** Checks the blocks that are due. */
     void round() {
-        RuntimeException failed = null;
-        for (Watched w : due(recheckAll.getAndSet(false))) {
+        RuntimeException failure = null;
+        for (WatchedBlock watchedBlock : dueBlocks(recheckAll.getAndSet(false))) {
             try {
-                w.roundsSince = isDecided(w) ? 0 : RECHECK_ROUNDS;
+                watchedBlock.roundsSinceCheck = tryCheck(watchedBlock) ? 0 : RECHECK_ROUNDS;
             } catch (
                     RuntimeException
                             e) { // An application's chain view may throw anything; continue with the other blocks.
-                failed = e;
+                failure = e;
             }
         }
-        if (failed != null) {
-            throw failed;
+        if (failure != null) {
+            throw failure;
         }
     }
 
@@ -126,32 +127,37 @@ public final class BlockTracker implements AutoCloseable {
      * Checks one block and returns whether its status could be determined. If not, it stays due and does not delay the
      * others: requests to unreachable nodes soon fail fast.
      */
-    private boolean isDecided(Watched w) {
+    private boolean tryCheck(WatchedBlock watchedBlock) {
         try {
-            return w.status == Status.MATURE ? checkMature(w) : check(w);
+            return watchedBlock.status == Status.MATURE ? checkMature(watchedBlock) : check(watchedBlock);
         } catch (NodeException e) {
-            LOG.debug("Cannot check the status of block {} until a node responds: {}", w.block.hash(), e.getMessage());
+            LOG.debug(
+                    "Cannot check the status of block {} until a node responds: {}",
+                    watchedBlock.block.hash(),
+                    e.getMessage());
             return false;
         }
     }
 
-    private List<Watched> due(boolean all) {
+    private List<WatchedBlock> dueBlocks(boolean all) {
         int tip = tipHeight.get();
         synchronized (watched) {
-            for (Watched w : watched.values()) {
-                w.roundsSince = all ? Math.max(w.roundsSince, RECHECK_ROUNDS) : w.roundsSince + (w.isSettled() ? 0 : 1);
+            for (WatchedBlock watchedBlock : watched.values()) {
+                watchedBlock.roundsSinceCheck = all
+                        ? Math.max(watchedBlock.roundsSinceCheck, RECHECK_ROUNDS)
+                        : watchedBlock.roundsSinceCheck + (watchedBlock.isSettled() ? 0 : 1);
             }
             if (tip != probedTip) {
                 probedTip = tip;
                 watched.values().stream()
-                        .filter(Watched::isSettled)
-                        .max(Comparator.comparingInt(w -> w.block.height()))
+                        .filter(WatchedBlock::isSettled)
+                        .max(Comparator.comparingInt(watchedBlock -> watchedBlock.block.height()))
                         .ifPresent(highest -> highest.isProbe = true);
             }
             return watched.values().stream()
-                    .filter(w -> w.isDue(tip, maturity))
-                    .sorted(Comparator.comparing((Watched w) -> w.status != Status.FOUND)
-                            .thenComparing(w -> -w.roundsSince))
+                    .filter(watchedBlock -> watchedBlock.isDue(tip, maturity))
+                    .sorted(Comparator.comparing((WatchedBlock watchedBlock) -> watchedBlock.status != Status.FOUND)
+                            .thenComparing(watchedBlock -> -watchedBlock.roundsSinceCheck))
                     .limit(MAX_CHECKS_PER_ROUND)
                     .toList();
         }
@@ -161,44 +167,44 @@ public final class BlockTracker implements AutoCloseable {
      * Checks an immature block. Returns false if it has just left the chain, because the next block will bring it back
      * or orphan it.
      */
-    private boolean check(Watched w) {
-        BlockPosition position = chain.find(w.block.hash());
-        Status now = w.status;
-        int depth = tipHeight.get() - w.block.height();
+    private boolean check(WatchedBlock watchedBlock) {
+        BlockPosition position = chain.find(watchedBlock.block.hash());
+        Status newStatus = watchedBlock.status;
+        int depth = tipHeight.get() - watchedBlock.block.height();
         if (position.state() == State.IN_CHAIN) {
-            now = position.confirmations() >= maturity ? Status.MATURE : Status.IN_CHAIN;
+            newStatus = position.confirmations() >= maturity ? Status.MATURE : Status.IN_CHAIN;
         } else if (depth >= ORPHAN_DEPTH) {
-            now = Status.ORPHANED;
+            newStatus = Status.ORPHANED;
         }
-        if (now != w.status) {
-            w.status = now;
-            listener.onStatus(w.block, now, position.confirmations());
+        if (newStatus != watchedBlock.status) {
+            watchedBlock.status = newStatus;
+            listener.onStatus(watchedBlock.block, newStatus, position.confirmations());
         }
-        if (now == Status.ORPHANED && depth >= FORGET_DEPTH) {
-            watched.remove(w.block.hash());
+        if (newStatus == Status.ORPHANED && depth >= FORGET_DEPTH) {
+            watched.remove(watchedBlock.block.hash());
         }
-        return now != Status.IN_CHAIN || position.state() == State.IN_CHAIN;
+        return newStatus != Status.IN_CHAIN || position.state() == State.IN_CHAIN;
     }
 
-    private boolean checkMature(Watched w) {
-        BlockPosition position = chain.find(w.block.hash(), w.block.height());
+    private boolean checkMature(WatchedBlock watchedBlock) {
+        BlockPosition position = chain.find(watchedBlock.block.hash(), watchedBlock.block.height());
         State state = position.state();
-        if (w.isProbe && state != State.IN_CHAIN) {
+        if (watchedBlock.isProbe && state != State.IN_CHAIN) {
             recheckAll.set(true);
         }
-        w.isProbe = false;
-        if (state == State.STALE && !w.isLost) {
-            String why = "mature block " + w.block.hash() + " at height " + w.block.height()
+        watchedBlock.isProbe = false;
+        if (state == State.STALE && !watchedBlock.isLost) {
+            String message = "mature block " + watchedBlock.block.hash() + " at height " + watchedBlock.block.height()
                     + " was removed from the best chain by a reorg: ";
-            errors.onError("the chain", new PoolException(why + LOSS), false);
-            listener.onLost(w.block);
-            w.isLost = true;
-        } else if (state == State.IN_CHAIN && w.isLost) {
-            listener.onReturned(w.block, position.confirmations());
-            w.isLost = false;
+            errors.onError("the chain", new PoolException(message + LOSS_CONSEQUENCE), false);
+            listener.onLost(watchedBlock.block);
+            watchedBlock.isLost = true;
+        } else if (state == State.IN_CHAIN && watchedBlock.isLost) {
+            listener.onReturned(watchedBlock.block, position.confirmations());
+            watchedBlock.isLost = false;
         }
-        if (!w.isLost && tipHeight.get() - w.block.height() >= FORGET_DEPTH) {
-            watched.remove(w.block.hash());
+        if (!watchedBlock.isLost && tipHeight.get() - watchedBlock.block.height() >= FORGET_DEPTH) {
+            watched.remove(watchedBlock.block.hash());
         }
         return true;
     }
@@ -211,21 +217,23 @@ public final class BlockTracker implements AutoCloseable {
     /**
      * Like {@link #health()}, but ignores the lost blocks that the operator has resolved.
      *
-     * @param isDecided called only for lost blocks
+     * @param isResolved called only for lost blocks
      */
-    public ComponentHealth health(Predicate<Hash256> isDecided) {
+    public ComponentHealth health(Predicate<Hash256> isResolved) {
         List<Hash256> lost;
         synchronized (watched) {
             lost = watched.values().stream()
-                    .filter(w -> w.isLost)
-                    .map(w -> w.block.hash())
+                    .filter(watchedBlock -> watchedBlock.isLost)
+                    .map(watchedBlock -> watchedBlock.block.hash())
                     .toList();
         }
-        List<Hash256> open = lost.stream().filter(isDecided.negate()).toList();
-        return open.isEmpty()
+        List<Hash256> unresolved = lost.stream().filter(isResolved.negate()).toList();
+        return unresolved.isEmpty()
                 ? ComponentHealth.up(NAME, "")
                 : ComponentHealth.degraded(
-                                NAME, open.size() + " mature blocks left the chain, first " + open.get(0) + ": " + LOSS)
+                                NAME,
+                                unresolved.size() + " mature blocks left the chain, first " + unresolved.get(0) + ": "
+                                        + LOSS_CONSEQUENCE)
                         .because(
                                 "mature blocks were lost to a chain reorganisation",
                                 "Check that the node is on the right chain. Then take back the unpaid credits with"
@@ -235,21 +243,21 @@ public final class BlockTracker implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
-        Threads.finish(thread, 5_000);
+        scheduler.shutdownNow();
+        Threads.shutdownAndWait(scheduler, 5_000);
     }
 
-    private static final class Watched {
+    private static final class WatchedBlock {
         private final TrackedBlock block;
         private Status status;
         private volatile boolean isLost;
         // Due immediately, because any known status dates from a previous run.
-        private int roundsSince = RECHECK_ROUNDS;
+        private int roundsSinceCheck = RECHECK_ROUNDS;
 
         /** Whether this block's next check represents all mature blocks. */
         private boolean isProbe;
 
-        private Watched(TrackedBlock block, Status status) {
+        private WatchedBlock(TrackedBlock block, Status status) {
             this.block = block;
             this.isLost = status == Status.LOST;
             this.status = isLost ? Status.MATURE : status;
@@ -262,7 +270,7 @@ public final class BlockTracker implements AutoCloseable {
 
         private boolean isDue(int tip, int maturity) {
             boolean mayBeMature = status == Status.IN_CHAIN && tip - block.height() + 1 >= maturity;
-            return status == Status.FOUND || mayBeMature || isProbe || roundsSince >= RECHECK_ROUNDS;
+            return status == Status.FOUND || mayBeMature || isProbe || roundsSinceCheck >= RECHECK_ROUNDS;
         }
     }
 }

@@ -52,25 +52,25 @@ public final class ClaimReserve {
      * @return whether a reserved file was used
      * @throws IOException if none is left
      */
-    public static boolean write(Path wanted, byte[] content) throws IOException {
+    public static boolean write(Path target, byte[] content) throws IOException {
         try {
-            WholeFile.write(wanted, content);
+            WholeFile.write(target, content);
             return false;
         } catch (IOException e) {
-            if (become(wanted, content)) {
+            if (writeToReservedFile(target, content)) {
                 return true;
             }
             throw e;
         }
     }
 
-    private static boolean become(Path wanted, byte[] content) throws IOException {
-        Path reserve = wanted.resolveSibling(NAME);
+    private static boolean writeToReservedFile(Path target, byte[] content) throws IOException {
+        Path reserve = target.resolveSibling(NAME);
         for (int i = 0; i < MAX_FILES; i++) {
             Path file = reserve.resolve(Integer.toString(i));
             if (Files.exists(file)) {
                 overwrite(file, content);
-                Files.move(file, wanted, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
                 return true;
             }
         }
@@ -79,7 +79,7 @@ public final class ClaimReserve {
 
     private static void overwrite(Path file, byte[] content) throws IOException {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            WholeFile.all(content).writeTo(out);
+            WholeFile.contentOf(content).writeTo(out);
             out.truncate(content.length);
             out.force(true);
         }

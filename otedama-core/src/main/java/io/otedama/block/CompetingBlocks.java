@@ -27,28 +27,28 @@ final class CompetingBlocks {
     /** The number of parent blocks remembered. A solution on an older parent is submitted as if it were the first. */
     static final int MAX_PARENTS = 16;
 
-    private final Map<Hash256, Family> families = RecentMap.byAge(MAX_PARENTS);
+    private final Map<Hash256, Siblings> byParent = RecentMap.byAge(MAX_PARENTS);
 
     /**
      * Returns whether to submit this solution now. Otherwise it is held back, and {@link #next} may return it later.
      */
-    synchronized boolean mayGo(BlockMeters.Timing timing) {
+    synchronized boolean admit(BlockMeters.Timing timing) {
         Solution solution = timing.solution();
-        Family family = families.get(solution.job().previousBlock());
-        if (family == null) {
-            families.put(solution.job().previousBlock(), new Family(solution.blockHash()));
+        Siblings siblings = byParent.get(solution.job().previousBlock());
+        if (siblings == null) {
+            byParent.put(solution.job().previousBlock(), new Siblings(solution.blockHash()));
             return true;
         }
-        family.hold(timing);
+        siblings.hold(timing);
         return false;
     }
 
     /** Records that a node has accepted this block, in its best chain or on a side branch. */
-    synchronized void taken(Solution solution) {
-        Family family = families.get(solution.job().previousBlock());
-        if (family != null) {
-            family.taken = true;
-            family.held.clear();
+    synchronized void onAccepted(Solution solution) {
+        Siblings siblings = byParent.get(solution.job().previousBlock());
+        if (siblings != null) {
+            siblings.accepted = true;
+            siblings.held.clear();
         }
     }
 
@@ -58,15 +58,15 @@ final class CompetingBlocks {
      */
     synchronized BlockMeters.@Nullable Timing next(Solution failed) {
         Hash256 parent = failed.job().previousBlock();
-        Family family = families.get(parent);
-        if (family == null || family.taken || !family.sent.equals(failed.blockHash())) {
+        Siblings siblings = byParent.get(parent);
+        if (siblings == null || siblings.accepted || !siblings.submitted.equals(failed.blockHash())) {
             return null;
         }
-        BlockMeters.Timing next = family.held.pollLast();
+        BlockMeters.Timing next = siblings.held.pollLast();
         if (next == null) {
-            families.remove(parent);
+            byParent.remove(parent);
         } else {
-            family.sent = next.solution().blockHash();
+            siblings.submitted = next.solution().blockHash();
         }
         return next;
     }
@@ -76,24 +76,24 @@ final class CompetingBlocks {
      * reorganised.
      */
     synchronized void onTip(Hash256 parent) {
-        Family family = families.get(parent);
-        if (family != null && family.taken) {
-            families.remove(parent);
+        Siblings siblings = byParent.get(parent);
+        if (siblings != null && siblings.accepted) {
+            byParent.remove(parent);
         }
     }
 
     /** The solutions that share one parent block. */
-    private static final class Family {
+    private static final class Siblings {
         private final Deque<BlockMeters.Timing> held = new ArrayDeque<>();
-        private Hash256 sent;
-        private boolean taken;
+        private Hash256 submitted;
+        private boolean accepted;
 
-        private Family(Hash256 first) {
-            sent = first;
+        private Siblings(Hash256 first) {
+            submitted = first;
         }
 
         private void hold(BlockMeters.Timing timing) {
-            if (taken) {
+            if (accepted) {
                 return;
             }
             if (held.size() == MAX_HELD) {

@@ -29,15 +29,15 @@ public final class NodeSubmitter {
     /** How long an unresponsive node is retried. */
     static final long GIVE_UP_NS = TimeUnit.MINUTES.toNanos(10);
 
-    private static final long FIRST_PAUSE_MS = 50;
-    private static final long LONGEST_PAUSE_MS = 2_000;
+    private static final long INITIAL_BACKOFF_MS = 50;
+    private static final long MAX_BACKOFF_MS = 2_000;
     private static final long INTERRUPTED_WAIT_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(NodeSubmitter.class);
 
     private final BlockSubmitter node;
     private final long giveUpNs;
-    private final ThreadPoolExecutor thread;
-    private String told = ""; // The last error that was logged. Accessed only by the submitter thread.
+    private final ThreadPoolExecutor executor;
+    private String lastLoggedError = ""; // The last error that was logged. Accessed only by the submitter thread.
 
     public NodeSubmitter(BlockSubmitter node) {
         this(node, GIVE_UP_NS, MAX_WAITING);
@@ -51,7 +51,7 @@ public final class NodeSubmitter {
         this.node = node;
         this.giveUpNs = giveUpNs;
         // The name omits the node's address, because thread dumps and recordings get shared.
-        this.thread = Threads.ready("otedama-submit", maxWaiting);
+        this.executor = Threads.prestarted("otedama-submit", maxWaiting);
     }
 
     String name() {
@@ -61,67 +61,67 @@ public final class NodeSubmitter {
     /**
      * Queues a block for this node alone.
      *
-     * @param answer receives the node's response, if there is one
+     * @param onResult receives the node's response, if there is one
      * @throws RejectedExecutionException if {@value #MAX_WAITING} blocks are already queued
      */
-    public void submit(Hash256 hash, byte[] rawBlock, Consumer<SubmitResult> answer) {
-        submit(hash, submitter -> submitter.submit(rawBlock, hash), answer, why -> {});
+    public void submit(Hash256 hash, byte[] rawBlock, Consumer<SubmitResult> onResult) {
+        submit(hash, submitter -> submitter.submit(rawBlock, hash), onResult, lastError -> {});
     }
 
     /**
      * Queues a block. Exactly one of the two callbacks is called, on this node's thread.
      *
      * @param attempt submits it to the node; retried while it throws
-     * @param gaveUp receives the error message of the last attempt
+     * @param onGiveUp receives the error message of the last attempt
      * @throws RejectedExecutionException if the queue is full
      */
     public <T> void submit(
-            Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> answered, Consumer<String> gaveUp) {
-        thread.execute(new Attempts<>(hash, attempt, answered, gaveUp));
+            Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> onResponse, Consumer<String> onGiveUp) {
+        executor.execute(new Attempts<>(hash, attempt, onResponse, onGiveUp));
     }
 
     /** The submission attempts for one block. */
     private final class Attempts<T> implements Runnable {
         private final Hash256 hash;
         private final Function<BlockSubmitter, T> attempt;
-        private final Consumer<T> answered;
-        private final Consumer<String> gaveUp;
-        private final long endNs = System.nanoTime() + giveUpNs;
-        private long pauseMs = FIRST_PAUSE_MS;
-        private String why = "the pool is shutting down";
+        private final Consumer<T> onResponse;
+        private final Consumer<String> onGiveUp;
+        private final long deadlineNs = System.nanoTime() + giveUpNs;
+        private long backoffMs = INITIAL_BACKOFF_MS;
+        private String lastError = "the pool is shutting down";
 
         private Attempts(
-                Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> answered, Consumer<String> gaveUp) {
+                Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> onResponse, Consumer<String> onGiveUp) {
             this.hash = hash;
             this.attempt = attempt;
-            this.answered = answered;
-            this.gaveUp = gaveUp;
+            this.onResponse = onResponse;
+            this.onGiveUp = onGiveUp;
         }
 
         @Override
         public void run() {
             while (!Thread.currentThread().isInterrupted()) {
-                if (isAnswered()) {
+                if (tryDeliver()) {
                     return;
                 }
-                if (System.nanoTime() - endNs > 0 || !Threads.sleep(pauseMs)) {
+                if (System.nanoTime() - deadlineNs > 0 || !Threads.sleep(backoffMs)) {
                     break;
                 }
-                pauseMs = Math.min(pauseMs * 2, LONGEST_PAUSE_MS);
-                if (linesUpAgain()) {
+                backoffMs = Math.min(backoffMs * 2, MAX_BACKOFF_MS);
+                if (requeue()) {
                     return;
                 }
             }
-            gaveUp.accept(why);
+            onGiveUp.accept(lastError);
         }
 
-        private boolean isAnswered() {
-            T answer = ask();
-            if (answer == null) {
+        private boolean tryDeliver() {
+            T response = attemptOnce();
+            if (response == null) {
                 return false;
             }
             try {
-                answered.accept(answer);
+                onResponse.accept(response);
             } catch (RuntimeException | Error e) { // The node has the block regardless.
                 LOG.error("Failed to process the response of {} to block {}", node.name(), hash, e);
             }
@@ -132,16 +132,16 @@ public final class NodeSubmitter {
          * Makes one attempt. Returns null if there is no response, whatever was thrown: a block is worth another
          * attempt even after an {@link Error}.
          */
-        private @Nullable T ask() {
+        private @Nullable T attemptOnce() {
             try {
                 return attempt.apply(node);
             } catch (NodeException e) {
-                why = String.valueOf(e.getMessage());
-                LOG.atLevel(why.equals(told) ? Level.DEBUG : Level.WARN)
-                        .log("Could not submit block {} to {}; retrying: {}", hash, node.name(), why);
-                told = why;
+                lastError = String.valueOf(e.getMessage());
+                LOG.atLevel(lastError.equals(lastLoggedError) ? Level.DEBUG : Level.WARN)
+                        .log("Could not submit block {} to {}; retrying: {}", hash, node.name(), lastError);
+                lastLoggedError = lastError;
             } catch (RuntimeException | Error e) {
-                why = String.valueOf(e.getMessage());
+                lastError = String.valueOf(e.getMessage());
                 LOG.error("Unexpected error while submitting block {} to {}", hash, node.name(), e);
             }
             return null;
@@ -151,20 +151,20 @@ public final class NodeSubmitter {
          * Moves this block to the back of the queue. Returns false if no other block is waiting or the queue accepts no
          * more.
          */
-        private boolean linesUpAgain() {
-            return !thread.getQueue().isEmpty() && Threads.offer(thread, this);
+        private boolean requeue() {
+            return !executor.getQueue().isEmpty() && Threads.offer(executor, this);
         }
     }
 
     /** Stops accepting blocks. */
     public void shutdown() {
-        thread.shutdown();
+        executor.shutdown();
     }
 
     /** Waits up to the given time for pending submissions, then interrupts them. */
     public void close(long waitMs) {
-        if (!Threads.end(thread, waitMs)) {
-            Threads.finish(thread, INTERRUPTED_WAIT_MS);
+        if (!Threads.shutdownOrInterrupt(executor, waitMs)) {
+            Threads.shutdownAndWait(executor, INTERRUPTED_WAIT_MS);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class ProposedBlocks implements DeclaredBlocks {
      */
     @Override
     public Optional<String> refusalOf(FoundBlock block) {
-        return refusalOf(nodes, block.toBytes()).filter(word -> !word.startsWith("inconclusive"));
+        return refusalOf(nodes, block.toBytes()).filter(reason -> !reason.startsWith("inconclusive"));
     }
 
     /**
@@ -48,15 +48,15 @@ public final class ProposedBlocks implements DeclaredBlocks {
      * @throws NodeException if no node responds
      */
     static Optional<String> refusalOf(List<BlockSubmitter> nodes, byte[] rawBlock) {
-        NodeException silence = new NodeException("no node is configured");
+        NodeException lastFailure = new NodeException("no node is configured");
         for (BlockSubmitter node : nodes) {
             try {
                 return node.refusalOf(rawBlock);
             } catch (NodeException e) {
-                silence = e;
+                lastFailure = e;
             }
         }
-        throw silence;
+        throw lastFailure;
     }
 
     @Override
@@ -66,8 +66,8 @@ public final class ProposedBlocks implements DeclaredBlocks {
                 .target()
                 .isMetBy(algorithm.hash(header).toBytes(), 0);
         if (solved) {
-            Hash256 name = algorithm.blockNames().hash(header);
-            submission.forward(name, block);
+            Hash256 blockHash = algorithm.blockNames().hash(header);
+            submission.forward(blockHash, block);
         }
         return solved;
     }

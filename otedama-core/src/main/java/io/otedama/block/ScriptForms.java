@@ -74,38 +74,39 @@ public final class ScriptForms {
         if (script.length < 2) {
             return false; // A script this short cannot require a key.
         }
-        int form = script.length << Short.SIZE | (script[0] & 0xff) << Byte.SIZE | (script[1] & 0xff);
-        CompletableFuture<Verdict> asked = verdicts.computeIfAbsent(form, f -> ask(script));
-        Verdict verdict = Timeouts.orElse(asked, waitMs, Verdict.UNKNOWN).join();
-        if (verdict == Verdict.UNKNOWN && asked.isDone()) {
-            verdicts.remove(form);
+        int scriptType = script.length << Short.SIZE | (script[0] & 0xff) << Byte.SIZE | (script[1] & 0xff);
+        CompletableFuture<Verdict> pending = verdicts.computeIfAbsent(scriptType, f -> checkAsync(script));
+        Verdict verdict = Timeouts.orElse(pending, waitMs, Verdict.UNKNOWN).join();
+        if (verdict == Verdict.UNKNOWN && pending.isDone()) {
+            verdicts.remove(scriptType);
         }
         return verdict == Verdict.TAKEN;
     }
 
-    private CompletableFuture<Verdict> ask(byte[] script) {
+    private CompletableFuture<Verdict> checkAsync(byte[] script) {
         return CompletableFuture.supplyAsync(
-                () -> judge(script), task -> threads.newThread(task).start());
+                () -> check(script), task -> threads.newThread(task).start());
     }
 
-    private Verdict judge(byte[] script) {
-        BlockTemplate now = template;
-        if (now == null) {
+    private Verdict check(byte[] script) {
+        BlockTemplate current = template;
+        if (current == null) {
             return Verdict.UNKNOWN;
         }
         try {
-            Optional<String> refusal = ProposedBlocks.refusalOf(nodes, block(now, script));
-            if (refusal.isEmpty()) {
+            Optional<String> rejection = ProposedBlocks.refusalOf(nodes, buildProposal(current, script));
+            if (rejection.isEmpty()) {
                 return Verdict.TAKEN;
             }
-            if (ProposedBlocks.refusalOf(nodes, block(now, poolScript)).isPresent()) {
+            if (ProposedBlocks.refusalOf(nodes, buildProposal(current, poolScript))
+                    .isPresent()) {
                 return Verdict.UNKNOWN; // The script is not the cause; the tip may have changed.
             }
             LOG.warn(
                     "The node rejects blocks whose coinbase pays a script like {}: {}. Such accounts are "
                             + "credited to their balance instead of being paid in the coinbase",
                     Hex.encode(script),
-                    refusal.get());
+                    rejection.get());
             return Verdict.REFUSED;
         } catch (RuntimeException | Error e) {
             LOG.info(
@@ -116,7 +117,7 @@ public final class ScriptForms {
         }
     }
 
-    private byte[] block(BlockTemplate from, byte[] script) {
-        return BlockProposal.of(from, poolScript, new CoinbaseSplit(0, List.of(new Output(script, 1))));
+    private byte[] buildProposal(BlockTemplate template, byte[] script) {
+        return BlockProposal.of(template, poolScript, new CoinbaseSplit(0, List.of(new Output(script, 1))));
     }
 }

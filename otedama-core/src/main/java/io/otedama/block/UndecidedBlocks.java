@@ -13,18 +13,18 @@ import java.util.Set;
  */
 final class UndecidedBlocks {
     /** The maximum number of blocks held, each with all its bytes; the oldest are evicted first. */
-    private static final int MAX_KEPT = 16;
+    private static final int MAX_HELD = 16;
 
-    private final Set<Kept> blocks = RecentMap.set(MAX_KEPT);
+    private final Set<HeldBlock> blocks = RecentMap.set(MAX_HELD);
 
     private FamilyTraits family = FamilyTraits.of(Network.BITCOIN);
 
-    private record Kept(Hash256 parent, Runnable sending) {}
+    private record HeldBlock(Hash256 parent, Runnable resubmit) {}
 
-    /** @param sending resubmits the block to the nodes */
-    synchronized void keep(byte[] rawBlock, Runnable sending) {
+    /** @param resubmit resubmits the block to the nodes */
+    synchronized void hold(byte[] rawBlock, Runnable resubmit) {
         // A block that was damaged on disk has no parent, and is dropped.
-        family.parentOf(rawBlock).ifPresent(parent -> blocks.add(new Kept(parent, sending)));
+        family.parentOf(rawBlock).ifPresent(parent -> blocks.add(new HeldBlock(parent, resubmit)));
     }
 
     synchronized void useFormatOf(Network chain) {
@@ -33,9 +33,9 @@ final class UndecidedBlocks {
 
     /** Removes the blocks built on this parent and returns the tasks that resubmit them. */
     synchronized List<Runnable> take(Hash256 parent) {
-        List<Kept> found =
+        List<HeldBlock> found =
                 blocks.stream().filter(block -> block.parent().equals(parent)).toList();
         found.forEach(blocks::remove);
-        return found.stream().map(Kept::sending).toList();
+        return found.stream().map(HeldBlock::resubmit).toList();
     }
 }

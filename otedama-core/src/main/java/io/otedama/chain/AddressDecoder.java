@@ -28,7 +28,7 @@ final class AddressDecoder {
     private static final int MAX_WITNESS_VERSION = 16;
 
     /** The highest witness version with spending rules: taproot. */
-    private static final int OWNED_WITNESS_VERSION = 1;
+    private static final int MAX_SPENDABLE_WITNESS_VERSION = 1;
 
     private final String text;
     private final String lower;
@@ -53,21 +53,21 @@ final class AddressDecoder {
      * Returns whether the text looks like a Base58 address with this version byte, whose first two characters fall
      * within a narrow range.
      */
-    private boolean beginsWith(int version) {
-        String least = base58(version, 0);
-        String most = base58(version, 0xff);
+    private boolean resemblesBase58(int version) {
+        String min = base58(version, 0);
+        String max = base58(version, 0xff);
         return text.length() >= MIN_CHARS
-                && text.length() >= least.length() - 1
-                && text.length() <= most.length() + 1
-                && text.substring(0, 2).compareTo(least.substring(0, 2)) >= 0
-                && text.substring(0, 2).compareTo(most.substring(0, 2)) <= 0;
+                && text.length() >= min.length() - 1
+                && text.length() <= max.length() + 1
+                && text.substring(0, 2).compareTo(min.substring(0, 2)) >= 0
+                && text.substring(0, 2).compareTo(max.substring(0, 2)) <= 0;
     }
 
     /** Returns whether the text has the prefix and approximate length of an address on the network. */
     boolean resemblesAddress() {
         return (hasPrefixOf(network) && text.length() >= MIN_CHARS)
-                || beginsWith(network.p2pkhVersion())
-                || network.p2shVersions().stream().anyMatch(this::beginsWith);
+                || resemblesBase58(network.p2pkhVersion())
+                || network.p2shVersions().stream().anyMatch(this::resemblesBase58);
     }
 
     /** Returns the output script, or throws as {@link AddressFormat#decode} does. */
@@ -82,17 +82,17 @@ final class AddressDecoder {
             if (hasPrefixOf(network)) {
                 return witnessScript(network);
             }
-            if (CashAddress.looksLikeOne(lower, network)) {
+            if (CashAddress.resembles(lower, network)) {
                 return cashScript(network);
             }
-            List<Network> others = knownWhere(this::hasPrefixOf);
+            List<Network> others = knownNetworksWhere(this::hasPrefixOf);
             if (!others.isEmpty()) {
                 witnessScript(others.get(0));
-                throw foreign(others);
+                throw wrongNetwork(others);
             }
-            others = knownWhere(other -> CashAddress.isOne(text, other));
+            others = knownNetworksWhere(other -> CashAddress.isValid(text, other));
             if (!others.isEmpty()) {
-                throw foreign(others);
+                throw wrongNetwork(others);
             }
             return base58Script();
         } catch (Rejection e) {
@@ -110,14 +110,14 @@ final class AddressDecoder {
         }
     }
 
-    private byte[] cashScript(Network of) {
-        byte[] payload = CashAddress.decode(text, of.rules().cashaddrPrefix());
+    private byte[] cashScript(Network network) {
+        byte[] payload = CashAddress.decode(text, network.rules().cashaddrPrefix());
         return hashScript(payload[0] != 0, hashOf(payload));
     }
 
-    private byte[] witnessScript(Network of) {
+    private byte[] witnessScript(Network network) {
         Bech32.Decoded decoded = Bech32.decode(text);
-        if (!decoded.prefix().equals(of.bech32Prefix())) {
+        if (!decoded.prefix().equals(network.bech32Prefix())) {
             throw new IllegalArgumentException("its prefix is '" + decoded.prefix() + "'");
         }
         require(decoded.digits().length != 0, "it has no witness program");
@@ -137,7 +137,7 @@ final class AddressDecoder {
             throw new IllegalArgumentException(
                     "witness version " + version + " needs a " + needed + " checksum, this one is " + variant);
         }
-        if (version > OWNED_WITNESS_VERSION) {
+        if (version > MAX_SPENDABLE_WITNESS_VERSION) {
             throw new IllegalArgumentException(
                     "witness version " + version + " is not defined yet, so coins sent there would not be secure");
         }
@@ -155,14 +155,14 @@ final class AddressDecoder {
             throw new IllegalArgumentException("it holds " + payload.length + " bytes instead of 21");
         }
         int version = payload[0] & 0xff;
-        Predicate<Network> hasIt =
+        Predicate<Network> hasVersion =
                 n -> version == n.p2pkhVersion() || n.p2shVersions().contains(version);
-        if (hasIt.test(network)) {
+        if (hasVersion.test(network)) {
             return hashScript(version != network.p2pkhVersion(), hashOf(payload));
         }
-        List<Network> others = knownWhere(hasIt);
+        List<Network> others = knownNetworksWhere(hasVersion);
         if (!others.isEmpty()) {
-            throw foreign(others);
+            throw wrongNetwork(others);
         }
         throw new Rejection("belongs to an unknown network (version byte 0x" + Integer.toHexString(version) + ")");
     }
@@ -181,7 +181,7 @@ final class AddressDecoder {
         return !n.bech32Prefix().isEmpty() && lower.startsWith(n.bech32Prefix() + "1");
     }
 
-    private static List<Network> knownWhere(Predicate<Network> condition) {
+    private static List<Network> knownNetworksWhere(Predicate<Network> condition) {
         return Network.known().stream().filter(condition).toList();
     }
 
@@ -189,7 +189,7 @@ final class AddressDecoder {
      * Creates the error for an address of another network. Many chains share Bitcoin's version bytes, so this names the
      * networks of the pool's own coin if any matches.
      */
-    private Rejection foreign(List<Network> others) {
+    private Rejection wrongNetwork(List<Network> others) {
         List<Network> sameCoin = others.stream()
                 .filter(other -> coin(other).equals(coin(network)))
                 .toList();
@@ -197,14 +197,14 @@ final class AddressDecoder {
         return new Rejection("belongs to " + likely.stream().map(Network::name).collect(Collectors.joining(" or ")));
     }
 
-    private static String coin(Network of) {
-        return of.name().replaceFirst("-(?:regtest|signet|testnet\\d*)$", "");
+    private static String coin(Network network) {
+        return network.name().replaceFirst("-(?:regtest|signet|testnet\\d*)$", "");
     }
 
     /** Returns the address of a hash whose bytes all have the same value. */
-    private static String base58(int version, int each) {
+    private static String base58(int version, int fillByte) {
         byte[] payload = new byte[1 + Address.HASH_BYTES];
-        Arrays.fill(payload, (byte) each);
+        Arrays.fill(payload, (byte) fillByte);
         payload[0] = (byte) version;
         return Base58.encodeChecked(payload);
     }

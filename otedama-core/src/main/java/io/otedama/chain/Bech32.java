@@ -123,10 +123,10 @@ final class Bech32 {
     static byte[] toDigits(byte[] bytes) {
         byte[] out = new byte[(bytes.length * 8 + 4) / 5];
         for (int i = 0; i < out.length; i++) {
-            int at = 5 * i;
-            int next = at / 8 + 1 < bytes.length ? bytes[at / 8 + 1] & 0xff : 0;
-            int two = (bytes[at / 8] & 0xff) << 8 | next;
-            out[i] = (byte) (two >>> (11 - at % 8) & 31);
+            int bitOffset = 5 * i;
+            int next = bitOffset / 8 + 1 < bytes.length ? bytes[bitOffset / 8 + 1] & 0xff : 0;
+            int twoBytes = (bytes[bitOffset / 8] & 0xff) << 8 | next;
+            out[i] = (byte) (twoBytes >>> (11 - bitOffset % 8) & 31);
         }
         return out;
     }

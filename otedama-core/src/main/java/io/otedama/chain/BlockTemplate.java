@@ -97,12 +97,12 @@ public final class BlockTemplate {
 
     /** Returns whether the other template has the same {@link #requiredPayments}. */
     public boolean paysAs(BlockTemplate other) {
-        List<Payment> its = other.requiredPayments();
-        boolean same = its.size() == requiredPayments().size();
-        for (int i = 0; same && i < its.size(); i++) {
-            Payment mine = requiredPayments().get(i);
-            same = mine.value() == its.get(i).value()
-                    && Arrays.equals(mine.script(), its.get(i).script());
+        List<Payment> otherPayments = other.requiredPayments();
+        boolean same = otherPayments.size() == requiredPayments().size();
+        for (int i = 0; same && i < otherPayments.size(); i++) {
+            Payment payment = requiredPayments().get(i);
+            same = payment.value() == otherPayments.get(i).value()
+                    && Arrays.equals(payment.script(), otherPayments.get(i).script());
         }
         return same;
     }
@@ -152,10 +152,10 @@ public final class BlockTemplate {
      * little, so each transaction stays in memory only once, however many jobs refer to it.
      */
     public BlockTemplate sharingTransactionsOf(BlockTemplate older) {
-        Map<Hash256, TemplateTransaction> known = new HashMap<>();
-        older.transactions().forEach(tx -> known.put(tx.wtxid(), tx));
+        Map<Hash256, TemplateTransaction> existing = new HashMap<>();
+        older.transactions().forEach(tx -> existing.put(tx.wtxid(), tx));
         List<TemplateTransaction> shared = transactions().stream()
-                .map(tx -> known.getOrDefault(tx.wtxid(), tx))
+                .map(tx -> existing.getOrDefault(tx.wtxid(), tx))
                 .toList();
         return new Builder(values.copy()).transactions(shared).build();
     }

@@ -28,12 +28,12 @@ final class CashAddress {
     private CashAddress() {}
 
     /** Returns whether a text looks like a CashAddr address of that network, valid or not. */
-    static boolean looksLikeOne(String lower, Network network) {
+    static boolean resembles(String lower, Network network) {
         String prefix = network.rules().cashaddrPrefix();
         return !prefix.isEmpty() && (lower.indexOf(':') >= 0 || lower.matches("[qpzr][" + Bech32.CHARSET + "]{41}"));
     }
 
-    static boolean isOne(String text, Network network) {
+    static boolean isValid(String text, Network network) {
         String prefix = network.rules().cashaddrPrefix();
         try {
             return !prefix.isEmpty() && decode(text, prefix).length > 0;
@@ -69,8 +69,8 @@ final class CashAddress {
     }
 
     /** Encodes an address without its prefix, as miners use it in a worker name. */
-    static String encode(String prefix, boolean ofScript, byte[] hash) {
-        byte[] payload = ByteArrays.concat(new byte[] {(byte) (ofScript ? 1 << TYPE_SHIFT : 0)}, hash);
+    static String encode(String prefix, boolean isP2sh, byte[] hash) {
+        byte[] payload = ByteArrays.concat(new byte[] {(byte) (isP2sh ? 1 << TYPE_SHIFT : 0)}, hash);
         byte[] data = Bech32.toDigits(payload);
         return Bech32.text(data, checksum(prefix, Arrays.copyOf(data, data.length + CHECKSUM_DIGITS)), CHECKSUM_DIGITS);
     }

@@ -88,9 +88,9 @@ final class ChainFields {
                 .map(v -> addressByte("scriptAddress", v))
                 .toList();
         int keyHash = addressByte("pubkeyAddress", value("pubkeyAddress"));
-        for (String needed : List.of("algorithm", "scriptAddress")) {
-            if (list(needed).isEmpty()) {
-                problems.add(needed, needed + " is missing", "Add it; every chain definition requires it");
+        for (String requiredKey : List.of("algorithm", "scriptAddress")) {
+            if (list(requiredKey).isEmpty()) {
+                problems.add(requiredKey, requiredKey + " is missing", "Add it; every chain definition requires it");
             }
         }
         String bech32 = optional("bech32", "[a-z]{1,20}", "Write the prefix without the trailing 1");
@@ -132,20 +132,20 @@ final class ChainFields {
                 daemon(),
                 number("retarget", 1, MAX_NUMBER, 0),
                 demands(),
-                number("decimals", 0, ChainRules.USUAL_DECIMALS, ChainRules.USUAL_DECIMALS),
+                number("decimals", 0, ChainRules.DEFAULT_DECIMALS, ChainRules.DEFAULT_DECIMALS),
                 optionalOr(
                         "blockNames",
                         "[a-z0-9][a-z0-9-]{0,31}",
                         "Write an algorithm name, such as x11",
-                        ChainRules.USUAL_NAMES),
+                        ChainRules.DEFAULT_BLOCK_HASH),
                 number("extraHalving", 1, MAX_NUMBER, 0),
                 needs(),
                 fees());
     }
 
     private ChainRules.Fees fees() {
-        ChainRules.Fees usual = ChainRules.Fees.USUAL;
-        return new ChainRules.Fees(coins("maxFee", usual.maxFee()), coins("dust", usual.dust()));
+        ChainRules.Fees defaults = ChainRules.Fees.USUAL;
+        return new ChainRules.Fees(coins("maxFee", defaults.maxFee()), coins("dust", defaults.dust()));
     }
 
     private CoinbaseDemands demands() {
@@ -166,11 +166,11 @@ final class ChainFields {
                 "payload",
                 FIELD + " [0-9a-f]{8}",
                 "Write a getblocktemplate field and the coinbase version in hex, such as x_payload " + "00050003");
-        int blank = payload.indexOf(' ');
+        int space = payload.indexOf(' ');
         return new CoinbaseDemands(
                 payees,
-                blank < 0 ? "" : payload.substring(0, blank),
-                blank < 0 ? 0 : Integer.parseUnsignedInt(payload.substring(blank + 1), 16),
+                space < 0 ? "" : payload.substring(0, space),
+                space < 0 ? 0 : Integer.parseUnsignedInt(payload.substring(space + 1), 16),
                 optional("blockTarget", FIELD, "Write a getblocktemplate field name, such as rtt.nexttarget"),
                 words("awaited", FIELD, "List getblocktemplate field names, separated by commas"));
     }
@@ -229,35 +229,36 @@ final class ChainFields {
         String text = value("daemon");
         DaemonVersion version = DaemonVersion.of(text).orElse(null);
         if (version == null && !text.isEmpty()) {
-            wrong("daemon", text, "Use the format of subversion in getnetworkinfo, such as LitecoinCore:0.21.5.7");
+            reportInvalid(
+                    "daemon", text, "Use the format of subversion in getnetworkinfo, such as LitecoinCore:0.21.5.7");
         }
         return version;
     }
 
     private DaemonNeeds needs() {
-        List<DaemonNeeds.Upgrade> coming = new ArrayList<>();
+        List<DaemonNeeds.Upgrade> upgrades = new ArrayList<>();
         for (String text : list("coming")) {
             String[] parts = text.split(" +", 2);
             DaemonVersion version = DaemonVersion.of(parts[parts.length - 1]).orElse(null);
             int height = parts[0].matches("[0-9]{1,9}") ? Integer.parseInt(parts[0]) : 0;
-            LocalDate day = day(parts[0]);
+            LocalDate day = parseDate(parts[0]);
             if (version == null || (day == null && height == 0)) {
                 problems.add(
                         "coming",
                         "coming has '" + text + "'",
                         "Write a height or a date, then a version, such as 2027-05-15 Bitcoin ABC:0.35.0");
             } else {
-                coming.add(new DaemonNeeds.Upgrade(day, height, version));
+                upgrades.add(new DaemonNeeds.Upgrade(day, height, version));
             }
         }
-        LocalDate checked = day(value("checked"));
+        LocalDate checked = parseDate(value("checked"));
         if (checked == null && !value("checked").isEmpty()) {
-            wrong("checked", value("checked"), "Write a date as YYYY-MM-DD, such as 2026-12-22");
+            reportInvalid("checked", value("checked"), "Write a date as YYYY-MM-DD, such as 2026-12-22");
         }
-        return new DaemonNeeds(checked, coming, value("leftBy"));
+        return new DaemonNeeds(checked, upgrades, value("leftBy"));
     }
 
-    private static @Nullable LocalDate day(String text) {
+    private static @Nullable LocalDate parseDate(String text) {
         try {
             return LocalDate.parse(text);
         } catch (DateTimeParseException e) {
@@ -276,45 +277,45 @@ final class ChainFields {
     }
 
     /** Parses an amount in coins and returns it in base units. */
-    private long coins(String key, long usual) {
+    private long coins(String key, long defaultValue) {
         String coins = value(key);
         try {
             long units = coins.isEmpty()
-                    ? usual
+                    ? defaultValue
                     : new BigDecimal(coins)
                             .multiply(BigDecimal.valueOf(Amount.UNITS_PER_COIN))
                             .longValueExact();
-            if (units >= Math.min(usual, 1)) {
+            if (units >= Math.min(defaultValue, 1)) {
                 return units;
             }
         } catch (ArithmeticException | NumberFormatException e) {
             // Reported below.
         }
-        wrong(key, coins, "Write an amount in coins above 0, with at most 8 decimals");
-        return usual;
+        reportInvalid(key, coins, "Write an amount in coins above 0, with at most 8 decimals");
+        return defaultValue;
     }
 
-    private int versionMask(int usual) {
-        int mask = bits("versionMask", usual);
+    private int versionMask(int defaultValue) {
+        int mask = bits("versionMask", defaultValue);
         int above = mask + Integer.lowestOneBit(mask);
         if ((mask & ~WIDEST_MASK) != 0 || (above & mask) != 0) {
-            wrong("versionMask", value("versionMask"), "Use contiguous bits within 1fffffe0, or 00000000");
+            reportInvalid("versionMask", value("versionMask"), "Use contiguous bits within 1fffffe0, or 00000000");
         }
         return mask;
     }
 
-    private int bits(String key, int usual) {
+    private int bits(String key, int defaultValue) {
         String hex = optional(key, "[0-9a-f]{8}", "Write 8 hex digits, as in 1fffe000");
-        return hex.isEmpty() ? usual : Integer.parseUnsignedInt(hex, 16);
+        return hex.isEmpty() ? defaultValue : Integer.parseUnsignedInt(hex, 16);
     }
 
     private int addressByte(String key, String text) {
         return text.matches("0x\\p{XDigit}{1,2}") ? Integer.decode(text) : parse(key, text, 0, 255);
     }
 
-    private int number(String key, int min, int max, int usual) {
+    private int number(String key, int min, int max, int defaultValue) {
         String text = value(key);
-        return text.isEmpty() ? usual : parse(key, text, min, max);
+        return text.isEmpty() ? defaultValue : parse(key, text, min, max);
     }
 
     private int parse(String key, String text, int min, int max) {
@@ -326,7 +327,7 @@ final class ChainFields {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        wrong(key, text, "Write a number from " + min + " to " + max);
+        reportInvalid(key, text, "Write a number from " + min + " to " + max);
         return min;
     }
 
@@ -345,13 +346,13 @@ final class ChainFields {
     private @Nullable String text(String key, String pattern, String remedy) {
         String text = value(key);
         if (!text.matches(pattern)) {
-            wrong(key, text, remedy);
+            reportInvalid(key, text, remedy);
             return null;
         }
         return text;
     }
 
-    private void wrong(String key, String text, String remedy) {
+    private void reportInvalid(String key, String text, String remedy) {
         problems.add(key, text.isEmpty() ? key + " is missing" : key + " is '" + text + "'", remedy);
     }
 
@@ -359,9 +360,9 @@ final class ChainFields {
         return optionalOr(key, pattern, remedy, "");
     }
 
-    private String optionalOr(String key, String pattern, String remedy, String usual) {
+    private String optionalOr(String key, String pattern, String remedy, String defaultValue) {
         String text = value(key).isEmpty() ? null : text(key, pattern, remedy);
-        return text == null ? usual : text;
+        return text == null ? defaultValue : text;
     }
 
     private List<String> list(String key) {

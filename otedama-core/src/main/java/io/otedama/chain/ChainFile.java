@@ -37,21 +37,22 @@ final class ChainFile {
             "dash");
 
     /** Keys that the next chain in the same file does not inherit. */
-    private static final Set<String> OWN = Set.of(ChainFields.NAME, "genesis", "block", "daemon", "coming", "leftBy");
+    private static final Set<String> NOT_INHERITED =
+            Set.of(ChainFields.NAME, "genesis", "block", "daemon", "coming", "leftBy");
 
     private static final int MAX_CHAINS = 1_000;
 
     private static final Pattern COMMENT = Pattern.compile("#.*");
 
     /** Invisible characters that editors and web pages insert. */
-    private static final Pattern UNSEEN = Pattern.compile("[\u200b\ufeff]");
+    private static final Pattern INVISIBLE_CHARS = Pattern.compile("[\u200b\ufeff]");
 
-    private static final Pattern ODD_BLANK = Pattern.compile("\\h");
+    private static final Pattern HORIZONTAL_SPACE = Pattern.compile("\\h");
 
     private final String file;
     private final List<Network> known;
     private final List<ConfigProblem> problems = new ArrayList<>();
-    private final List<Network> read = new ArrayList<>();
+    private final List<Network> parsed = new ArrayList<>();
 
     /**
      * @param file the file name, for error messages
@@ -68,7 +69,7 @@ final class ChainFile {
         for (String coin : COINS) {
             String name = coin + ".txt";
             try (InputStream in = Objects.requireNonNull(ChainFile.class.getResourceAsStream(name), name)) {
-                all.addAll(new ChainFile(name, all).read(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+                all.addAll(new ChainFile(name, all).parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -81,16 +82,16 @@ final class ChainFile {
      *
      * @throws ConfigurationException naming each invalid line
      */
-    List<Network> read(String text) {
+    List<Network> parse(String text) {
         Map<String, String> values = new HashMap<>();
         // The line on which each value was set; a chain inherits values from the previous one.
         Map<String, Integer> lines = new HashMap<>();
-        Set<String> told = new HashSet<>(); // The keys set for the current chain.
-        int begin = 0;
-        int number = 0;
-        for (String line : UNSEEN.matcher(text).replaceAll("").lines().toList()) {
-            number++;
-            String stripped = cleaned(line);
+        Set<String> seenKeys = new HashSet<>(); // The keys set for the current chain.
+        int startLine = 0;
+        int lineNumber = 0;
+        for (String line : INVISIBLE_CHARS.matcher(text).replaceAll("").lines().toList()) {
+            lineNumber++;
+            String stripped = stripComment(line);
             if (problems.size() >= SavedText.MAX_PROBLEMS) {
                 throw new ConfigurationException(problems);
             }
@@ -99,7 +100,7 @@ final class ChainFile {
             }
             if (stripped.length() > SavedText.MAX_LINE_CHARS) {
                 problem(
-                        number,
+                        lineNumber,
                         "has " + stripped.length() + " characters",
                         "Use at most " + SavedText.MAX_LINE_CHARS + " per line");
                 continue;
@@ -108,43 +109,43 @@ final class ChainFile {
             String key = colon < 0 ? stripped : stripped.substring(0, colon);
             if (colon < 0 || !ChainFields.KEYS.contains(key)) {
                 problem(
-                        number,
+                        lineNumber,
                         "'" + key + "' is not a known key",
                         "Write one of " + String.join(", ", ChainFields.KEYS));
                 continue;
             }
             if (key.equals(ChainFields.NAME)) {
-                finish(begin, values, lines);
-                values.keySet().removeAll(OWN);
-                lines.keySet().removeAll(OWN);
-                told.clear();
-                begin = number;
-            } else if (begin == 0) {
+                finish(startLine, values, lines);
+                values.keySet().removeAll(NOT_INHERITED);
+                lines.keySet().removeAll(NOT_INHERITED);
+                seenKeys.clear();
+                startLine = lineNumber;
+            } else if (startLine == 0) {
                 problem(
-                        number,
+                        lineNumber,
                         key + " appears before the first name: line",
                         "Begin with name: and the name of the chain");
-                begin = number;
+                startLine = lineNumber;
             }
-            if (!told.add(key)) {
-                problem(number, key + " appears twice", "Remove one, or start another chain with name:");
+            if (!seenKeys.add(key)) {
+                problem(lineNumber, key + " appears twice", "Remove one, or start another chain with name:");
             }
-            lines.put(key, number);
+            lines.put(key, lineNumber);
             values.put(key, value(key, stripped.substring(colon + 1).strip()));
         }
-        if (begin == 0) {
+        if (startLine == 0) {
             problem(1, "defines no chain", "Begin with name: and the name of the chain");
         }
-        finish(begin, values, lines);
+        finish(startLine, values, lines);
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
-        return List.copyOf(read);
+        return List.copyOf(parsed);
     }
 
-    private static String cleaned(String line) {
+    private static String stripComment(String line) {
         String text = COMMENT.matcher(line).replaceFirst("");
-        return ODD_BLANK.matcher(text).replaceAll(" ").strip();
+        return HORIZONTAL_SPACE.matcher(text).replaceAll(" ").strip();
     }
 
     /** Normalises a value: hex digits may be upper case. */
@@ -156,15 +157,15 @@ final class ChainFile {
         if (line == 0) {
             return;
         }
-        if (read.size() >= MAX_CHAINS) {
-            problem(line, "is chain number " + (read.size() + 1), "Describe at most " + MAX_CHAINS + " in one file");
+        if (parsed.size() >= MAX_CHAINS) {
+            problem(line, "is chain number " + (parsed.size() + 1), "Describe at most " + MAX_CHAINS + " in one file");
             throw new ConfigurationException(problems);
         }
-        int before = problems.size();
+        int problemsBefore = problems.size();
         Network network = new ChainFields(
                         values, (key, problem, remedy) -> problem(lines.getOrDefault(key, line), problem, remedy))
                 .network(known);
-        if (network == null || problems.size() > before) {
+        if (network == null || problems.size() > problemsBefore) {
             return;
         }
         Network other = find(network.name());
@@ -176,23 +177,23 @@ final class ChainFile {
                     "Choose another name, or add checked: with a newer date to replace the existing definition");
             return;
         }
-        read.add(valid);
+        parsed.add(valid);
         if (other == null) {
             known.add(network);
         }
     }
 
     /** Picks the definition that wins among two with the same name; null if they conflict. */
-    private static @Nullable Network newer(Network known, Network read) {
-        LocalDate before = known.rules().needs().checked();
-        LocalDate checked = read.rules().needs().checked();
-        if (checked != null && known.id().equals(read.id())) {
-            return before == null || !checked.isBefore(before) ? read : known;
+    private static @Nullable Network newer(Network known, Network parsed) {
+        LocalDate knownChecked = known.rules().needs().checked();
+        LocalDate checked = parsed.rules().needs().checked();
+        if (checked != null && known.id().equals(parsed.id())) {
+            return knownChecked == null || !checked.isBefore(knownChecked) ? parsed : known;
         }
-        ChainRules its = read.rules();
-        ChainRules dated = its.with(
-                its.coinbaseMaturity(), known.rules().needs(), known.rules().fees());
-        return known.equals(read.with(read.algorithm(), dated)) ? known : null;
+        ChainRules rules = parsed.rules();
+        ChainRules dated = rules.with(
+                rules.coinbaseMaturity(), known.rules().needs(), known.rules().fees());
+        return known.equals(parsed.with(parsed.algorithm(), dated)) ? known : null;
     }
 
     private @Nullable Network find(String name) {

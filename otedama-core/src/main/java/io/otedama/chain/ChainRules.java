@@ -58,10 +58,10 @@ public record ChainRules(
         Fees fees,
         @Nullable ChainFamily family) {
     /** The block hash algorithm of nearly all chains, whatever their proof of work. */
-    static final String USUAL_NAMES = "sha256d";
+    static final String DEFAULT_BLOCK_HASH = "sha256d";
 
     /** The number of decimals in the amounts of Bitcoin and nearly all other chains. */
-    static final int USUAL_DECIMALS = 8;
+    static final int DEFAULT_DECIMALS = 8;
 
     /** A checkpoint: the hash of the best chain's block at a given height. */
     public record Landmark(int height, Hash256 hash) {
@@ -169,7 +169,7 @@ public record ChainRules(
                 0,
                 CoinbaseDemands.NONE,
                 family.decimals(),
-                USUAL_NAMES,
+                DEFAULT_BLOCK_HASH,
                 0,
                 DaemonNeeds.NONE,
                 fees,
@@ -250,8 +250,8 @@ public record ChainRules(
                 null,
                 0,
                 CoinbaseDemands.NONE,
-                USUAL_DECIMALS,
-                USUAL_NAMES);
+                DEFAULT_DECIMALS,
+                DEFAULT_BLOCK_HASH);
     }
 
     /** Returns whether blocks can have witnesses and a witness commitment. */
@@ -268,7 +268,7 @@ public record ChainRules(
      * Derives rules for another chain with the given algorithm. Daemon and retarget data are kept only for the same
      * genesis.
      */
-    ChainRules ofAnotherChain(String algorithm, boolean sameBlock0) {
+    ChainRules ofAnotherChain(String algorithm, boolean sameGenesis) {
         return new ChainRules(
                 ticker,
                 List.of(algorithm),
@@ -283,13 +283,13 @@ public record ChainRules(
                 null,
                 templateOutputs,
                 forbiddenParentBits,
-                sameBlock0 ? oldestDaemon : null,
-                sameBlock0 ? retargetBlocks : 0,
+                sameGenesis ? oldestDaemon : null,
+                sameGenesis ? retargetBlocks : 0,
                 demands,
                 decimals,
                 blockNames,
                 extraHalving,
-                sameBlock0 ? needs : DaemonNeeds.NONE,
+                sameGenesis ? needs : DaemonNeeds.NONE,
                 fees,
                 family);
     }
@@ -299,7 +299,7 @@ public record ChainRules(
         return with(confirmations, needs, fees);
     }
 
-    ChainRules with(int maturity, DaemonNeeds itsNeeds, Fees itsFees) {
+    ChainRules with(int maturity, DaemonNeeds newNeeds, Fees newFees) {
         return new ChainRules(
                 ticker,
                 algorithms,
@@ -320,8 +320,8 @@ public record ChainRules(
                 decimals,
                 blockNames,
                 extraHalving,
-                itsNeeds,
-                itsFees,
+                newNeeds,
+                newFees,
                 family);
     }
 }

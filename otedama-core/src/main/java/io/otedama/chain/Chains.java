@@ -61,8 +61,8 @@ public final class Chains {
      */
     public static synchronized List<Network> add(String name, String text) {
         List<Network> known = Network.known();
-        List<Network> read = new ChainFile(name, known).read(text);
-        added = joined(
+        List<Network> read = new ChainFile(name, known).parse(text);
+        added = merge(
                 added, read.stream().filter(network -> !known.contains(network)).toList());
         return read;
     }
@@ -72,15 +72,15 @@ public final class Chains {
      * name.
      */
     public static synchronized void add(List<Network> networks) {
-        added = joined(added, networks);
+        added = merge(added, networks);
     }
 
     static synchronized List<Network> with(List<Network> builtIn) {
-        return added.isEmpty() ? builtIn : joined(builtIn, added);
+        return added.isEmpty() ? builtIn : merge(builtIn, added);
     }
 
     /** Merges two lists; a later chain replaces an earlier one with the same name. */
-    private static List<Network> joined(List<Network> earlier, List<Network> later) {
+    private static List<Network> merge(List<Network> earlier, List<Network> later) {
         Map<String, Network> all = new LinkedHashMap<>();
         Stream.concat(earlier.stream(), later.stream()).forEach(network -> all.put(network.name(), network));
         return List.copyOf(all.values());

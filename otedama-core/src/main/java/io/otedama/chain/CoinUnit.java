@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record CoinUnit(int decimals) {
     /** The eight decimals of Bitcoin and of every chain derived from it. */
-    public static final CoinUnit BITCOIN = new CoinUnit(ChainRules.USUAL_DECIMALS);
+    public static final CoinUnit BITCOIN = new CoinUnit(ChainRules.DEFAULT_DECIMALS);
 
     public static CoinUnit of(Network chain) {
         return Notation.of(chain).unit();

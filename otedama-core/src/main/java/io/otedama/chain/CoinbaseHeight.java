@@ -12,16 +12,16 @@ public final class CoinbaseHeight {
     /** Returned by {@link #read} if the script does not start with a height. */
     public static final int NONE = -1;
 
-    private static final int SMALL = 0x50; // OP_1 is this value plus 1.
-    private static final int MOST_SMALL = 16;
+    private static final int OP_N_BASE = 0x50; // OP_1 is this value plus 1.
+    private static final int MAX_OP_N = 16;
     private static final int MAX_BYTES = 4;
 
     private CoinbaseHeight() {}
 
     /** Returns the script bytes that push the height. */
     public static byte[] write(int height) {
-        if (height <= MOST_SMALL) {
-            return new byte[] {(byte) (SMALL + height)};
+        if (height <= MAX_OP_N) {
+            return new byte[] {(byte) (OP_N_BASE + height)};
         }
         int bytes = (Integer.SIZE - Integer.numberOfLeadingZeros(height)) / 8 + 1; // One bit is left free for the sign.
         byte[] push = new byte[bytes + 1];
@@ -35,8 +35,8 @@ public final class CoinbaseHeight {
     /** Returns the height at the start of a script, or {@link #NONE}. */
     public static int read(byte[] script) {
         int first = script.length == 0 ? 0 : script[0] & 0xff;
-        if (first > SMALL && first <= SMALL + MOST_SMALL) {
-            return first - SMALL;
+        if (first > OP_N_BASE && first <= OP_N_BASE + MAX_OP_N) {
+            return first - OP_N_BASE;
         }
         if (first == 0 || first > MAX_BYTES || script.length <= first) {
             return NONE;
@@ -45,7 +45,7 @@ public final class CoinbaseHeight {
         for (int i = first; i > 0; i--) {
             height = height << 8 | (script[i] & 0xff);
         }
-        boolean isShortest = height > MOST_SMALL && Arrays.equals(write(height), Arrays.copyOf(script, first + 1));
-        return isShortest ? height : NONE;
+        boolean isMinimal = height > MAX_OP_N && Arrays.equals(write(height), Arrays.copyOf(script, first + 1));
+        return isMinimal ? height : NONE;
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param numbers the version components, most significant first
  */
 public record DaemonVersion(String program, List<Integer> numbers) {
-    private static final Pattern FORM =
+    private static final Pattern USER_AGENT =
             Pattern.compile("/?([^/:]{1,40}):(\\d{1,9}(?:\\.\\d{1,9}){0,5}).*", Pattern.DOTALL);
 
     public DaemonVersion {
@@ -24,11 +24,11 @@ public record DaemonVersion(String program, List<Integer> numbers) {
 
     /** Parses the first program in a user agent; any that follow are derived from it. */
     public static Optional<DaemonVersion> of(String text) {
-        Matcher form = FORM.matcher(text);
-        return form.matches()
+        Matcher matcher = USER_AGENT.matcher(text);
+        return matcher.matches()
                 ? Optional.of(new DaemonVersion(
-                        form.group(1),
-                        Arrays.stream(form.group(2).split("\\.", -1))
+                        matcher.group(1),
+                        Arrays.stream(matcher.group(2).split("\\.", -1))
                                 .map(Integer::valueOf)
                                 .toList()))
                 : Optional.empty();

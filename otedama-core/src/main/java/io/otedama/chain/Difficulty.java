@@ -31,9 +31,9 @@ public final class Difficulty implements Comparable<Difficulty> {
     /** Difficulty 1. */
     public static final Difficulty ONE = new Difficulty(BigDecimal.ONE);
 
-    private static final MathContext CHOSEN = new MathContext(CHOSEN_DIGITS, RoundingMode.DOWN);
+    private static final MathContext COMPUTED_PRECISION = new MathContext(CHOSEN_DIGITS, RoundingMode.DOWN);
     private static final MathContext ROUNDED_UP = new MathContext(CHOSEN_DIGITS, RoundingMode.UP);
-    private static final MathContext WRITTEN = new MathContext(MAX_DIGITS, RoundingMode.DOWN);
+    private static final MathContext SUPPLIED_PRECISION = new MathContext(MAX_DIGITS, RoundingMode.DOWN);
     private static final BigInteger D1 = Target.DIFFICULTY_1.toBigInteger();
     private static final BigInteger MAX_TARGET = Target.MAX.toBigInteger();
 
@@ -76,7 +76,7 @@ public final class Difficulty implements Comparable<Difficulty> {
         if (decimal.compareTo(MIN.value) < 0) {
             return MIN;
         }
-        return decimal.compareTo(MAX.value) > 0 ? MAX : new Difficulty(decimal.round(WRITTEN));
+        return decimal.compareTo(MAX.value) > 0 ? MAX : new Difficulty(decimal.round(SUPPLIED_PRECISION));
     }
 
     /**
@@ -95,7 +95,7 @@ public final class Difficulty implements Comparable<Difficulty> {
      * @throws IllegalArgumentException when {@code multiplier} is not positive
      */
     public static Difficulty ofTarget(Target target, long multiplier) {
-        return of(exactly(target, multiplier).round(CHOSEN));
+        return of(exactly(target, multiplier).round(COMPUTED_PRECISION));
     }
 
     /**
@@ -106,7 +106,7 @@ public final class Difficulty implements Comparable<Difficulty> {
      */
     public static Difficulty powerOfTwoFor(Target target, long multiplier) {
         BigDecimal divisor = new BigDecimal(target.toBigInteger().max(BigInteger.ONE));
-        return of(unit(multiplier).divide(divisor, WRITTEN)).toPowerOfTwo();
+        return of(unit(multiplier).divide(divisor, SUPPLIED_PRECISION)).toPowerOfTwo();
     }
 
     /**
@@ -141,7 +141,7 @@ public final class Difficulty implements Comparable<Difficulty> {
      * @throws IllegalArgumentException when {@code ratio} is not positive
      */
     public Difficulty scaledBy(BigDecimal ratio) {
-        return of(value.multiply(ratio).round(CHOSEN));
+        return of(value.multiply(ratio).round(COMPUTED_PRECISION));
     }
 
     /**
@@ -150,8 +150,8 @@ public final class Difficulty implements Comparable<Difficulty> {
      * 2^-21 to 2^49, the range of such firmware, and is otherwise truncated to {@value #MAX_DIGITS} digits.
      */
     public Difficulty toPowerOfTwo() {
-        int place = Arrays.binarySearch(POWERS_OF_TWO, this);
-        return POWERS_OF_TWO[place >= 0 ? place : -place - 2];
+        int index = Arrays.binarySearch(POWERS_OF_TWO, this);
+        return POWERS_OF_TWO[index >= 0 ? index : -index - 2];
     }
 
     /**

@@ -61,7 +61,7 @@ public final class Hash256 implements Comparable<Hash256> {
     }
 
     /** Returns the backing array, in internal order. Callers must not modify it. */
-    byte[] shared() {
+    byte[] backingArray() {
         return bytes;
     }
 

@@ -55,8 +55,8 @@ public final class MerkleTree {
     }
 
     private static Hash256 pair(Hash256 left, Hash256 right, Sha256d sha) {
-        sha.update(left.shared(), 0, Hash256.BYTES);
-        sha.update(right.shared(), 0, Hash256.BYTES);
+        sha.update(left.backingArray(), 0, Hash256.BYTES);
+        sha.update(right.backingArray(), 0, Hash256.BYTES);
         return sha.finish();
     }
 }

@@ -136,8 +136,8 @@ public record Network(
      * chain shares it.
      */
     public Hash256 id() {
-        Hash256 own = rules.id();
-        return own == null ? genesis : own;
+        Hash256 explicitId = rules.id();
+        return explicitId == null ? genesis : explicitId;
     }
 
     /** Returns the known network with this {@linkplain #id id}. A genesis hash that several share selects the first. */
@@ -157,16 +157,16 @@ public record Network(
         return with(other, rules);
     }
 
-    Network with(String minedWith, ChainRules itsRules) {
+    Network with(String newAlgorithm, ChainRules newRules) {
         return new Network(
                 name,
                 genesis,
-                minedWith,
+                newAlgorithm,
                 p2pkhVersion,
                 p2shVersions,
                 bech32Prefix,
                 subsidyHalvingInterval,
                 test,
-                itsRules);
+                newRules);
     }
 }

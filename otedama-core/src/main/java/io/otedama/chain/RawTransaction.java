@@ -29,7 +29,7 @@ public final class RawTransaction {
     private final byte[] bytes;
     private final int start;
     private int flag;
-    private int bodyAt;
+    private int bodyStart;
     private int bodyEnd;
     private int end;
 
@@ -58,15 +58,15 @@ public final class RawTransaction {
 
     private void read(ByteBuffer in) {
         skip(in, VERSION_BYTES);
-        bodyAt = in.position();
+        bodyStart = in.position();
         if (in.get() == 0) {
             flag = in.get() & 0xff;
             if (flag != WITNESS_FLAG && flag != EXTENSION_FLAG) {
                 throw unknownFlag();
             }
-            bodyAt = in.position();
+            bodyStart = in.position();
         }
-        in.position(bodyAt);
+        in.position(bodyStart);
         long inputs = CompactSize.read(in);
         for (long i = 0; i != inputs; i++) { // A false count fails when the bytes run out.
             skip(in, OUTPOINT_BYTES);
@@ -80,7 +80,7 @@ public final class RawTransaction {
         }
         bodyEnd = in.position();
         if (flag == WITNESS_FLAG) {
-            skipStacks(in, inputs);
+            skipWitnesses(in, inputs);
         } else if (flag == EXTENSION_FLAG && in.get() != 0) {
             throw new IllegalArgumentException(
                     "the transaction contains MWEB data, which is only valid inside the extension block");
@@ -94,7 +94,7 @@ public final class RawTransaction {
                 "the transaction's serialisation flag is " + flag + "; only 1 (witness) is supported here (8 is MWEB)");
     }
 
-    private static void skipStacks(ByteBuffer in, long inputs) {
+    private static void skipWitnesses(ByteBuffer in, long inputs) {
         int start = in.position();
         for (long i = 0; i != inputs; i++) {
             long items = CompactSize.read(in);
@@ -131,14 +131,14 @@ public final class RawTransaction {
 
     /** Returns the serialised inputs and outputs, little-endian. Their counts and lengths have been validated. */
     public ByteBuffer body() {
-        return ByteBuffer.wrap(bytes, bodyAt, bodyEnd - bodyAt).order(ByteOrder.LITTLE_ENDIAN);
+        return ByteBuffer.wrap(bytes, bodyStart, bodyEnd - bodyStart).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Returns the serialisation without witness, which the txid hashes. */
     public byte[] withoutWitness() {
-        byte[] out = new byte[VERSION_BYTES + (bodyEnd - bodyAt) + LOCK_TIME_BYTES];
+        byte[] out = new byte[VERSION_BYTES + (bodyEnd - bodyStart) + LOCK_TIME_BYTES];
         System.arraycopy(bytes, start, out, 0, VERSION_BYTES);
-        System.arraycopy(bytes, bodyAt, out, VERSION_BYTES, bodyEnd - bodyAt);
+        System.arraycopy(bytes, bodyStart, out, VERSION_BYTES, bodyEnd - bodyStart);
         System.arraycopy(bytes, end - LOCK_TIME_BYTES, out, out.length - LOCK_TIME_BYTES, LOCK_TIME_BYTES);
         return out;
     }
@@ -146,7 +146,7 @@ public final class RawTransaction {
     /** Computes the txid, the hash without the witness. */
     public Hash256 txid(Sha256d sha) {
         sha.update(bytes, start, VERSION_BYTES);
-        sha.update(bytes, bodyAt, bodyEnd - bodyAt);
+        sha.update(bytes, bodyStart, bodyEnd - bodyStart);
         sha.update(bytes, end - LOCK_TIME_BYTES, LOCK_TIME_BYTES);
         return sha.finish();
     }
@@ -157,7 +157,7 @@ public final class RawTransaction {
     }
 
     private long weight() {
-        int stripped = VERSION_BYTES + (bodyEnd - bodyAt) + LOCK_TIME_BYTES;
+        int stripped = VERSION_BYTES + (bodyEnd - bodyStart) + LOCK_TIME_BYTES;
         return (long) STRIPPED_WEIGHT * stripped + (hasWitness() ? length() : stripped);
     }
 

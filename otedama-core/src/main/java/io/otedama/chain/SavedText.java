@@ -16,23 +16,23 @@ public final class SavedText {
     /** A reader stops after this many errors: it was probably given the wrong file. */
     public static final int MAX_PROBLEMS = 30;
 
-    private static final String MARK = "\ufeff";
+    private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private SavedText() {}
 
     /** Returns the text without its byte order mark. Text in another encoding yields U+FFFD or NUL characters. */
     public static String decode(byte[] bytes) {
         Charset charset = StandardCharsets.UTF_8;
-        if (begins(bytes, 0xff, 0xfe)) { // Windows calls this encoding "Unicode".
+        if (startsWith(bytes, 0xff, 0xfe)) { // Windows calls this encoding "Unicode".
             charset = StandardCharsets.UTF_16LE;
-        } else if (begins(bytes, 0xfe, 0xff)) {
+        } else if (startsWith(bytes, 0xfe, 0xff)) {
             charset = StandardCharsets.UTF_16BE;
         }
         String text = new String(bytes, charset);
-        return text.startsWith(MARK) ? text.substring(1) : text;
+        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 
-    private static boolean begins(byte[] bytes, int first, int second) {
+    private static boolean startsWith(byte[] bytes, int first, int second) {
         return bytes.length > 1 && (bytes[0] & 0xff) == first && (bytes[1] & 0xff) == second;
     }
 }

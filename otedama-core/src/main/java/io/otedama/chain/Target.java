@@ -53,9 +53,9 @@ public final class Target implements Comparable<Target> {
      * @param hashes must not be negative; values above 2^255 are clamped to it
      */
     public static Target ofExpectedHashes(BigInteger hashes) {
-        BigInteger most = BigInteger.ONE.shiftLeft(255);
-        BigInteger counted = hashes.max(BigInteger.ZERO).min(most);
-        return of(TWO_256.subtract(BigInteger.ONE).subtract(counted).divide(counted.add(BigInteger.ONE)));
+        BigInteger max = BigInteger.ONE.shiftLeft(255);
+        BigInteger clamped = hashes.max(BigInteger.ZERO).min(max);
+        return of(TWO_256.subtract(BigInteger.ONE).subtract(clamped).divide(clamped.add(BigInteger.ONE)));
     }
 
     /**
@@ -143,7 +143,7 @@ public final class Target implements Comparable<Target> {
 
     /** Returns whether {@code hash}, read as a number, is not greater than this target. */
     public boolean isMetBy(Hash256 hash) {
-        return isMetBy(hash.shared(), 0);
+        return isMetBy(hash.backingArray(), 0);
     }
 
     /** Returns the value, which is never negative. */

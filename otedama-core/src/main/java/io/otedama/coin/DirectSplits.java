@@ -9,7 +9,7 @@ import io.otedama.block.ScriptForms;
 import io.otedama.chain.Address;
 import io.otedama.error.AddressException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.CoinbaseRoom;
@@ -130,7 +130,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
             Function<Accounting, CoinbaseClaims> query = perOwner()
                     ? CoinbaseClaims::debts
                     : accounting -> CoinbaseClaims.byWeight(accounting, terms.minersPart(value), carriesDebts);
-            return Answers.await(context.gate().query(query), WAIT_MS, TIMEOUT_MESSAGE);
+            return FutureResults.await(context.gate().query(query), WAIT_MS, TIMEOUT_MESSAGE);
         } catch (PoolException e) {
             LOG.warn(
                     "Could not compute the coinbase split, so this job pays only the pool and miners are credited"
@@ -230,7 +230,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         SplitRecord record =
                 record(context.clock().epochMillis(), id, claims.computedAt(), value, perOwner(), payments);
         try {
-            Answers.await(context.gate().publish(record), WAIT_MS, TIMEOUT_MESSAGE);
+            FutureResults.await(context.gate().publish(record), WAIT_MS, TIMEOUT_MESSAGE);
             return true;
         } catch (PoolException e) {
             LOG.warn(

@@ -210,7 +210,7 @@ final class LateBlocks implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Threads.end(scheduler, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(scheduler, CLOSE_WAIT_MS);
         inProgress
                 .values()
                 .forEach(journaled -> journaled.completeExceptionally(new PoolException("the pool has closed")));

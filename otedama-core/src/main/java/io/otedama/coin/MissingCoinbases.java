@@ -237,6 +237,6 @@ final class MissingCoinbases implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Threads.end(scheduler, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(scheduler, CLOSE_WAIT_MS);
     }
 }

@@ -116,7 +116,7 @@ public final class OfflineReplay {
 
     /** Like {@link #run}, but replays from the first record into the ledger of a new projection. */
     public Accounting run(StoreProjection projection, Predicate<Accounting> shouldStop) {
-        return run(projection.books(), projection::apply, null, shouldStop);
+        return run(projection.accounting(), projection::apply, null, shouldStop);
     }
 
     /** Receives each record of a replay after the ledger has applied it. */

@@ -125,6 +125,6 @@ final class UnpaidBalances implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(scheduler, 0);
+        Threads.shutdownOrInterrupt(scheduler, 0);
     }
 }

@@ -37,6 +37,6 @@ record Coinbases(CoinbaseSplitSource splits, @Nullable OwnerScripts ownerScripts
 
     /** Makes the authenticator record each owner's payout script, if coinbases need it. */
     MinerAuthenticator decorate(MinerAuthenticator authenticator) {
-        return ownerScripts == null ? authenticator : ownerScripts.around(authenticator);
+        return ownerScripts == null ? authenticator : ownerScripts.wrap(authenticator);
     }
 }

@@ -103,7 +103,7 @@ final class PoolHealthCheck implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.finish(thread, CLOSE_MS);
+        Threads.shutdownAndWait(thread, CLOSE_MS);
     }
 
     /** Returns whether there is current work, allowing jobs from an unhealthy node the given grace period. */
@@ -127,7 +127,7 @@ final class PoolHealthCheck implements AutoCloseable {
         if (upstreams != null && !upstreams.hasWork(0)) {
             reasons.add("there is no fresh work: " + upstreams.health().detail());
         } else if (upstreams == null && !work.isFresh(node.status())) {
-            reasons.add("there is no fresh work: " + work.reason(node.detail()));
+            reasons.add("there is no fresh work: " + work.staleReason(node.detail()));
         }
         if (journal.status() == Status.DOWN) {
             reasons.add("shares cannot be recorded: " + journal.detail());

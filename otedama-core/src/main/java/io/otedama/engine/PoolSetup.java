@@ -288,15 +288,15 @@ public final class PoolSetup implements Cloneable {
      */
     void closeAdapters() {
         frontEnds.forEach(SafeClose::close);
-        SafeClose.closeInTime(sessionStore);
-        SafeClose.closeInTime(guardStore);
+        SafeClose.closeWithTimeout(sessionStore);
+        SafeClose.closeWithTimeout(guardStore);
         SafeClose.close(relay);
         SafeClose.close(node);
         upstreams.sources().forEach(source -> SafeClose.close(source.pool()));
         merged.forEach(MergedCoins::close);
-        SafeClose.closeInTime(store);
+        SafeClose.closeWithTimeout(store);
         SafeClose.close(wallet instanceof AutoCloseable closeable ? closeable : null);
-        SafeClose.closeInTime(ledgerStore);
+        SafeClose.closeWithTimeout(ledgerStore);
         SafeClose.close(journal);
         SafeClose.close(registration);
     }

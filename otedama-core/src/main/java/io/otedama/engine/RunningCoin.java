@@ -138,7 +138,7 @@ public final class RunningCoin {
         Projection started = projection;
         if (started != null) {
             SafeClose.close(started.follower());
-            SafeClose.closeInTime(started.store());
+            SafeClose.closeWithTimeout(started.store());
         }
     }
 }

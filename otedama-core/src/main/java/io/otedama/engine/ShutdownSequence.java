@@ -48,7 +48,7 @@ final class ShutdownSequence {
     void run() {
         phases.forEach((phase, components) -> {
             if (phase == Phase.STOP_BACKGROUND_IO) {
-                SafeClose.together(components.toArray(AutoCloseable[]::new));
+                SafeClose.closeInParallel(components.toArray(AutoCloseable[]::new));
             } else {
                 components.forEach(SafeClose::close);
             }

@@ -26,7 +26,7 @@ public interface ErrorHandler {
         } catch (RuntimeException | Error e) {
             try {
                 onError(where, e, false);
-            } catch (RuntimeException | Error untold) {
+            } catch (RuntimeException | Error reportingFailure) {
                 // Reporting failed too (out of memory, or a handler that throws). Keeping the thread alive matters
                 // more.
             }

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 @Deprecated(forRemoval = true)
 public final class MemoryShortage {
     /** The number of failures within {@link #WINDOW_NS} that indicates a heap that is too small. */
-    static final int MANY = 10;
+    static final int FAILURE_THRESHOLD = 10;
 
     static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(5);
 
-    private final Deque<Long> failures = new ArrayDeque<>(MANY);
+    private final Deque<Long> failures = new ArrayDeque<>(FAILURE_THRESHOLD);
 
     /** Creates a detector with no failures recorded. */
     public MemoryShortage() {}
@@ -32,11 +32,11 @@ public final class MemoryShortage {
         if (!(error instanceof OutOfMemoryError)) {
             return false;
         }
-        if (failures.size() == MANY) {
+        if (failures.size() == FAILURE_THRESHOLD) {
             failures.remove();
         }
         failures.add(nowNs);
-        return failures.size() == MANY && nowNs - failures.element() <= WINDOW_NS;
+        return failures.size() == FAILURE_THRESHOLD && nowNs - failures.element() <= WINDOW_NS;
     }
 
     /** Returns a message with the current heap limit and how to raise it. */

@@ -15,9 +15,9 @@ public final class NearestKey {
     private NearestKey() {}
 
     /** Returns the closest of the {@code known} keys, or empty if none is close. */
-    public static Optional<String> of(String written, Collection<String> known) {
-        String lower = written.toLowerCase(Locale.ROOT);
-        int tolerance = Math.max(1, written.length() / 3);
+    public static Optional<String> of(String input, Collection<String> known) {
+        String lower = input.toLowerCase(Locale.ROOT);
+        int tolerance = Math.max(1, input.length() / 3);
         return known.stream()
                 .sorted()
                 .filter(key -> distance(lower, key.toLowerCase(Locale.ROOT)) <= tolerance)
@@ -36,10 +36,10 @@ public final class NearestKey {
     }
 
     private static int cheapest(int[][] cost, String a, String b, int i, int j) {
-        int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
+        int substitution = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
         int best = Math.min(
                 Math.min(cost[i - 1][j] + 1, cost[i][j - 1] + 1), // Deletion or insertion.
-                cost[i - 1][j - 1] + change);
+                cost[i - 1][j - 1] + substitution);
         boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
         return swapped ? Math.min(best, cost[i - 2][j - 2] + 1) : best;
     }

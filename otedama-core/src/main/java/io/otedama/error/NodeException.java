@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeException extends PoolException {
     private static final long serialVersionUID = 1L;
 
-    private static final String LOOK = "Check the node's debug.log";
+    private static final String DEFAULT_REMEDY = "Check the node's debug.log";
 
     private final String problem;
     private final String remedy;
@@ -17,11 +17,11 @@ public class NodeException extends PoolException {
     public NodeException(String message) {
         super(message);
         this.problem = message;
-        this.remedy = LOOK;
+        this.remedy = DEFAULT_REMEDY;
     }
 
     public NodeException(String message, Throwable cause) {
-        this(message, "", LOOK, cause);
+        this(message, "", DEFAULT_REMEDY, cause);
     }
 
     /** Creates an exception with a specific remedy. */
@@ -29,9 +29,9 @@ public class NodeException extends PoolException {
         this(problem, "", remedy, cause);
     }
 
-    /** @param question a short hint appended to the message, for logs that omit the remedy; may be empty */
-    public NodeException(String problem, String question, String remedy, @Nullable Throwable cause) {
-        super(question.isEmpty() ? problem : problem + "; " + question, cause);
+    /** @param hint a short hint appended to the message, for logs that omit the remedy; may be empty */
+    public NodeException(String problem, String hint, String remedy, @Nullable Throwable cause) {
+        super(hint.isEmpty() ? problem : problem + "; " + hint, cause);
         this.problem = problem;
         this.remedy = remedy;
     }

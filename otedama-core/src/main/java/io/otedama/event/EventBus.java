@@ -39,13 +39,13 @@ public final class EventBus implements AutoCloseable {
 
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     private final ErrorHandler errors;
-    private final ThreadPoolExecutor thread = Threads.pool("otedama-events", 1, MAX_WAITING + MAX_WAITING_OF_MINERS);
-    private final Semaphore room = new Semaphore(MAX_WAITING);
-    private final Semaphore roomForMiners = new Semaphore(MAX_WAITING_OF_MINERS);
+    private final ThreadPoolExecutor executor = Threads.pool("otedama-events", 1, MAX_WAITING + MAX_WAITING_OF_MINERS);
+    private final Semaphore permits = new Semaphore(MAX_WAITING);
+    private final Semaphore minerEventPermits = new Semaphore(MAX_WAITING_OF_MINERS);
     private final AtomicBoolean minerDropReported = new AtomicBoolean();
     private final Duration closeTimeout;
     private final AtomicLong deliveries = new AtomicLong();
-    private volatile @Nullable Thread delivering;
+    private volatile @Nullable Thread deliveryThread;
 
     public EventBus(ErrorHandler errors) {
         this(errors, CLOSE_TIMEOUT);
@@ -69,13 +69,13 @@ public final class EventBus implements AutoCloseable {
         if (listeners.isEmpty()) {
             return;
         }
-        Semaphore capacity = event instanceof PoolEvent.MinerEvent ? roomForMiners : room;
+        Semaphore capacity = event instanceof PoolEvent.MinerEvent ? minerEventPermits : permits;
         if (!capacity.tryAcquire()) {
             reportDropped(event);
             return;
         }
         try {
-            thread.execute(new Delivery(event, capacity));
+            executor.execute(new Delivery(event, capacity));
         } catch (RejectedExecutionException closed) {
             capacity.release();
         }
@@ -86,7 +86,7 @@ public final class EventBus implements AutoCloseable {
      * waves, and waking this thread for each would cost the event loops a system call and a context switch per login.
      */
     private void lingerAfter(PoolEvent event) {
-        if (event instanceof PoolEvent.MinerEvent && thread.getQueue().isEmpty()) {
+        if (event instanceof PoolEvent.MinerEvent && executor.getQueue().isEmpty()) {
             LockSupport.parkNanos(LINGER_NS);
         }
     }
@@ -96,18 +96,18 @@ public final class EventBus implements AutoCloseable {
      * have caught up.
      */
     private void reportDropped(PoolEvent event) {
-        boolean ofMiner = event instanceof PoolEvent.MinerEvent;
-        if (!ofMiner || minerDropReported.compareAndSet(false, true)) {
+        boolean isMinerEvent = event instanceof PoolEvent.MinerEvent;
+        if (!isMinerEvent || minerDropReported.compareAndSet(false, true)) {
             errors.onError(
-                    "events: listeners are " + (ofMiner ? MAX_WAITING_OF_MINERS : MAX_WAITING)
-                            + " events behind, dropped " + (ofMiner ? "logins and disconnects" : event),
+                    "events: listeners are " + (isMinerEvent ? MAX_WAITING_OF_MINERS : MAX_WAITING)
+                            + " events behind, dropped " + (isMinerEvent ? "logins and disconnects" : event),
                     new RejectedExecutionException("the event queue is full; make the listeners faster"),
                     false);
         }
     }
 
     private void deliver(PoolEvent event) {
-        if (roomForMiners.availablePermits() == MAX_WAITING_OF_MINERS) {
+        if (minerEventPermits.availablePermits() == MAX_WAITING_OF_MINERS) {
             minerDropReported.set(false);
         }
         for (PoolListener listener : listeners) {
@@ -121,8 +121,8 @@ public final class EventBus implements AutoCloseable {
      */
     @Override
     public void close() {
-        thread.shutdown();
-        if (Thread.currentThread().equals(delivering)) {
+        executor.shutdown();
+        if (Thread.currentThread().equals(deliveryThread)) {
             return; // The remaining events are delivered once this listener returns.
         }
         List<Runnable> dropped = new ArrayList<>();
@@ -131,13 +131,13 @@ public final class EventBus implements AutoCloseable {
         boolean finished = false;
         for (int step = 0; step < CLOSE_STEPS && idleSteps < CLOSE_STEPS / 3 && !finished; step++) {
             if (step == CLOSE_STEPS * 2 / 3) {
-                takeMinerEvents(dropped);
+                removeMinerEvents(dropped);
             }
             long before = deliveries.get();
-            finished = Threads.finish(thread, stepMs);
+            finished = Threads.shutdownAndWait(executor, stepMs);
             idleSteps = deliveries.get() == before ? idleSteps + 1 : 0;
         }
-        dropped.addAll(thread.shutdownNow());
+        dropped.addAll(executor.shutdownNow());
         if (!finished || !dropped.isEmpty()) {
             reportUndelivered(dropped, !finished);
         }
@@ -147,10 +147,10 @@ public final class EventBus implements AutoCloseable {
      * Removes the queued logins and disconnects, which leaves the remaining time for blocks, payments and the pool's
      * final state.
      */
-    private void takeMinerEvents(List<Runnable> taken) {
-        for (Runnable task : thread.getQueue()) {
-            if (((Delivery) task).event instanceof PoolEvent.MinerEvent && thread.remove(task)) {
-                taken.add(task);
+    private void removeMinerEvents(List<Runnable> removed) {
+        for (Runnable task : executor.getQueue()) {
+            if (((Delivery) task).event instanceof PoolEvent.MinerEvent && executor.remove(task)) {
+                removed.add(task);
             }
         }
     }
@@ -178,7 +178,7 @@ public final class EventBus implements AutoCloseable {
 
         @Override
         public void run() {
-            delivering = Thread.currentThread();
+            deliveryThread = Thread.currentThread();
             capacity.release();
             deliver(event);
             deliveries.incrementAndGet();

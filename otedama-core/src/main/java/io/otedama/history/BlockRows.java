@@ -25,14 +25,14 @@ import java.util.TreeMap;
  * thread-safe.
  */
 final class BlockRows {
-    private final Accounting books;
+    private final Accounting accounting;
     private final BlockRecord record = new BlockRecord();
 
     /** The blocks in the chain whose credits the ledger still holds; about as many as the coinbase maturity. */
     private final Set<Hash256> open = new LinkedHashSet<>();
 
     /** The reward division from which each open block's last credits row was built. */
-    private final Map<Hash256, BlockShares> known = new LinkedHashMap<>();
+    private final Map<Hash256, BlockShares> lastShares = new LinkedHashMap<>();
 
     /**
      * The number of account merges as of the last record. A snapshot does not record which of them the store has seen.
@@ -42,37 +42,37 @@ final class BlockRows {
     private final Map<Hash256, StoredBlock> blocks = new LinkedHashMap<>();
     private final Map<Hash256, StoredCredits> credits = new LinkedHashMap<>();
 
-    BlockRows(Accounting books) {
-        this.books = books;
+    BlockRows(Accounting accounting) {
+        this.accounting = accounting;
     }
 
     /** Initialises the open blocks from a restored ledger. */
     void resume() {
-        for (BlockBook.Entry entry : books.blocks().list()) {
-            BlockShares shares = books.shares(entry.hash());
+        for (BlockBook.Entry entry : accounting.blocks().list()) {
+            BlockShares shares = accounting.shares(entry.hash());
             if (shares != null && !shares.owed().isEmpty()) {
                 open.add(entry.hash());
-                known.put(entry.hash(), shares);
+                lastShares.put(entry.hash(), shares);
             }
         }
     }
 
     /** Applies a block record to the ledger and collects the changed rows. */
     void apply(RecordView view) {
-        books.apply(view);
+        accounting.apply(view);
         record.wrap(view);
         Hash256 hash = record.hash();
         addBlock(view.sequence(), hash);
         open.add(hash);
-        boolean isJoined = joins != books.ledger().joins();
-        joins = books.ledger().joins();
-        open.removeIf(block -> refresh(block, isJoined));
+        boolean hasNewMerges = joins != accounting.ledger().joins();
+        joins = accounting.ledger().joins();
+        open.removeIf(block -> refresh(block, hasNewMerges));
     }
 
     private void addBlock(long sequence, Hash256 hash) {
-        BlockBook.Entry entry = Objects.requireNonNull(books.blocks().find(hash));
+        BlockBook.Entry entry = Objects.requireNonNull(accounting.blocks().find(hash));
         StoredBlock earlier = blocks.get(hash);
-        int finder = books.ledger().owner(books.workers().account(entry.workerId()));
+        int finder = accounting.ledger().owner(accounting.workers().account(entry.workerId()));
         blocks.put(
                 hash,
                 new StoredBlock(
@@ -81,47 +81,47 @@ final class BlockRows {
                         entry.height(),
                         entry.status(),
                         entry.coinbaseValue(),
-                        books.accounts().name(finder),
+                        accounting.accounts().name(finder),
                         entry.statusMillis()));
     }
 
     /**
      * Updates a block's credits row, and returns true if nothing can change before that block's next record.
      *
-     * @param isJoined whether accounts were merged since the last call
+     * @param hasNewMerges whether accounts were merged since the last call
      */
-    private boolean refresh(Hash256 hash, boolean isJoined) {
-        BlockShares now = books.shares(hash);
-        BlockShares before = known.get(hash);
-        if (now == null) {
-            known.remove(hash);
+    private boolean refresh(Hash256 hash, boolean hasNewMerges) {
+        BlockShares current = accounting.shares(hash);
+        BlockShares previous = lastShares.get(hash);
+        if (current == null) {
+            lastShares.remove(hash);
             return true;
         }
-        if (now.equals(before) && !(isJoined && now.hasJoined(books.ledger()))) {
+        if (current.equals(previous) && !(hasNewMerges && current.hasJoined(accounting.ledger()))) {
             return false;
         }
-        StoredCredits row = credits(hash, now.owed(), now.direct());
-        boolean isNobodys = row.credits().isEmpty();
-        if (before != null || !isNobodys) {
+        StoredCredits row = credits(hash, current.owed(), current.direct());
+        boolean hasNoCredits = row.credits().isEmpty();
+        if (previous != null || !hasNoCredits) {
             credits.put(hash, row);
         }
-        if (isNobodys) {
-            known.remove(hash);
+        if (hasNoCredits) {
+            lastShares.remove(hash);
         } else {
-            known.put(hash, now);
+            lastShares.put(hash, current);
         }
-        return isNobodys;
+        return hasNoCredits;
     }
 
-    private StoredCredits credits(Hash256 hash, AccountAmounts owedNamed, AccountAmounts directNamed) {
-        Map<Integer, Long> all = byOwner(owedNamed);
-        Map<Integer, Long> direct = byOwner(directNamed);
+    private StoredCredits credits(Hash256 hash, AccountAmounts owedAmounts, AccountAmounts directAmounts) {
+        Map<Integer, Long> all = byOwner(owedAmounts);
+        Map<Integer, Long> direct = byOwner(directAmounts);
         direct.keySet().forEach(account -> all.putIfAbsent(account, 0L));
         List<Credit> list = new ArrayList<>();
         all.forEach((account, amount) -> {
             long paid = direct.getOrDefault(account, 0L);
             if (amount != 0 || paid != 0) {
-                list.add(new Credit(books.accounts().name(account), amount, paid));
+                list.add(new Credit(accounting.accounts().name(account), amount, paid));
             }
         });
         return new StoredCredits(hash, list);
@@ -130,7 +130,7 @@ final class BlockRows {
     /** Sums amounts by owning account, because accounts may have been merged since the block was found. */
     private Map<Integer, Long> byOwner(AccountAmounts amounts) {
         TreeMap<Integer, Long> owners = new TreeMap<>();
-        amounts.forEach((account, amount) -> owners.merge(books.ledger().owner(account), amount, Math::addExact));
+        amounts.forEach((account, amount) -> owners.merge(accounting.ledger().owner(account), amount, Math::addExact));
         return owners;
     }
 

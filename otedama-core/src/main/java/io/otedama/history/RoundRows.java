@@ -38,7 +38,7 @@ public final class RoundRows {
      * The maximum number of blocks outside the chain to remember. The shares of older ones permanently belong to the
      * next block.
      */
-    public static final int MAX_DEAD = 1_024;
+    public static final int MAX_ORPHANS = 1_024;
 
     private final boolean hasTargetsInShares;
     private final ShareRecord share = new ShareRecord();
@@ -53,16 +53,16 @@ public final class RoundRows {
 
     private long firstSequence = 1;
     private long startMillis;
-    private boolean begun;
+    private boolean started;
     private boolean cutsWhenFound;
 
-    private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
+    private final Set<Hash256> matured = RecentMap.set(MAX_ORPHANS);
 
     /** The rounds that became final since the last batch. */
-    private final List<StoredRound> done = new ArrayList<>();
+    private final List<StoredRound> finalRounds = new ArrayList<>();
 
     /** The non-final rounds as the store currently has them. */
-    private List<StoredRound> known = List.of();
+    private List<StoredRound> storedRounds = List.of();
 
     /** @param hasTargetsInShares false on a merge-mined chain, whose network target comes from {@link TargetRecord}s */
     public RoundRows(boolean hasTargetsInShares) {
@@ -71,7 +71,7 @@ public final class RoundRows {
 
     /** Writes the state, except the rows since the last batch, of which there must be none. */
     void write(StateWriter out) {
-        out.putLong(firstSequence).putLong(startMillis).putBoolean(begun).putBoolean(cutsWhenFound);
+        out.putLong(firstSequence).putLong(startMillis).putBoolean(started).putBoolean(cutsWhenFound);
         open.write(out);
         out.putAll(cuts.values(), cut -> {
             out.putHash(cut.hash).putBoolean(cut.inChain).putBoolean(cut.isFinal);
@@ -84,7 +84,7 @@ public final class RoundRows {
     void read(StateReader in) {
         firstSequence = in.getLong();
         startMillis = in.getLong();
-        begun = in.getBoolean();
+        started = in.getBoolean();
         cutsWhenFound = in.getBoolean();
         open.read(in);
         for (int i = in.getInt(); i > 0; i--) {
@@ -98,14 +98,14 @@ public final class RoundRows {
     }
 
     public void apply(RecordView record) {
-        if (!begun) {
-            begun = true;
+        if (!started) {
+            started = true;
             startMillis = record.epochMillis();
         }
         switch (record.type()) {
             case SHARE -> onShare(record);
             case BLOCK -> onBlock(record);
-            case TARGET -> open.aim(((TargetRecord) target.wrap(record)).bits());
+            case TARGET -> open.setTarget(((TargetRecord) target.wrap(record)).bits());
             case BOOT -> cutsWhenFound |= ((BootRecord) new BootRecord().wrap(record)).weighsWhenFound();
             default -> {}
         }
@@ -118,41 +118,41 @@ public final class RoundRows {
         }
         open.add(share, record.sequence());
         if (hasTargetsInShares) {
-            open.aim(share.bits());
+            open.setTarget(share.bits());
         }
         if (share.isBlock()) {
-            Hash256 found = share.headerHash();
-            if (!cuts.containsKey(found) && !isFinal(found)) {
-                cut(found, record);
+            Hash256 hash = share.headerHash();
+            if (!cuts.containsKey(hash) && !isFinal(hash)) {
+                cut(hash, record);
             }
         }
     }
 
     private void onBlock(RecordView record) {
         block.wrap(record);
-        Hash256 found = block.hash();
-        if (isFinal(found)) {
+        Hash256 hash = block.hash();
+        if (isFinal(hash)) {
             return;
         }
         switch (block.status()) {
             case FOUND -> {
-                if (cutsWhenFound && !cuts.containsKey(found)) {
-                    cut(found, record);
+                if (cutsWhenFound && !cuts.containsKey(hash)) {
+                    cut(hash, record);
                 }
             }
-            case IN_CHAIN -> enter(found, record);
-            case MATURE -> mature(enter(found, record));
-            case ORPHANED -> leave(found);
+            case IN_CHAIN -> markInChain(hash, record);
+            case MATURE -> mature(markInChain(hash, record));
+            case ORPHANED -> onOrphaned(hash);
             case LOST -> {} // Its round ended when it matured.
         }
     }
 
-    private void leave(Hash256 found) {
-        Cut cut = cuts.get(found);
+    private void onOrphaned(Hash256 hash) {
+        Cut cut = cuts.get(hash);
         if (cut != null && cut.inChain) {
             cut.inChain = false;
-            forgetDead();
-            finish();
+            evictOrphans();
+            finalizeRounds();
         }
     }
 
@@ -161,27 +161,27 @@ public final class RoundRows {
         matured.add(cut.hash);
 
         mergeInto(cut);
-        finish();
+        finalizeRounds();
     }
 
-    private boolean isFinal(Hash256 found) {
-        Cut cut = cuts.get(found);
-        return matured.contains(found) || (cut != null && cut.isFinal);
+    private boolean isFinal(Hash256 hash) {
+        Cut cut = cuts.get(hash);
+        return matured.contains(hash) || (cut != null && cut.isFinal);
     }
 
-    private Cut enter(Hash256 found, RecordView record) {
-        Cut cut = cuts.get(found);
+    private Cut markInChain(Hash256 hash, RecordView record) {
+        Cut cut = cuts.get(hash);
         if (cut == null) {
-            cut = cut(found, record);
+            cut = cut(hash, record);
         }
         cut.inChain = true;
         return cut;
     }
 
-    private Cut cut(Hash256 found, RecordView record) {
-        Cut cut = new Cut(found, open.take(record));
-        cuts.put(found, cut);
-        forgetDead();
+    private Cut cut(Hash256 hash, RecordView record) {
+        Cut cut = new Cut(hash, open.take(record));
+        cuts.put(hash, cut);
+        evictOrphans();
         return cut;
     }
 
@@ -204,8 +204,8 @@ public final class RoundRows {
         }
     }
 
-    private void forgetDead() {
-        while (cuts.values().stream().filter(cut -> !cut.inChain).count() > MAX_DEAD) {
+    private void evictOrphans() {
+        while (cuts.values().stream().filter(cut -> !cut.inChain).count() > MAX_ORPHANS) {
             Iterator<Cut> all = cuts.values().iterator();
             Cut oldest = all.next();
             while (oldest.inChain) {
@@ -218,20 +218,22 @@ public final class RoundRows {
 
     /** Returns the rounds that changed since the last call, for the next batch, and marks them as stored. */
     public List<StoredRound> take() {
-        List<StoredRound> now = new ArrayList<>(done);
-        now.addAll(rounds());
-        int same = 0;
-        while (same < known.size() && same < now.size() && known.get(same).equals(now.get(same))) {
-            same++;
+        List<StoredRound> current = new ArrayList<>(finalRounds);
+        current.addAll(rounds());
+        int unchanged = 0;
+        while (unchanged < storedRounds.size()
+                && unchanged < current.size()
+                && storedRounds.get(unchanged).equals(current.get(unchanged))) {
+            unchanged++;
         }
-        known = List.copyOf(now.subList(done.size(), now.size()));
-        done.clear();
-        return List.copyOf(now.subList(same, now.size()));
+        storedRounds = List.copyOf(current.subList(finalRounds.size(), current.size()));
+        finalRounds.clear();
+        return List.copyOf(current.subList(unchanged, current.size()));
     }
 
     private List<StoredRound> rounds() {
         List<StoredRound> all = new ArrayList<>();
-        if (!begun) {
+        if (!started) {
             return all;
         }
         long first = firstSequence;
@@ -260,13 +262,13 @@ public final class RoundRows {
     }
 
     /** Moves the leading rounds that can no longer change to the final rounds. */
-    private void finish() {
+    private void finalizeRounds() {
         Optional<Cut> oldest = oldestInChain();
         while (oldest.isPresent() && oldest.get().isFinal) {
             Cut cut = oldest.get();
             mergeInto(cut);
             cuts.remove(cut.hash);
-            done.add(cut.part.round(cut.hash, firstSequence, startMillis));
+            finalRounds.add(cut.part.round(cut.hash, firstSequence, startMillis));
             firstSequence = cut.part.lastSequence + 1;
             startMillis = cut.part.lastMillis;
             oldest = oldestInChain();
@@ -346,7 +348,7 @@ public final class RoundRows {
          *
          * @param target the target in compact form
          */
-        void aim(int target) {
+        void setTarget(int target) {
             if (target != bits) {
                 bits = target;
                 networkWork = Work.of(Target.ofCompact(bits));

@@ -50,8 +50,8 @@ public final class StatementEntries implements PostingListener {
         if (account == AccountTable.CHAIN) {
             return;
         }
-        Change change = changes.computeIfAbsent(cause, first -> new HashMap<>())
-                .computeIfAbsent(account, first -> new Change());
+        Change change =
+                changes.computeIfAbsent(cause, key -> new HashMap<>()).computeIfAbsent(account, key -> new Change());
         switch (bucket) {
             case IMMATURE -> change.immature += delta;
             case PAYABLE, PAYING -> change.unpaid += delta;
@@ -60,25 +60,25 @@ public final class StatementEntries implements PostingListener {
     }
 
     /** Returns the entries of the record that the ledger has just applied. Must be called after every record. */
-    public List<StoredEntry> take(RecordView record, Accounting books) {
+    public List<StoredEntry> take(RecordView record, Accounting accounting) {
         if (changes.isEmpty()) {
             return List.of();
         }
         Map<EntryKind, Map<String, Long>> byKind = new EnumMap<>(EntryKind.class);
         changes.forEach((cause, byAccount) -> byAccount.forEach((account, change) -> {
-            String name = books.accounts().name(account);
+            String name = accounting.accounts().name(account);
             classify(record, cause, change).forEach((kind, amount) -> {
                 if (amount != 0) {
-                    byKind.computeIfAbsent(kind, first -> new HashMap<>()).merge(name, amount, Math::addExact);
+                    byKind.computeIfAbsent(kind, key -> new HashMap<>()).merge(name, amount, Math::addExact);
                 }
             });
         }));
         changes.clear();
         if (record.type() == RecordType.PAYMENT_STATUS) {
-            separateOverpayments(byKind, record, books.accounts());
+            separateOverpayments(byKind, record, accounting.accounts());
         }
         return byKind.entrySet().stream()
-                .map(entry -> new StoredEntry(event(entry.getKey(), record, books), entry.getValue()))
+                .map(entry -> new StoredEntry(event(entry.getKey(), record, accounting), entry.getValue()))
                 .toList();
     }
 
@@ -136,7 +136,7 @@ public final class StatementEntries implements PostingListener {
         return ((BlockRecord) new BlockRecord().wrap(record)).status() == BlockRecord.Status.ORPHANED;
     }
 
-    private static EntryEvent event(EntryKind kind, RecordView record, Accounting books) {
+    private static EntryEvent event(EntryKind kind, RecordView record, Accounting accounting) {
         if (kind == EntryKind.SHARES) {
             return new EntryEvent(StoredWork.hourOf(record.epochMillis()), 0, kind, "", record.sequence(), "");
         }
@@ -157,7 +157,7 @@ public final class StatementEntries implements PostingListener {
             case REVERSAL -> {
                 ReversalRecord reversal = (ReversalRecord) new ReversalRecord().wrap(record);
                 reference = reversal.block().toString();
-                number = Objects.requireNonNull(books.blocks().find(reversal.block()))
+                number = Objects.requireNonNull(accounting.blocks().find(reversal.block()))
                         .height();
                 reason = reversal.reason();
             }
@@ -169,7 +169,7 @@ public final class StatementEntries implements PostingListener {
             case ASSIGNMENT -> {
                 AssignmentRecord assignment = (AssignmentRecord) new AssignmentRecord().wrap(record);
                 reference = assignment.txid().toString();
-                number = Objects.requireNonNull(books.earnings().find(assignment.txid(), assignment.address()))
+                number = Objects.requireNonNull(accounting.earnings().find(assignment.txid(), assignment.address()))
                         .paid()
                         .height();
                 reason = assignment.reason();
@@ -179,7 +179,7 @@ public final class StatementEntries implements PostingListener {
             case JOIN -> reason = ((JoinRecord) new JoinRecord().wrap(record)).reason();
             default -> {}
         }
-        boolean hasNumber = kind != EntryKind.CORRECTION || isConfirmationOrItsUndoing(record);
+        boolean hasNumber = kind != EntryKind.CORRECTION || confirmsOrUndoesPayment(record);
         return new EntryEvent(record.epochMillis(), record.sequence(), kind, reference, hasNumber ? number : 0, reason);
     }
 
@@ -187,7 +187,7 @@ public final class StatementEntries implements PostingListener {
      * Returns whether a record confirms or undoes a payment. Only then is a correction
      * {@linkplain #separateOverpayments part of a payment} and carries its number.
      */
-    private static boolean isConfirmationOrItsUndoing(RecordView record) {
+    private static boolean confirmsOrUndoesPayment(RecordView record) {
         return record.type() == RecordType.PAYMENT_STATUS
                 && ((PaymentStatusRecord) new PaymentStatusRecord().wrap(record)).status()
                         != PaymentStatusRecord.Status.CANCELLED;

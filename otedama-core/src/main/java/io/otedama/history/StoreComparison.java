@@ -19,7 +19,7 @@ public final class StoreComparison {
 
     /** @throws io.otedama.error.JournalException if the journal's first records have been deleted */
     public StoreComparison(StorePosition position, StoreContent stored, JournalSource journal) {
-        StoreFollower.requireWhole(journal);
+        StoreFollower.requireCompleteJournal(journal);
         this.position = position;
         this.stored = stored;
 
@@ -32,19 +32,19 @@ public final class StoreComparison {
     }
 
     private long sequence() {
-        return projection.books().lastSequence();
+        return projection.accounting().lastSequence();
     }
 
     /** Advances the comparison, and returns whether it is complete. Call before the first record and after each one. */
     public boolean afterRecord() {
-        boolean isThere = sequence() == position.sequence();
-        if (isThere || sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
+        boolean isAtStorePosition = sequence() == position.sequence();
+        if (isAtStorePosition || sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
             StoreBatch batch = projection.take();
             if (batch != null && !isDone) {
                 expected.add(batch);
             }
         }
-        if (isThere) {
+        if (isAtStorePosition) {
             isDone = true;
             difference = projection.isAt(position)
                     ? stored.firstDifference(expected)

@@ -64,13 +64,14 @@ public final class StoreContent {
     /** Reads the content of a store. All its queries must see one consistent snapshot. */
     public static StoreContent of(PoolQuery store) {
         StoreContent content = new StoreContent();
-        everyRow("", after -> store.accounts(after, PoolQuery.MAX_PAGE), StoredAccount::name, content::add);
-        everyRow(PoolQuery.NEWEST, before -> store.blocks(before, PoolQuery.MAX_PAGE), StoredBlock::sequence, block -> {
-            content.add(block);
-            content.add(store.credits(block.hash()));
-        });
-        everyRow(PoolQuery.NEWEST, before -> store.payments(before, PAYMENTS_PAGE), StoredPayment::id, content::add);
-        everyRow(
+        forEachRow("", after -> store.accounts(after, PoolQuery.MAX_PAGE), StoredAccount::name, content::add);
+        forEachRow(
+                PoolQuery.NEWEST, before -> store.blocks(before, PoolQuery.MAX_PAGE), StoredBlock::sequence, block -> {
+                    content.add(block);
+                    content.add(store.credits(block.hash()));
+                });
+        forEachRow(PoolQuery.NEWEST, before -> store.payments(before, PAYMENTS_PAGE), StoredPayment::id, content::add);
+        forEachRow(
                 PoolQuery.NEWEST,
                 before -> store.rounds(before, PoolQuery.MAX_PAGE),
                 StoredRound::firstSequence,
@@ -78,12 +79,12 @@ public final class StoreContent {
         return content;
     }
 
-    private static <K, T> void everyRow(
-            K first, Function<K, List<T>> question, Function<T, K> cursor, Consumer<T> target) {
-        List<T> page = question.apply(first);
+    private static <K, T> void forEachRow(
+            K first, Function<K, List<T>> query, Function<T, K> cursor, Consumer<T> target) {
+        List<T> page = query.apply(first);
         while (!page.isEmpty()) {
             page.forEach(target);
-            page = question.apply(cursor.apply(page.get(page.size() - 1)));
+            page = query.apply(cursor.apply(page.get(page.size() - 1)));
         }
     }
 
@@ -155,11 +156,11 @@ public final class StoreContent {
     Optional<String> firstDifference(StoreContent journal) {
         Map<String, String> texts = texts();
         Map<String, String> expected = journal.texts();
-        for (Map.Entry<String, String> said : expected.entrySet()) {
-            String stored = texts.get(said.getKey());
-            if (!said.getValue().equals(stored)) {
-                return Optional.of(said.getKey() + ": the store has " + (stored == null ? "nothing" : stored)
-                        + "; the journal has " + said.getValue());
+        for (Map.Entry<String, String> entry : expected.entrySet()) {
+            String stored = texts.get(entry.getKey());
+            if (!entry.getValue().equals(stored)) {
+                return Optional.of(entry.getKey() + ": the store has " + (stored == null ? "nothing" : stored)
+                        + "; the journal has " + entry.getValue());
             }
         }
         return texts.keySet().stream()

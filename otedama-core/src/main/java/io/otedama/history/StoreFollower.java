@@ -54,9 +54,9 @@ public final class StoreFollower implements AutoCloseable {
     private static final long CLOSE_WAIT_MS = 10_000;
 
     /** The number of records after which the resume state is saved again; a restart replays at most about this many. */
-    private static final long KEEP_RECORDS = 1_000_000;
+    private static final long SAVE_INTERVAL_RECORDS = 1_000_000;
 
-    private static final long KEEP_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long SAVE_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final JournalSource journal;
@@ -67,11 +67,11 @@ public final class StoreFollower implements AutoCloseable {
 
     private @Nullable StoreProjection projection;
     private @Nullable JournalCursor cursor;
-    private volatile BackgroundPause courtesy = new BackgroundPause(() -> {});
+    private volatile BackgroundPause backgroundPause = new BackgroundPause(() -> {});
     private volatile long appliedSequence;
     private volatile long retainFrom = 1;
-    private long keptSequence;
-    private long keptNanos = System.nanoTime();
+    private long savedSequence;
+    private long savedNanos = System.nanoTime();
     private @Nullable StoreBatch pending;
     private boolean logged;
     private long loggedNanos;
@@ -85,8 +85,8 @@ public final class StoreFollower implements AutoCloseable {
     }
 
     /** Starts following the journal and returns immediately. */
-    public void start(BackgroundPause pauses) {
-        courtesy = pauses;
+    public void start(BackgroundPause backgroundPause) {
+        this.backgroundPause = backgroundPause;
         thread.start();
     }
 
@@ -100,12 +100,12 @@ public final class StoreFollower implements AutoCloseable {
 
     /** Clears the store and rebuilds it, on the caller's thread. */
     public void rebuild(LongConsumer progress) {
-        requireWhole(journal);
+        requireCompleteJournal(journal);
         store.clear();
         catchUp(progress);
     }
 
-    static void requireWhole(JournalSource journal) {
+    static void requireCompleteJournal(JournalSource journal) {
         if (journal.firstSequence() != 1) {
             throw new JournalException("the journal begins at record " + journal.firstSequence()
                     + ", so the query store cannot be rebuilt. Restore the store or the older segments from a"
@@ -149,15 +149,15 @@ public final class StoreFollower implements AutoCloseable {
                 LOG.trace("a last batch");
             }
         } catch (RuntimeException e) {
-            complain(e);
+            logFailure(e);
         }
     }
 
     private boolean tryCatchUp() {
         try {
             catchUp(sequence -> {});
-            if (!isStillThere()) {
-                health = filling("rebuilding, because it was changed or removed externally");
+            if (!isAtExpectedPosition()) {
+                health = catchingUp("rebuilding, because it was changed or removed externally");
                 catchUp(sequence -> {});
             }
             if (logged) {
@@ -170,12 +170,12 @@ public final class StoreFollower implements AutoCloseable {
             return true;
         } catch (RuntimeException | Error e) { // Either would kill the thread.
             health = failed(e);
-            complain(e);
+            logFailure(e);
             return false;
         }
     }
 
-    private static ComponentHealth filling(String detail) {
+    private static ComponentHealth catchingUp(String detail) {
         return ComponentHealth.degraded(NAME, detail)
                 .because(
                         "the query store is catching up with the journal",
@@ -183,10 +183,10 @@ public final class StoreFollower implements AutoCloseable {
     }
 
     private static ComponentHealth failed(Throwable e) {
-        ComponentHealth old = ComponentHealth.degraded(NAME, "query results are stale: " + e.getMessage());
-        return e instanceof StoreFailure known
-                ? old.because(known.problem(), known.remedy())
-                : old.because(
+        ComponentHealth stale = ComponentHealth.degraded(NAME, "query results are stale: " + e.getMessage());
+        return e instanceof StoreFailure failure
+                ? stale.because(failure.problem(), failure.remedy())
+                : stale.because(
                         "the query store cannot be updated from the journal",
                         "Check the log for the cause; mining is not affected.");
     }
@@ -195,21 +195,21 @@ public final class StoreFollower implements AutoCloseable {
      * Checks periodically that the store is at the expected position, so that a store that was cleared is rebuilt
      * before the next record arrives.
      */
-    private synchronized boolean isStillThere() {
-        StoreProjection books = projection;
+    private synchronized boolean isAtExpectedPosition() {
+        StoreProjection projection = this.projection;
         long now = System.nanoTime();
-        if (books == null || now - checkedNanos < CHECK_INTERVAL_NS) {
+        if (projection == null || now - checkedNanos < CHECK_INTERVAL_NS) {
             return true;
         }
         checkedNanos = now;
-        if (store.position().equals(books.position())) {
+        if (store.position().equals(projection.position())) {
             return true;
         }
-        forget();
+        reset();
         return false;
     }
 
-    private void complain(Throwable e) {
+    private void logFailure(Throwable e) {
         long now = System.nanoTime();
         if (!logged || now - loggedNanos > LOG_INTERVAL_NS) {
             logged = true;
@@ -232,8 +232,9 @@ public final class StoreFollower implements AutoCloseable {
                 store.apply(batch);
                 appliedSequence = batch.position().sequence();
                 pending = null;
-                if (appliedSequence - keptSequence >= KEEP_RECORDS || System.nanoTime() - keptNanos >= KEEP_NS) {
-                    keep();
+                if (appliedSequence - savedSequence >= SAVE_INTERVAL_RECORDS
+                        || System.nanoTime() - savedNanos >= SAVE_INTERVAL_NS) {
+                    saveResumeState();
                 }
             }
             return batch;
@@ -241,7 +242,7 @@ public final class StoreFollower implements AutoCloseable {
             reconcile();
             throw e;
         } catch (RuntimeException | Error e) {
-            forget();
+            reset();
             throw e;
         }
     }
@@ -250,16 +251,16 @@ public final class StoreFollower implements AutoCloseable {
      * Saves the resume state for the next start. A failure only slows that start, and the save is retried at the next
      * interval.
      */
-    private synchronized void keep() {
-        StoreProjection books = projection;
-        if (books == null || pending != null || books.position().sequence() == keptSequence) {
+    private synchronized void saveResumeState() {
+        StoreProjection projection = this.projection;
+        if (projection == null || pending != null || projection.position().sequence() == savedSequence) {
             return;
         }
-        keptNanos = System.nanoTime();
-        keptSequence = books.position().sequence();
+        savedNanos = System.nanoTime();
+        savedSequence = projection.position().sequence();
         try {
-            if (store.keep(books.state())) {
-                retainFrom = books.retainFrom();
+            if (store.keep(projection.state())) {
+                retainFrom = projection.retainFrom();
             }
         } catch (StoreException e) {
             LOG.debug("Could not save the resume state in the query store: {}", e.getMessage());
@@ -278,19 +279,19 @@ public final class StoreFollower implements AutoCloseable {
     private void reconcile() {
         StoreBatch batch = pending;
         if (batch == null) {
-            forget();
+            reset();
             return;
         }
         StorePosition position;
         try {
             position = store.position();
-        } catch (StoreException unknown) {
+        } catch (StoreException ignored) {
             return; // Keep the batch; the store rejects it if it turns out to be applied already.
         }
         if (position.equals(batch.position())) {
             pending = null;
         } else if (!position.equals(batch.after())) {
-            forget();
+            reset();
         }
     }
 
@@ -302,7 +303,7 @@ public final class StoreFollower implements AutoCloseable {
         }
         for (int i = 0; i < MAX_BATCH_RECORDS && records.next(); i++) {
             rows.apply(records.record());
-            courtesy.afterRecord();
+            backgroundPause.afterRecord();
         }
         return rows.take();
     }
@@ -314,76 +315,76 @@ public final class StoreFollower implements AutoCloseable {
         }
         StorePosition position = store.position();
         appliedSequence = position.sequence();
-        StoreProjection books = restored(position);
-        long first = books == null ? 1 : books.position().sequence() + 1;
-        health = filling("query results are stale: replaying the journal from record " + first + " on");
-        if (books == null) {
-            requireWhole(journal);
-            books = new StoreProjection(journal);
+        StoreProjection projection = restoreProjection(position);
+        long first = projection == null ? 1 : projection.position().sequence() + 1;
+        health = catchingUp("query results are stale: replaying the journal from record " + first + " on");
+        if (projection == null) {
+            requireCompleteJournal(journal);
+            projection = new StoreProjection(journal);
         }
-        projection = books; // From here on, a failure closes the projection.
+        this.projection = projection; // From here on, a failure closes the projection.
         JournalCursor records = journal.readFrom(first);
         cursor = records;
         for (long next = first; next <= position.sequence() && records.next(); next++) {
             if (stop.getCount() == 0) {
-                forget();
+                reset();
                 return null;
             }
-            books.skip(records.record());
-            courtesy.afterRecord();
+            projection.skip(records.record());
+            backgroundPause.afterRecord();
         }
-        if (!books.isAt(position)) {
+        if (!projection.isAt(position)) {
             LOG.warn(
                     "The query store ends at record {}, which is not in this journal; rebuilding it",
                     position.sequence());
-            requireWhole(journal);
+            requireCompleteJournal(journal);
             store.clear();
-            forget();
-            keptSequence = 0;
+            reset();
+            savedSequence = 0;
             retainFrom = 1;
-            books = new StoreProjection(journal);
-            projection = books;
+            projection = new StoreProjection(journal);
+            this.projection = projection;
             cursor = journal.readFrom(1);
             position = StorePosition.NONE;
         }
-        books.begin(position);
-        return books;
+        projection.startBatch(position);
+        return projection;
     }
 
     /**
      * Restores the projection from the saved resume state; null if there is none that matches both the store and the
      * journal.
      */
-    private @Nullable StoreProjection restored(StorePosition position) {
-        keptSequence = 0;
+    private @Nullable StoreProjection restoreProjection(StorePosition position) {
+        savedSequence = 0;
         retainFrom = 1;
         byte[] state = store.kept().orElse(null);
         if (state == null) {
             return null;
         }
-        StoreProjection books = new StoreProjection(journal);
+        StoreProjection projection = new StoreProjection(journal);
         try {
-            books.restore(state);
-            long last = books.position().sequence();
-            if (last <= position.sequence() && books.retainFrom() >= journal.firstSequence()) {
+            projection.restore(state);
+            long last = projection.position().sequence();
+            if (last <= position.sequence() && projection.retainFrom() >= journal.firstSequence()) {
                 try (JournalCursor before = journal.readFrom(last)) {
-                    if (before.next() && books.isBehind(before.record())) {
-                        keptSequence = last;
-                        retainFrom = books.retainFrom();
-                        return books;
+                    if (before.next() && projection.isAfter(before.record())) {
+                        savedSequence = last;
+                        retainFrom = projection.retainFrom();
+                        return projection;
                     }
                 }
             }
         } catch (JournalException | IllegalStateException | IllegalArgumentException e) {
             LOG.debug("Ignoring the resume state in the query store: {}", e.getMessage());
         }
-        books.books().close();
+        projection.accounting().close();
         return null;
     }
 
-    private synchronized void forget() {
+    private synchronized void reset() {
         SafeClose.close(cursor);
-        SafeClose.close(projection == null ? null : projection.books());
+        SafeClose.close(projection == null ? null : projection.accounting());
         cursor = null;
         projection = null;
         pending = null;
@@ -400,8 +401,8 @@ public final class StoreFollower implements AutoCloseable {
             thread.interrupt();
             LOG.warn("The query store did not respond during shutdown; the next start brings it up to date");
         } else {
-            keep();
-            forget();
+            saveResumeState();
+            reset();
         }
     }
 }

@@ -41,7 +41,7 @@ public final class StoreProjection {
     private static final int INITIAL_RECORD_BYTES = 1_024;
     private static final int STATE_FORMAT = 1;
 
-    private final Accounting books;
+    private final Accounting accounting;
     private final BlockRows blocks;
     private final PaymentRows payments;
     private final RoundRows rounds;
@@ -58,13 +58,13 @@ public final class StoreProjection {
 
     private CreditBook bucket = new CreditBook();
     private long bucketMillis = Long.MIN_VALUE;
-    private StorePosition after = StorePosition.NONE;
-    private int accountsKnown;
+    private StorePosition batchStart = StorePosition.NONE;
+    private int storedAccountCount;
 
-    private ByteBuffer last = LittleEndian.bytes(INITIAL_RECORD_BYTES);
+    private ByteBuffer lastRecordBytes = LittleEndian.bytes(INITIAL_RECORD_BYTES);
 
     public StoreProjection(JournalSource journal) {
-        books = new Accounting(journal, new PostingListener() {
+        accounting = new Accounting(journal, new PostingListener() {
             @Override
             public void onPosting(long sequence, int account, Bucket bucket, long delta) {
                 changedAccounts.set(account);
@@ -77,15 +77,15 @@ public final class StoreProjection {
             }
         });
         rounds = new RoundRows(journal.isPoolPaid());
-        blocks = new BlockRows(books);
-        payments = new PaymentRows(books);
+        blocks = new BlockRows(accounting);
+        payments = new PaymentRows(accounting);
     }
 
     /** Applies a record that the store already has to the ledger, without producing rows. */
     public void skip(RecordView record) {
-        follow(record);
+        applyToLedger(record);
         changedAccounts.clear();
-        accountsKnown = books.accounts().size();
+        storedAccountCount = accounting.accounts().size();
         blocks.clear();
         payments.clear();
         entries.clear();
@@ -93,7 +93,7 @@ public final class StoreProjection {
 
     /** Applies a record; its rows go into the next batch. */
     public void apply(RecordView record) {
-        follow(record);
+        applyToLedger(record);
         if (record.type() == RecordType.SHARE) {
             addWork(record);
         } else if (record.type() == RecordType.WORKER) {
@@ -101,29 +101,29 @@ public final class StoreProjection {
         }
     }
 
-    private void follow(RecordView record) {
+    private void applyToLedger(RecordView record) {
         switch (record.type()) {
             case BLOCK -> blocks.apply(record);
             case PAYMENT_INTENT, PAYMENT_STATUS -> payments.apply(record);
-            default -> books.apply(record);
+            default -> accounting.apply(record);
         }
         rounds.apply(record);
         if (record.type() != RecordType.SHARE) { // Shares cause no postings.
-            postings.take(record, books).forEach(this::addEntry);
+            postings.take(record, accounting).forEach(this::addEntry);
         }
         remember(record);
     }
 
     private void addEntry(StoredEntry entry) {
-        Map<String, Long> sums = entries.computeIfAbsent(entry.event(), first -> new HashMap<>());
+        Map<String, Long> sums = entries.computeIfAbsent(entry.event(), key -> new HashMap<>());
         entry.amounts().forEach((account, amount) -> sums.merge(account, amount, Math::addExact));
     }
 
     private void remember(RecordView record) {
-        if (record.length() > last.capacity()) {
-            last = LittleEndian.bytes(record.length());
+        if (record.length() > lastRecordBytes.capacity()) {
+            lastRecordBytes = LittleEndian.bytes(record.length());
         }
-        record.copyTo(last, 0, record.sequence());
+        record.copyTo(lastRecordBytes, 0, record.sequence());
     }
 
     private void addWork(RecordView record) {
@@ -131,7 +131,7 @@ public final class StoreProjection {
         long millis = StoredWork.bucketOf(share.epochMillis());
         if (millis != bucketMillis) {
             bucketMillis = millis;
-            bucket = work.computeIfAbsent(millis, begin -> new CreditBook());
+            bucket = work.computeIfAbsent(millis, key -> new CreditBook());
         }
         bucket.credit(owner(share.workerId()), share.workHi(), share.workLo());
     }
@@ -157,51 +157,51 @@ public final class StoreProjection {
 
     /** Returns the account that holds a worker's credit, following any account merge. */
     private int owner(int workerId) {
-        return books.ledger().owner(books.workers().account(workerId));
+        return accounting.ledger().owner(accounting.workers().account(workerId));
     }
 
     private String name(int account) {
-        return books.accounts().name(account);
+        return accounting.accounts().name(account);
     }
 
     /** Returns the ledger as of the last record. Callers must not modify it, and must close it when done. */
-    public Accounting books() {
-        return books;
+    public Accounting accounting() {
+        return accounting;
     }
 
     /** Returns the position after the last applied record. */
     public StorePosition position() {
-        return books.lastSequence() == after.sequence() ? after : position(lastRecord(), true);
+        return accounting.lastSequence() == batchStart.sequence() ? batchStart : position(lastRecord(), true);
     }
 
     /** Returns the last applied record; its length is 0 before the first. */
     private RecordView lastRecord() {
-        return new RecordView().wrap(last, 0);
+        return new RecordView().wrap(lastRecordBytes, 0);
     }
 
     /**
      * Computes the position of a record. A journal may truncate a share's hash while a store is positioned there, so
      * the hash is not part of the position, although it was in older versions.
      */
-    private static StorePosition position(RecordView record, boolean cutsHash) {
+    private static StorePosition position(RecordView record, boolean truncatesHash) {
         byte[] bytes = new byte[record.length()];
         ByteBuffer copy = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         record.copyTo(copy, 0, record.sequence());
-        if (cutsHash && record.type() == RecordType.SHARE) {
+        if (truncatesHash && record.type() == RecordType.SHARE) {
             ((ShareRecord) new ShareRecord().wrap(copy, 0)).cutHash();
         }
         return new StorePosition(record.sequence(), LedgerSnapshot.digest(bytes));
     }
 
     /** Returns whether a store is positioned after exactly this record, and not after one of another journal. */
-    public static boolean isBehind(RecordView record, StorePosition stored) {
+    public static boolean isAfter(RecordView record, StorePosition stored) {
         return stored.equals(position(record, true)) || stored.equals(position(record, false));
     }
 
     /** Serialises the projection as of {@link #position}, for {@link #restore}. Call right after a batch was taken. */
     public byte[] state() {
         StateWriter out = new StateWriter().putInt(STATE_FORMAT);
-        out.putLong(after.sequence()).putHash(after.digest()).putBytes(books.state());
+        out.putLong(batchStart.sequence()).putHash(batchStart.digest()).putBytes(accounting.state());
         rounds.write(out);
         return out.toBytes();
     }
@@ -218,29 +218,29 @@ public final class StoreProjection {
             throw new IllegalStateException(
                     "the query store's resume state has format " + format + " and cannot be read by this version");
         }
-        after = new StorePosition(in.getLong(), in.getHash());
-        books.restore(in.getBytes());
+        batchStart = new StorePosition(in.getLong(), in.getHash());
+        accounting.restore(in.getBytes());
         rounds.read(in);
         in.end();
         blocks.resume();
-        accountsKnown = books.accounts().size();
+        storedAccountCount = accounting.accounts().size();
         changedAccounts.clear();
     }
 
     /** Returns whether this is the last record that a restored projection had applied. */
-    public boolean isBehind(RecordView record) {
+    public boolean isAfter(RecordView record) {
         remember(record);
-        return record.sequence() == after.sequence() && isAt(after);
+        return record.sequence() == batchStart.sequence() && isAt(batchStart);
     }
 
     /** Returns the first journal sequence that this projection would read after {@link #restore}. */
     public long retainFrom() {
-        return Math.min(Math.max(1, after.sequence()), books.retainFrom());
+        return Math.min(Math.max(1, batchStart.sequence()), accounting.retainFrom());
     }
 
     /** Returns whether a store at that position has applied the same records. */
     public boolean isAt(StorePosition stored) {
-        return lastRecord().length() == 0 ? stored.equals(StorePosition.NONE) : isBehind(lastRecord(), stored);
+        return lastRecord().length() == 0 ? stored.equals(StorePosition.NONE) : isAfter(lastRecord(), stored);
     }
 
     /**
@@ -248,25 +248,25 @@ public final class StoreProjection {
      *
      * @param stored the store's position, for which {@link #isAt} is true
      */
-    public void begin(StorePosition stored) {
-        after = stored;
+    public void startBatch(StorePosition stored) {
+        batchStart = stored;
         rounds.take();
     }
 
     /** Returns everything that changed since the last batch; null if no record was applied. */
     @Nullable
     public StoreBatch take() {
-        if (books.lastSequence() == after.sequence()) {
+        if (accounting.lastSequence() == batchStart.sequence()) {
             return null;
         }
-        changedAccounts.set(accountsKnown, books.accounts().size());
-        accountsKnown = books.accounts().size();
+        changedAccounts.set(storedAccountCount, accounting.accounts().size());
+        storedAccountCount = accounting.accounts().size();
         List<StoredAccount> accounts = new ArrayList<>();
         changedAccounts.stream().forEach(account -> accounts.add(account(account)));
-        StorePosition now = position();
+        StorePosition position = position();
         StoreBatch batch = new StoreBatch(
-                after,
-                now,
+                batchStart,
+                position,
                 accounts,
                 List.copyOf(workers.values()),
                 blocks.blocks(),
@@ -277,7 +277,7 @@ public final class StoreProjection {
                 entries.entrySet().stream()
                         .map(entry -> new StoredEntry(entry.getKey(), entry.getValue()))
                         .toList());
-        after = now;
+        batchStart = position;
         changedAccounts.clear();
         workers.clear();
         blocks.clear();
@@ -289,10 +289,10 @@ public final class StoreProjection {
     private StoredAccount account(int account) {
         return new StoredAccount(
                 name(account),
-                books.accounts().isMiner(account),
-                books.ledger().balance(account, Bucket.IMMATURE),
-                books.ledger().balance(account, Bucket.PAYABLE),
-                books.ledger().balance(account, Bucket.PAYING),
-                books.ledger().balance(account, Bucket.PAID));
+                accounting.accounts().isMiner(account),
+                accounting.ledger().balance(account, Bucket.IMMATURE),
+                accounting.ledger().balance(account, Bucket.PAYABLE),
+                accounting.ledger().balance(account, Bucket.PAYING),
+                accounting.ledger().balance(account, Bucket.PAID));
     }
 }

@@ -10,18 +10,18 @@ import java.util.Objects;
  * without counting a failed login. Thread-safe.
  */
 public final class HostAuthenticator implements MinerAuthenticator {
-    private final MinerAuthenticator host;
+    private final MinerAuthenticator delegate;
     private final ErrorHandler errors;
 
-    public HostAuthenticator(MinerAuthenticator host, ErrorHandler errors) {
-        this.host = host;
+    public HostAuthenticator(MinerAuthenticator delegate, ErrorHandler errors) {
+        this.delegate = delegate;
         this.errors = errors;
     }
 
     @Override
     public Admission admit(String user, String password) {
         try {
-            return Objects.requireNonNull(host.admit(user, password), "the authenticator returned null");
+            return Objects.requireNonNull(delegate.admit(user, password), "the authenticator returned null");
         } catch (RuntimeException | Error e) {
             errors.onError("authenticator", e, false);
             return Admission.unavailable("the pool cannot check logins right now; try again later");
@@ -30,6 +30,6 @@ public final class HostAuthenticator implements MinerAuthenticator {
 
     @Override
     public int maxNameChars() {
-        return host.maxNameChars();
+        return delegate.maxNameChars();
     }
 }

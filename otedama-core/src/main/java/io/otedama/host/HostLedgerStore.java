@@ -11,47 +11,47 @@ import java.util.function.Supplier;
  * LedgerStoreException}, so that a store failure is not mistaken for a ledger error. Thread-safe.
  */
 public final class HostLedgerStore implements LedgerStore {
-    private final LedgerStore host;
+    private final LedgerStore delegate;
 
-    public HostLedgerStore(LedgerStore host) {
-        this.host = host;
+    public HostLedgerStore(LedgerStore delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public void save(LedgerSnapshot snapshot) {
-        run(() -> host.save(snapshot));
+        run(() -> delegate.save(snapshot));
     }
 
     @Override
     public List<Long> sequences() {
-        return ask(host::sequences);
+        return call(delegate::sequences);
     }
 
     @Override
     public LedgerSnapshot load(long sequence) {
-        return ask(() -> host.load(sequence));
+        return call(() -> delegate.load(sequence));
     }
 
     @Override
     public void delete(long sequence) {
-        run(() -> host.delete(sequence));
+        run(() -> delegate.delete(sequence));
     }
 
     @Override
     public void close() {
-        host.close();
+        delegate.close();
     }
 
-    private void run(Runnable call) {
-        boolean unused = ask(() -> {
-            call.run();
+    private void run(Runnable operation) {
+        boolean unused = call(() -> {
+            operation.run();
             return true;
         });
     }
 
-    private synchronized <T> T ask(Supplier<T> call) {
+    private synchronized <T> T call(Supplier<T> operation) {
         try {
-            return call.get();
+            return operation.get();
         } catch (LedgerStoreException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -61,6 +61,6 @@ public final class HostLedgerStore implements LedgerStore {
 
     @Override
     public String toString() {
-        return host.toString();
+        return delegate.toString();
     }
 }

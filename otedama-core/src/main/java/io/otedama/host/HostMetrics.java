@@ -11,55 +11,55 @@ import java.util.function.DoubleSupplier;
  * is reported once and otherwise ignored. A failure to create an instrument propagates at startup. Thread-safe.
  */
 public final class HostMetrics implements MetricsSink {
-    private final MetricsSink host;
+    private final MetricsSink delegate;
     private final ErrorHandler errors;
 
     /** The names of the instruments that have thrown. */
-    private final Set<String> broken = ConcurrentHashMap.newKeySet();
+    private final Set<String> failedInstruments = ConcurrentHashMap.newKeySet();
 
-    public HostMetrics(MetricsSink host, ErrorHandler errors) {
-        this.host = host;
+    public HostMetrics(MetricsSink delegate, ErrorHandler errors) {
+        this.delegate = delegate;
         this.errors = errors;
     }
 
     @Override
     public Counter counter(String name, String description) {
-        Counter counter = host.counter(name, description);
+        Counter counter = delegate.counter(name, description);
         return amount -> {
             try {
                 counter.add(amount);
             } catch (RuntimeException | Error e) {
-                tell(name, e);
+                reportOnce(name, e);
             }
         };
     }
 
     @Override
     public LatencyRecorder latency(String name, String description) {
-        LatencyRecorder recorder = host.latency(name, description);
+        LatencyRecorder recorder = delegate.latency(name, description);
         return nanos -> {
             try {
                 recorder.record(nanos);
             } catch (RuntimeException | Error e) {
-                tell(name, e);
+                reportOnce(name, e);
             }
         };
     }
 
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        Gauge gauge = host.gauge(name, description, value);
+        Gauge gauge = delegate.gauge(name, description, value);
         return () -> {
             try {
                 gauge.close();
             } catch (RuntimeException | Error e) {
-                tell(name, e);
+                reportOnce(name, e);
             }
         };
     }
 
-    private void tell(String name, Throwable error) {
-        if (broken.add(name)) {
+    private void reportOnce(String name, Throwable error) {
+        if (failedInstruments.add(name)) {
             errors.onError("metrics sink, " + name, error, false);
         }
     }

@@ -17,40 +17,40 @@ public final class OwnAccounts implements MinerAuthenticator {
     /** Matches the accounts in a worker name, in the format of {@link io.otedama.spi.MergedName}. */
     private static final Pattern MERGED_ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
 
-    private final MinerAuthenticator host;
+    private final MinerAuthenticator delegate;
     private final List<String> earningsAccounts;
 
-    public OwnAccounts(MinerAuthenticator host) {
-        this(host, List.of());
+    public OwnAccounts(MinerAuthenticator delegate) {
+        this(delegate, List.of());
     }
 
     /** @param earningsAccounts the addresses that upstream pools pay to, which are reserved as well */
-    public OwnAccounts(MinerAuthenticator host, List<String> earningsAccounts) {
-        this.host = host;
+    public OwnAccounts(MinerAuthenticator delegate, List<String> earningsAccounts) {
+        this.delegate = delegate;
         this.earningsAccounts = List.copyOf(earningsAccounts);
     }
 
     @Override
     public Admission admit(String user, String password) {
-        Admission answer = host.admit(user, password);
-        if (!(answer instanceof Admitted admitted)) {
-            return answer;
+        Admission admission = delegate.admit(user, password);
+        if (!(admission instanceof Admitted admitted)) {
+            return admission;
         }
         Stream<String> merged = MERGED_ACCOUNT
                 .matcher(Objects.requireNonNullElse(admitted.worker(), user))
                 .results()
-                .map(found -> found.group(1));
+                .map(match -> match.group(1));
         return Stream.concat(Stream.of(admitted.owner().account()), merged)
                 .filter(name ->
                         AccountTable.isOwn(name) || earningsAccounts.stream().anyMatch(name::equalsIgnoreCase))
                 .findFirst()
                 .<Admission>map(name ->
                         Admission.refused("'" + name + "' is a reserved account of the pool: choose another name"))
-                .orElse(answer);
+                .orElse(admission);
     }
 
     @Override
     public int maxNameChars() {
-        return host.maxNameChars();
+        return delegate.maxNameChars();
     }
 }

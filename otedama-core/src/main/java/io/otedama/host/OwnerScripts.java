@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnerScripts {
     private final Network chain;
-    private final BooksGate ledger;
+    private final BooksGate gate;
     private final PoolClock clock;
     private final boolean isJournaled;
     private final Map<String, Owner> latest;
@@ -35,32 +35,33 @@ public final class OwnerScripts {
      * @param maxAccounts the cache size; beyond it, the least recently used script is evicted until its owner's next
      *     login
      */
-    public OwnerScripts(Network chain, int maxAccounts, BooksGate ledger, PoolClock clock) {
+    public OwnerScripts(Network chain, int maxAccounts, BooksGate gate, PoolClock clock) {
         this.chain = chain;
-        this.ledger = ledger;
+        this.gate = gate;
         this.clock = clock;
         // False while a cluster has a node of an older version.
-        this.isJournaled = ledger.ask(Accounting::tracksRestores);
+        this.isJournaled = gate.ask(Accounting::tracksRestores);
         this.latest = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
         this.journaled = Collections.synchronizedMap(RecentMap.byUse(maxAccounts));
-        ledger.ask(books -> books.payoutScripts().list()).forEach(owner -> journaled.put(owner.account(), owner));
+        gate.ask(accounting -> accounting.payoutScripts().list())
+                .forEach(owner -> journaled.put(owner.account(), owner));
         latest.putAll(journaled);
     }
 
     /** Returns an authenticator that passes each admitted owner through this object. */
-    public MinerAuthenticator around(MinerAuthenticator host) {
+    public MinerAuthenticator wrap(MinerAuthenticator delegate) {
         return new MinerAuthenticator() {
             @Override
             public Admission admit(String user, String password) {
-                Admission answer = host.admit(user, password);
-                return answer instanceof Admitted admitted
+                Admission admission = delegate.admit(user, password);
+                return admission instanceof Admitted admitted
                         ? new Admitted(payable(admitted.owner()), admitted.worker(), admitted.remark())
-                        : answer;
+                        : admission;
             }
 
             @Override
             public int maxNameChars() {
-                return host.maxNameChars();
+                return delegate.maxNameChars();
             }
         };
     }
@@ -86,7 +87,7 @@ public final class OwnerScripts {
             return null;
         }
         if (isJournaled && !owner.equals(journaled.getOrDefault(account, Owner.of(account)))) {
-            var unused = ledger.publish(PayoutScriptRecord.of(clock.epochMillis(), owner))
+            var unused = gate.publish(PayoutScriptRecord.of(clock.epochMillis(), owner))
                     .thenRun(() -> journaled.put(account, owner));
         }
         return owner.hasScript() ? owner.script() : null;

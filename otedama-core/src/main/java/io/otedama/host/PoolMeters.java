@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  * unregisters the gauges, since that sink may outlive the pool. Thread-safe.
  */
 public final class PoolMeters implements AutoCloseable {
-    private final InMemoryMetrics own;
+    private final InMemoryMetrics inMemory;
     private final MetricsSink sink;
     private final List<MetricsSink.Gauge> gauges = new CopyOnWriteArrayList<>();
 
-    public PoolMeters(MetricsSink host, ErrorHandler errors) {
-        if (host instanceof InMemoryMetrics memory) {
-            own = memory;
+    public PoolMeters(MetricsSink applicationSink, ErrorHandler errors) {
+        if (applicationSink instanceof InMemoryMetrics memory) {
+            inMemory = memory;
             sink = memory;
         } else {
-            own = new InMemoryMetrics();
-            sink = new TeeMetrics(own, new HostMetrics(host, errors));
+            inMemory = new InMemoryMetrics();
+            sink = new TeeMetrics(inMemory, new HostMetrics(applicationSink, errors));
         }
     }
 
@@ -47,19 +47,20 @@ public final class PoolMeters implements AutoCloseable {
     }
 
     public MetricsSnapshot snapshot() {
-        return own.snapshot();
+        return inMemory.snapshot();
     }
 
-    public void watch(SharePipeline ring, PipelineIngress miners, WorkerTable workers, JobTable jobs, PoolClock clock) {
-        gauge("pipeline.ring.slots", "Capacity of the share queue (ring buffer), in slots", ring::ringSize);
-        gauge("pipeline.ring.used", "Slots of the share queue currently in use", ring::ringUsed);
-        gauge("pipeline.parked.now", "Shares currently waiting for room in the share queue", miners::parked);
-        gauge("sessions.open", "Open mining sessions on all front ends", miners::connections);
-        for (ClientClass kind : ClientClass.all()) {
+    public void watch(
+            SharePipeline pipeline, PipelineIngress ingress, WorkerTable workers, JobTable jobs, PoolClock clock) {
+        gauge("pipeline.ring.slots", "Capacity of the share queue (ring buffer), in slots", pipeline::ringSize);
+        gauge("pipeline.ring.used", "Slots of the share queue currently in use", pipeline::ringUsed);
+        gauge("pipeline.parked.now", "Shares currently waiting for room in the share queue", ingress::parked);
+        gauge("sessions.open", "Open mining sessions on all front ends", ingress::connections);
+        for (ClientClass clientClass : ClientClass.all()) {
             gauge(
-                    "sessions.firmware." + kind.name().toLowerCase(Locale.ROOT),
+                    "sessions.firmware." + clientClass.name().toLowerCase(Locale.ROOT),
                     "Open mining sessions by firmware class, according to the user agent",
-                    () -> miners.clients().open(kind));
+                    () -> ingress.clients().open(clientClass));
         }
         gauge(
                 "workers.known",
@@ -68,19 +69,19 @@ public final class PoolMeters implements AutoCloseable {
         gauge(
                 "pool.hashrate",
                 "Pool hashrate in hashes per second, from credited shares, averaged over five minutes",
-                () -> ring.hashrate().hashesPerSecond(HashrateWindow.FIVE_MINUTES, clock.epochMillis()));
+                () -> pipeline.hashrate().hashesPerSecond(HashrateWindow.FIVE_MINUTES, clock.epochMillis()));
         gauge("job.height", "Height of the block being mined", () -> height(jobs.newest()));
     }
 
-    public void watch(CoinAccounting blocks) {
+    public void watch(CoinAccounting accounting) {
         gauge(
                 "block.in.chain",
                 "Blocks of this pool that are in the best chain",
-                () -> blocks.count(EnumSet.of(Status.IN_CHAIN, Status.MATURE)));
+                () -> accounting.count(EnumSet.of(Status.IN_CHAIN, Status.MATURE)));
         gauge(
                 "block.orphaned",
                 "Blocks of this pool that were orphaned",
-                () -> blocks.count(EnumSet.of(Status.ORPHANED, Status.LOST)));
+                () -> accounting.count(EnumSet.of(Status.ORPHANED, Status.LOST)));
     }
 
     private static double height(@Nullable MiningJob job) {

@@ -32,15 +32,15 @@ public final class Apportionment {
         }
         long[] parts = new long[weights.length];
         BigInteger[] remainders = new BigInteger[weights.length];
-        long left = amount;
+        long leftover = amount;
         BigInteger whole = BigInteger.valueOf(amount);
         for (int i = 0; i < weights.length; i++) {
             BigInteger[] division = whole.multiply(weights[i]).divideAndRemainder(total);
             parts[i] = division[0].longValueExact();
             remainders[i] = division[1];
-            left -= parts[i];
+            leftover -= parts[i];
         }
-        handOut((int) left, parts, remainders, total.bitLength(), tieBreak);
+        distributeLeftover((int) leftover, parts, remainders, total.bitLength(), tieBreak);
         return parts;
     }
 
@@ -56,8 +56,9 @@ public final class Apportionment {
      * Adds one unit to the parts with the largest remainders. Sorts by the upper bits of the remainders, and compares
      * exactly only those that tie with the last one to get a unit.
      */
-    private static void handOut(int left, long[] parts, BigInteger[] remainders, int bits, IntBinaryOperator tieBreak) {
-        if (left == 0) {
+    private static void distributeLeftover(
+            int leftover, long[] parts, BigInteger[] remainders, int bits, IntBinaryOperator tieBreak) {
+        if (leftover == 0) {
             return;
         }
         int lowerBits = Math.max(0, bits - (Long.SIZE - 1));
@@ -65,19 +66,19 @@ public final class Apportionment {
         Arrays.setAll(upper, i -> remainders[i].shiftRight(lowerBits).longValue());
         long[] sorted = upper.clone();
         Arrays.sort(sorted);
-        long last = sorted[sorted.length - left];
-        List<Integer> close = new ArrayList<>();
-        int unserved = left;
+        long threshold = sorted[sorted.length - leftover];
+        List<Integer> ties = new ArrayList<>();
+        int remaining = leftover;
         for (int i = 0; i < parts.length; i++) {
-            if (upper[i] > last) {
+            if (upper[i] > threshold) {
                 parts[i]++;
-                unserved--;
-            } else if (upper[i] == last) {
-                close.add(i);
+                remaining--;
+            } else if (upper[i] == threshold) {
+                ties.add(i);
             }
         }
-        close.sort(Comparator.<Integer, BigInteger>comparing(i -> remainders[i], Comparator.reverseOrder())
+        ties.sort(Comparator.<Integer, BigInteger>comparing(i -> remainders[i], Comparator.reverseOrder())
                 .thenComparing(tieBreak::applyAsInt));
-        close.subList(0, unserved).forEach(i -> parts[i]++);
+        ties.subList(0, remaining).forEach(i -> parts[i]++);
     }
 }

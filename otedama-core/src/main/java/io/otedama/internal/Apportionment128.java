@@ -27,8 +27,8 @@ public final class Apportionment128 {
      */
     private static final long ERROR = 4;
 
-    private final long[] his;
-    private final long[] los;
+    private final long[] highWords;
+    private final long[] lowWords;
     private int size;
 
     // The total weight, in 192 bits.
@@ -38,14 +38,14 @@ public final class Apportionment128 {
 
     /** @param capacity the maximum number of weights that will be added */
     public Apportionment128(int capacity) {
-        his = new long[capacity];
-        los = new long[capacity];
+        highWords = new long[capacity];
+        lowWords = new long[capacity];
     }
 
     /** Adds the weight of the next position. */
     public void add(long hi, long lo) {
-        his[size] = hi;
-        los[size++] = lo;
+        highWords[size] = hi;
+        lowWords[size++] = lo;
         totalLo += lo;
         long carry = carry(totalLo, lo);
         totalHi += carry;
@@ -65,11 +65,11 @@ public final class Apportionment128 {
             throw new IllegalArgumentException(amount + " base units cannot be divided by a total weight of " + total);
         }
         Division division = new Division(amount, total);
-        long left = amount;
+        long leftover = amount;
         for (int i = 0; i < size; i++) {
-            left -= division.roundDown(i);
+            leftover -= division.roundDown(i);
         }
-        division.handOut(Math.toIntExact(left), tieBreak);
+        division.distributeLeftover(Math.toIntExact(leftover), tieBreak);
         return division.parts;
     }
 
@@ -116,8 +116,8 @@ public final class Apportionment128 {
 
         /** Computes the part of one position, rounded down. It cannot overflow, as no weight exceeds the total. */
         long roundDown(int position) {
-            long hi = his[position];
-            long lo = los[position];
+            long hi = highWords[position];
+            long lo = lowWords[position];
             whole = lo * ratio[3]
                     + hi * ratio[2]
                     + unsignedMultiplyHigh(lo, ratio[2])
@@ -141,31 +141,31 @@ public final class Apportionment128 {
             whole += carry(fraction, term);
         }
 
-        /** Adds one unit to the parts with the {@code left} largest remainders. */
-        void handOut(int left, IntBinaryOperator tieBreak) {
-            if (left == 0) {
+        /** Adds one unit to the parts with the {@code leftover} largest remainders. */
+        void distributeLeftover(int leftover, IntBinaryOperator tieBreak) {
+            if (leftover == 0) {
                 return;
             }
             long[] sorted = fractions.clone();
             Arrays.sort(sorted);
-            long lastServed = sorted[size - left];
-            List<Integer> close = new ArrayList<>();
-            int unserved = left;
+            long threshold = sorted[size - leftover];
+            List<Integer> nearTies = new ArrayList<>();
+            int remaining = leftover;
             for (int i = 0; i < size; i++) {
-                long distance = fractions[i] - lastServed;
+                long distance = fractions[i] - threshold;
                 if (distance >= ERROR) {
                     parts[i]++;
-                    unserved--;
+                    remaining--;
                 } else if (distance > -ERROR) {
-                    close.add(i);
+                    nearTies.add(i);
                 }
             }
-            close.sort((a, b) -> {
-                boolean sameWeight = his[a] == his[b] && los[a] == los[b];
+            nearTies.sort((a, b) -> {
+                boolean sameWeight = highWords[a] == highWords[b] && lowWords[a] == lowWords[b];
                 int order = sameWeight ? 0 : remainder(b).compareTo(remainder(a));
                 return order != 0 ? order : tieBreak.applyAsInt(a, b);
             });
-            close.subList(0, unserved).forEach(i -> parts[i]++);
+            nearTies.subList(0, remaining).forEach(i -> parts[i]++);
         }
 
         private BigInteger remainder(int position) {
@@ -173,7 +173,7 @@ public final class Apportionment128 {
         }
 
         private BigInteger product(int position) {
-            return amount.multiply(unsigned(his[position], los[position]));
+            return amount.multiply(unsigned(highWords[position], lowWords[position]));
         }
     }
 }

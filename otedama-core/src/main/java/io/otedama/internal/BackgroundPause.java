@@ -8,19 +8,19 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class BackgroundPause {
     /** The number of records processed between pauses; about a tenth of a millisecond of work. */
-    static final int PIECE = 512;
+    static final int RECORDS_PER_PAUSE = 512;
 
     private static final long PAUSE_NS = 100_000;
 
     private final Runnable pause;
-    private int done;
+    private int recordsSincePause;
 
     public BackgroundPause() {
-        this(BackgroundPause::rest);
+        this(BackgroundPause::sleepBriefly);
     }
 
     /** Sleeps briefly. */
-    public static void rest() {
+    public static void sleepBriefly() {
         LockSupport.parkNanos(PAUSE_NS);
     }
 
@@ -31,8 +31,8 @@ public final class BackgroundPause {
 
     /** Counts a record and pauses when a slice of work is complete. Call after every record. */
     public void afterRecord() {
-        if (++done >= PIECE) {
-            done = 0;
+        if (++recordsSincePause >= RECORDS_PER_PAUSE) {
+            recordsSincePause = 0;
             pause.run();
         }
     }

@@ -33,15 +33,15 @@ public final class Calls {
      * Makes a call whose declared checked exception cannot occur with its arguments, such as writing to memory or
      * loading an algorithm that every JDK has. Unchecked exceptions propagate.
      *
-     * @param otherwise the message of the {@link IllegalStateException} thrown if a checked exception does occur
+     * @param errorMessage the message of the {@link IllegalStateException} thrown if a checked exception does occur
      */
-    public static <T> T withoutCheckedException(Callable<T> call, String otherwise) {
+    public static <T> T withoutCheckedException(Callable<T> call, String errorMessage) {
         try {
             return call.call();
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new IllegalStateException(otherwise, e);
+            throw new IllegalStateException(errorMessage, e);
         }
     }
 }

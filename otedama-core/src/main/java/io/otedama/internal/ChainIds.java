@@ -13,9 +13,9 @@ public final class ChainIds {
      *
      * @throws NodeException if it is not the chain's id
      */
-    public static void require(String daemon, int told, String chain, int id) {
-        if (told != id) {
-            String problem = daemon + " mines a chain with id " + told + ", not " + id;
+    public static void require(String daemon, int reportedId, String chain, int expectedId) {
+        if (reportedId != expectedId) {
+            String problem = daemon + " mines a chain with id " + reportedId + ", not " + expectedId;
             throw new NodeException(problem, "it is not a daemon of " + chain, "Configure a daemon of " + chain, null);
         }
     }

@@ -27,13 +27,13 @@ import java.util.zip.CRC32C;
  *
  * @param magic eight ASCII letters
  * @param newestFormat the newest supported format; all from 1 up to it can be read
- * @param leastContent the minimum content size in bytes
+ * @param minContentBytes the minimum content size in bytes
  */
-public record CheckedFile(String magic, int newestFormat, int leastContent) {
+public record CheckedFile(String magic, int newestFormat, int minContentBytes) {
     public static final int CRC_BYTES = 4;
 
-    private static final int FORMAT = 8;
-    private static final int CONTENT = 12;
+    private static final int FORMAT_OFFSET = 8;
+    private static final int CONTENT_OFFSET = 12;
 
     /** Thrown if a file is intact but has a format that this version does not support. */
     public static final class UnknownFormatException extends IllegalArgumentException {
@@ -46,7 +46,7 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
 
     /** Allocates a buffer for a file with this much content and writes its header. The caller then puts the content. */
     public ByteBuffer begin(int format, int contentBytes) {
-        return LittleEndian.bytes(Math.addExact(contentBytes, CONTENT + CRC_BYTES))
+        return LittleEndian.bytes(Math.addExact(contentBytes, CONTENT_OFFSET + CRC_BYTES))
                 .put(magic.getBytes(StandardCharsets.US_ASCII))
                 .putInt(format);
     }
@@ -64,23 +64,23 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
      */
     public ByteBuffer open(byte[] file) {
         int end = file.length - CRC_BYTES;
-        require(end >= CONTENT + leastContent, "it has only " + file.length + " bytes");
+        require(end >= CONTENT_OFFSET + minContentBytes, "it has only " + file.length + " bytes");
         require(
-                Arrays.equals(file, 0, FORMAT, magic.getBytes(StandardCharsets.US_ASCII), 0, FORMAT),
+                Arrays.equals(file, 0, FORMAT_OFFSET, magic.getBytes(StandardCharsets.US_ASCII), 0, FORMAT_OFFSET),
                 "it does not begin with " + magic);
         ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        boolean isWhole = bytes.getInt(end) == crc(bytes.slice(0, end));
+        boolean isIntact = bytes.getInt(end) == crc(bytes.slice(0, end));
         if (format(bytes) < 1 || format(bytes) > newestFormat) {
             String unknown =
                     "it has format " + format(bytes) + ", but this version of Otedama supports up to " + newestFormat;
-            throw isWhole ? new UnknownFormatException(unknown) : new IllegalArgumentException(unknown);
+            throw isIntact ? new UnknownFormatException(unknown) : new IllegalArgumentException(unknown);
         }
-        require(isWhole, "its checksum does not match");
-        return bytes.limit(end).position(CONTENT);
+        require(isIntact, "its checksum does not match");
+        return bytes.limit(end).position(CONTENT_OFFSET);
     }
 
     public static int format(ByteBuffer file) {
-        return file.getInt(FORMAT);
+        return file.getInt(FORMAT_OFFSET);
     }
 
     /** Returns the CRC-32C of the remaining bytes, and consumes them. */

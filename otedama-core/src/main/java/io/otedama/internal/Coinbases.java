@@ -9,7 +9,7 @@ package io.otedama.internal;
  */
 public final class Coinbases {
     /** The offset of the script length, after the version, the input count and the outpoint. */
-    public static final int SCRIPT_LENGTH_AT = 4 + 1 + 36;
+    public static final int SCRIPT_LENGTH_OFFSET = 4 + 1 + 36;
 
     /** The consensus limit: a coinbase script has 2 to 100 bytes. */
     public static final int MAX_SCRIPT_BYTES = 100;
@@ -22,7 +22,7 @@ public final class Coinbases {
      * @param scriptRest the number of script bytes after its head, including the extranonce
      */
     public static byte[] prefix(int version, byte[] scriptHead, int scriptRest) {
-        return LittleEndian.bytes(SCRIPT_LENGTH_AT + 1 + scriptHead.length)
+        return LittleEndian.bytes(SCRIPT_LENGTH_OFFSET + 1 + scriptHead.length)
                 .putInt(version)
                 .put((byte) 1)
                 .put(new byte[Sha256.HASH_BYTES])

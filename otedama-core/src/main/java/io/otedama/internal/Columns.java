@@ -9,14 +9,16 @@ public final class Columns {
     /**
      * Formats the rows.
      *
-     * @param sides one letter per column: {@code l} to align left, {@code r} to align right
+     * @param alignments one letter per column: {@code l} to align left, {@code r} to align right
      */
-    public static List<String> align(List<List<String>> rows, String sides) {
+    public static List<String> align(List<List<String>> rows, String alignments) {
         StringBuilder format = new StringBuilder();
-        for (int i = 0; i < sides.length(); i++) {
+        for (int i = 0; i < alignments.length(); i++) {
             int column = i;
             int width = rows.stream().mapToInt(row -> row.get(column).length()).reduce(1, Math::max);
-            format.append(sides.charAt(i) == 'l' ? "%-" : "%").append(width).append("s  ");
+            format.append(alignments.charAt(i) == 'l' ? "%-" : "%")
+                    .append(width)
+                    .append("s  ");
         }
         return rows.stream()
                 .map(row -> format.toString().formatted(row.toArray()).stripTrailing())

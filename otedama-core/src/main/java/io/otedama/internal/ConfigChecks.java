@@ -21,21 +21,21 @@ public final class ConfigChecks {
      *
      * @throws IllegalArgumentException with {@code message} if the condition is false
      */
-    public static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+    public static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 
-    public ConfigChecks require(boolean holds, String key, String problem, String remedy) {
-        if (!holds) {
+    public ConfigChecks require(boolean condition, String key, String problem, String remedy) {
+        if (!condition) {
             problems.add(new ConfigProblem(prefix + key, problem, remedy));
         }
         return this;
     }
 
-    public ConfigChecks range(String key, long value, long least, long most) {
-        return require(value >= least && value <= most, key, "is " + value, "Use " + least + " to " + most);
+    public ConfigChecks range(String key, long value, long min, long max) {
+        return require(value >= min && value <= max, key, "is " + value, "Use " + min + " to " + max);
     }
 
     /**
@@ -43,17 +43,17 @@ public final class ConfigChecks {
      *
      * @param elements what the list holds, in the plural
      */
-    public ConfigChecks maxSize(String key, int size, int most, String elements) {
-        return require(size <= most, key, "lists " + size + " " + elements, "List at most " + most);
+    public ConfigChecks maxSize(String key, int size, int max, String elements) {
+        return require(size <= max, key, "lists " + size + " " + elements, "List at most " + max);
     }
 
-    public ConfigChecks atLeast(String key, long value, long least) {
-        return require(value >= least, key, "is " + value, "Use at least " + least);
+    public ConfigChecks atLeast(String key, long value, long min) {
+        return require(value >= min, key, "is " + value, "Use at least " + min);
     }
 
-    public ConfigChecks powerOfTwo(String key, int value, int least, int most) {
-        boolean holds = Integer.bitCount(value) == 1 && value >= least && value <= most;
-        return require(holds, key, "is " + value, "Use a power of two from " + least + " to " + most);
+    public ConfigChecks powerOfTwo(String key, int value, int min, int max) {
+        boolean condition = Integer.bitCount(value) == 1 && value >= min && value <= max;
+        return require(condition, key, "is " + value, "Use a power of two from " + min + " to " + max);
     }
 
     public ConfigChecks add(String key, String problem, String remedy) {
@@ -61,8 +61,8 @@ public final class ConfigChecks {
     }
 
     /** Adds the errors of another check, without prefixing their keys. */
-    public ConfigChecks addAll(List<ConfigProblem> found) {
-        problems.addAll(found);
+    public ConfigChecks addAll(List<ConfigProblem> others) {
+        problems.addAll(others);
         return this;
     }
 

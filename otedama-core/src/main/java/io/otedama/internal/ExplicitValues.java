@@ -41,8 +41,8 @@ public final class ExplicitValues {
      * @param names the component names; {@code a.b} names one component or map entry of the component {@code a}
      */
     public static <T extends Record> T only(T settings, Collection<String> names) {
-        for (Reference<?> gone = COLLECTED.poll(); gone != null; gone = COLLECTED.poll()) {
-            NAMES.remove(gone);
+        for (Reference<?> collected = COLLECTED.poll(); collected != null; collected = COLLECTED.poll()) {
+            NAMES.remove(collected);
         }
         NAMES.put(new Key(settings, COLLECTED), Set.copyOf(names));
         return settings;

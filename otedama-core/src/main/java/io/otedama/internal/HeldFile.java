@@ -29,7 +29,7 @@ public final class HeldFile implements AutoCloseable {
 
     private static final Path LOCKS = Path.of("/proc/locks");
 
-    private static final Set<Path> HELD_HERE = new HashSet<>();
+    private static final Set<Path> HELD_BY_THIS_PROCESS = new HashSet<>();
 
     private final Path file;
     private final FileChannel channel;
@@ -45,23 +45,23 @@ public final class HeldFile implements AutoCloseable {
      * @param file a file in an existing directory; created if it is missing
      * @param inUse creates the exception to throw if the lock is held, from a description of the holder
      */
-    public static HeldFile take(Path file, Function<String, ? extends RuntimeException> inUse) throws IOException {
-        Path real = real(file);
-        synchronized (HELD_HERE) {
-            if (HELD_HERE.contains(real)) {
+    public static HeldFile acquire(Path file, Function<String, ? extends RuntimeException> inUse) throws IOException {
+        Path realFile = realPath(file);
+        synchronized (HELD_BY_THIS_PROCESS) {
+            if (HELD_BY_THIS_PROCESS.contains(realFile)) {
                 throw inUse.apply("this process has it open already");
             }
             FileChannel channel = FileChannel.open(
-                    real, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                    realFile, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             for (int i = 0; i < ATTEMPTS; i++) {
                 if (tryLock(channel, false) != null) {
-                    HELD_HERE.add(real);
-                    return new HeldFile(real, channel);
+                    HELD_BY_THIS_PROCESS.add(realFile);
+                    return new HeldFile(realFile, channel);
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
             channel.close();
-            throw inUse.apply("another process holds " + real.getFileName());
+            throw inUse.apply("another process holds " + realFile.getFileName());
         }
     }
 
@@ -78,12 +78,12 @@ public final class HeldFile implements AutoCloseable {
         if (!Files.exists(file)) {
             return false;
         }
-        Path real = real(file);
-        synchronized (HELD_HERE) {
-            if (HELD_HERE.contains(real)) {
+        Path realFile = realPath(file);
+        synchronized (HELD_BY_THIS_PROCESS) {
+            if (HELD_BY_THIS_PROCESS.contains(realFile)) {
                 return true;
             }
-            try (FileChannel channel = FileChannel.open(real, StandardOpenOption.READ)) {
+            try (FileChannel channel = FileChannel.open(realFile, StandardOpenOption.READ)) {
                 return tryLock(channel, true) == null;
             }
         }
@@ -91,24 +91,24 @@ public final class HeldFile implements AutoCloseable {
 
     /** Returns the other process that holds the lock, if the operating system reveals it to this user. */
     public static Optional<ProcessHandle> holder(Path file) throws IOException {
-        Path real = real(file);
-        if (!Files.exists(LOCKS) || !Files.exists(real)) {
+        Path realFile = realPath(file);
+        if (!Files.exists(LOCKS) || !Files.exists(realFile)) {
             return Optional.empty();
         }
-        Pattern held = Pattern.compile("WRITE +(\\d+) +\\S+:" + Files.getAttribute(real, "unix:ino") + " ");
+        Pattern held = Pattern.compile("WRITE +(\\d+) +\\S+:" + Files.getAttribute(realFile, "unix:ino") + " ");
         return held.matcher(Files.readString(LOCKS))
                 .results()
-                .map(found -> found.group(1))
+                .map(match -> match.group(1))
                 .filter(process ->
-                        hasOpen(process, real)) // Another file system may have a file with the same inode number.
+                        hasOpen(process, realFile)) // Another file system may have a file with the same inode number.
                 .findFirst()
                 .flatMap(process -> ProcessHandle.of(Long.parseLong(process)));
     }
 
     private static boolean hasOpen(String process, Path file) {
-        try (DirectoryStream<Path> opened = Files.newDirectoryStream(Path.of("/proc", process, "fd"))) {
-            for (Path one : opened) {
-                if (Files.exists(one) && Files.isSameFile(one, file)) {
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc", process, "fd"))) {
+            for (Path descriptor : descriptors) {
+                if (Files.exists(descriptor) && Files.isSameFile(descriptor, file)) {
                     return true;
                 }
             }
@@ -118,7 +118,7 @@ public final class HeldFile implements AutoCloseable {
         return false;
     }
 
-    private static Path real(Path file) throws IOException {
+    private static Path realPath(Path file) throws IOException {
         Path absolute = file.toAbsolutePath();
         return absolute.resolveSibling("").toRealPath().resolve(absolute.getFileName());
     }
@@ -133,11 +133,11 @@ public final class HeldFile implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        synchronized (HELD_HERE) {
+        synchronized (HELD_BY_THIS_PROCESS) {
             try {
                 channel.close();
             } finally {
-                HELD_HERE.remove(file);
+                HELD_BY_THIS_PROCESS.remove(file);
             }
         }
     }

@@ -53,8 +53,8 @@ public final class Libraries {
     /** Ensures that an application with thousands of clients is checked, and warned, only once. */
     private static final ClassValue<Boolean> NETTY_CHECKED = new ClassValue<>() {
         @Override
-        protected Boolean computeValue(Class<?> user) {
-            checkNetty(user);
+        protected Boolean computeValue(Class<?> caller) {
+            checkNetty(caller);
             return true;
         }
     };
@@ -66,46 +66,46 @@ public final class Libraries {
      *
      * @throws PoolException if Netty is older than 4.2
      */
-    public static void requireNetty(Class<?> user) {
-        NETTY_CHECKED.get(user);
+    public static void requireNetty(Class<?> caller) {
+        NETTY_CHECKED.get(caller);
     }
 
-    private static void checkNetty(Class<?> user) {
-        if (user.getModule().isNamed()) {
-            requireResolved(user, "Netty", missing(user, NETTY_JARS, NETTY_BASE));
+    private static void checkNetty(Class<?> caller) {
+        if (caller.getModule().isNamed()) {
+            requireResolved(caller, "Netty", missing(caller, NETTY_JARS, NETTY_BASE));
         }
-        Map<String, String> versions = nettyVersions(user);
+        Map<String, String> versions = nettyVersions(caller);
         if (NETTY_BASE.stream().anyMatch(jar -> versions.getOrDefault(jar, "").matches("4\\.[01]\\..*"))
-                || !NETTY_CLASSES.stream().allMatch(name -> has(user, name))) {
+                || !NETTY_CLASSES.stream().allMatch(name -> hasClass(caller, name))) {
             throw new PoolException(
-                    "Otedama needs Netty 4.2, and the class path has " + describeNetty(user) + ". " + NETTY_REMEDY);
+                    "Otedama needs Netty 4.2, and the class path has " + describeNetty(caller) + ". " + NETTY_REMEDY);
         }
         if (Set.copyOf(versions.values()).size() > 1) {
-            LoggerFactory.getLogger(user)
+            LoggerFactory.getLogger(caller)
                     .warn(
                             "Netty's jars should all have one version, but found {}. {}",
-                            describeNetty(user),
+                            describeNetty(caller),
                             NETTY_REMEDY);
         }
     }
 
-    private static Map<String, String> nettyVersions(Class<?> user) {
+    private static Map<String, String> nettyVersions(Class<?> caller) {
         Map<String, String> versions = new TreeMap<>();
         NETTY_JARS.forEach((jar, name) -> {
-            Class<?> type = find(user, name);
-            Package of = type == null ? null : type.getPackage();
-            if (of != null
-                    && of.getImplementationVersion() != null
-                    && String.valueOf(of.getImplementationTitle()).startsWith("Netty/")) {
-                versions.put(jar, of.getImplementationVersion());
+            Class<?> type = find(caller, name);
+            Package pkg = type == null ? null : type.getPackage();
+            if (pkg != null
+                    && pkg.getImplementationVersion() != null
+                    && String.valueOf(pkg.getImplementationTitle()).startsWith("Netty/")) {
+                versions.put(jar, pkg.getImplementationVersion());
             }
         });
         return versions;
     }
 
     /** Lists Netty's jars with their versions, for a message. */
-    static String describeNetty(Class<?> user) {
-        String found = nettyVersions(user).entrySet().stream()
+    static String describeNetty(Class<?> caller) {
+        String found = nettyVersions(caller).entrySet().stream()
                 .map(jar -> jar.getKey() + " " + jar.getValue())
                 .collect(Collectors.joining(", "));
         return found.isEmpty() ? "an older one or none" : found;
@@ -116,10 +116,10 @@ public final class Libraries {
      *
      * @throws PoolException if the application lacks those needed for Stratum V2 keys and encryption
      */
-    public static void requireNoise(Class<?> user) {
-        String missing = missing(user, NOISE_JARS, NOISE_JARS.keySet());
-        if (user.getModule().isNamed()) {
-            requireResolved(user, "the libraries of Stratum V2", missing);
+    public static void requireNoise(Class<?> caller) {
+        String missing = missing(caller, NOISE_JARS, NOISE_JARS.keySet());
+        if (caller.getModule().isNamed()) {
+            requireResolved(caller, "the libraries of Stratum V2", missing);
         }
         if (!missing.isEmpty()) {
             throw new PoolException("Stratum V2 needs libraries that are not on the class path: " + missing
@@ -128,9 +128,9 @@ public final class Libraries {
     }
 
     /** Lists the required jars whose marker class cannot be loaded. */
-    private static String missing(Class<?> user, Map<String, String> classByJar, Collection<String> wanted) {
+    private static String missing(Class<?> caller, Map<String, String> classByJar, Collection<String> required) {
         return classByJar.entrySet().stream()
-                .filter(jar -> wanted.contains(jar.getKey()) && !has(user, jar.getValue()))
+                .filter(jar -> required.contains(jar.getKey()) && !hasClass(caller, jar.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .collect(Collectors.joining(", "));
@@ -140,22 +140,22 @@ public final class Libraries {
      * Throws if a module cannot see its libraries. The adapters are automatic modules, which cannot declare the
      * explicit modules that they need.
      */
-    private static void requireResolved(Class<?> user, String libraries, String missing) {
+    private static void requireResolved(Class<?> caller, String libraries, String missing) {
         if (!missing.isEmpty()) {
-            throw new PoolException("Module " + user.getModule().getName() + " is on the module path and cannot see "
+            throw new PoolException("Module " + caller.getModule().getName() + " is on the module path and cannot see "
                     + libraries + " (" + missing + "). Put Otedama and its dependencies on the class path, or start"
                     + " Java with --add-modules ALL-MODULE-PATH and only the secp256k1 jars on the class path");
         }
     }
 
     /** Returns whether the class loader of {@code caller} can load the named class. */
-    public static boolean has(Class<?> user, String name) {
-        return find(user, name) != null;
+    public static boolean hasClass(Class<?> caller, String name) {
+        return find(caller, name) != null;
     }
 
-    static @Nullable Class<?> find(Class<?> user, String name) {
+    static @Nullable Class<?> find(Class<?> caller, String name) {
         try {
-            return Class.forName(name, false, user.getClassLoader());
+            return Class.forName(name, false, caller.getClassLoader());
         } catch (ClassNotFoundException | LinkageError e) {
             return null;
         }

@@ -15,32 +15,32 @@ public final class PeriodicSave {
     public static final long ROUND_MS = 5_000;
 
     /** How long closing waits for a round in progress, so that a hung disk cannot keep the pool from stopping. */
-    private static final long CLOSE_MS = 10_000;
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
 
-    private final String store;
+    private final String storeName;
     private final Logger log;
-    private final ScheduledExecutorService thread;
-    private volatile @Nullable String trouble;
+    private final ScheduledExecutorService scheduler;
+    private volatile @Nullable String lastError;
     private boolean started;
     private boolean closed;
 
     /** @param store the store's name in the log */
-    public PeriodicSave(String store, String threadName, Logger log) {
-        this.store = store;
+    public PeriodicSave(String storeName, String threadName, Logger log) {
+        this.storeName = storeName;
         this.log = log;
-        this.thread = Threads.scheduler(threadName);
+        this.scheduler = Threads.scheduler(threadName);
     }
 
     /** Loads from the store immediately, then schedules the periodic saves. */
     public void start(Runnable load, Runnable round) {
         started = true;
         guarded(load);
-        var unused = thread.scheduleWithFixedDelay(round, ROUND_MS, ROUND_MS, TimeUnit.MILLISECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(round, ROUND_MS, ROUND_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the error message of the last step, or null if it succeeded. Thread-safe. */
-    public @Nullable String trouble() {
-        return trouble;
+    public @Nullable String lastError() {
+        return lastError;
     }
 
     /**
@@ -50,40 +50,40 @@ public final class PeriodicSave {
     public void guarded(Runnable step) {
         try {
             step.run();
-            if (trouble != null) {
-                log.info("Writing to the {} succeeds again", store);
-                trouble = null;
+            if (lastError != null) {
+                log.info("Writing to the {} succeeds again", storeName);
+                lastError = null;
             }
         } catch (RuntimeException | Error e) {
-            if (trouble == null) {
+            if (lastError == null) {
                 log.warn(
                         "the {} failed; mining continues, retrying every {} ms: {}",
-                        store,
+                        storeName,
                         ROUND_MS,
                         e.getMessage(),
                         e instanceof PoolException ? null : e);
             }
-            trouble = String.valueOf(e.getMessage());
+            lastError = String.valueOf(e.getMessage());
         }
     }
 
     /**
      * Stops the periodic saves. Idempotent.
      *
-     * @param last brings the store up to date; runs only if the saves were started
+     * @param finalSave brings the store up to date; runs only if the saves were started
      * @param close closes the store
      */
-    public void close(Runnable last, Runnable close) {
+    public void close(Runnable finalSave, Runnable close) {
         if (closed) {
             return;
         }
         closed = true;
-        if (!Threads.end(thread, CLOSE_MS)) {
-            log.warn("the {} did not respond during shutdown; unsaved changes may be lost", store);
+        if (!Threads.shutdownOrInterrupt(scheduler, CLOSE_TIMEOUT_MS)) {
+            log.warn("the {} did not respond during shutdown; unsaved changes may be lost", storeName);
             return; // The hung call may hold the store's lock.
         }
         if (started) {
-            last.run();
+            finalSave.run();
         }
         guarded(close);
     }

@@ -47,14 +47,15 @@ public final class Providers {
         } catch (ServiceConfigurationError | LinkageError e) {
             // A LinkageError means that the provider was built for a newer Java or lacks its libraries. ServiceLoader
             // loads entries in order, so the first one not loaded is the cause.
-            Set<String> loaded =
-                    found.stream().map(one -> one.getClass().getName()).collect(Collectors.toSet());
+            Set<String> loaded = found.stream()
+                    .map(provider -> provider.getClass().getName())
+                    .collect(Collectors.toSet());
             String culprit = entries(service, loader).stream()
                     .filter(entry -> !loaded.contains(entry.className()))
                     .map(entry -> entry.className() + " in " + entry.jar())
                     .findFirst()
                     .orElse("a plug-in (" + service.getSimpleName() + ")");
-            throw broken(setting, culprit + " cannot be loaded", e);
+            throw providerFailed(setting, culprit + " cannot be loaded", e);
         }
         return found;
     }
@@ -62,9 +63,9 @@ public final class Providers {
     /** Returns the providers that the jars declare, without loading them. */
     public static List<Entry> entries(Class<?> service, @Nullable ClassLoader loader) {
         List<Entry> entries = new ArrayList<>();
-        ClassLoader asked = loader == null ? ClassLoader.getSystemClassLoader() : loader;
+        ClassLoader effectiveLoader = loader == null ? ClassLoader.getSystemClassLoader() : loader;
         try {
-            for (URL file : Collections.list(asked.getResources(SERVICES + service.getName()))) {
+            for (URL file : Collections.list(effectiveLoader.getResources(SERVICES + service.getName()))) {
                 URLConnection connection = file.openConnection();
                 connection.setUseCaches(false); // Otherwise the jar stays open.
                 try (InputStream in = connection.getInputStream()) {
@@ -81,21 +82,23 @@ public final class Providers {
         return entries;
     }
 
-    private static String jar(URL place) {
-        String path = place.toString().replaceAll("^(jar:)?(file:)?|!?/(" + SERVICES + ".*)?$", "");
+    private static String jar(URL location) {
+        String path = location.toString().replaceAll("^(jar:)?(file:)?|!?/(" + SERVICES + ".*)?$", "");
         return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** Returns a provider's class name, and its jar unless that is Otedama's own. */
     public static String describe(Object provider) {
-        return provider.getClass().getName() + place(provider, " in %s");
+        return provider.getClass().getName() + location(provider, " in %s");
     }
 
-    private static String place(Object provider, String form) {
+    private static String location(Object provider, String format) {
         CodeSource source = provider.getClass().getProtectionDomain().getCodeSource();
-        boolean ours =
+        boolean isBuiltIn =
                 Objects.equals(source, Providers.class.getProtectionDomain().getCodeSource());
-        return ours || source == null || source.getLocation() == null ? "" : form.formatted(jar(source.getLocation()));
+        return isBuiltIn || source == null || source.getLocation() == null
+                ? ""
+                : format.formatted(jar(source.getLocation()));
     }
 
     /**
@@ -111,14 +114,14 @@ public final class Providers {
             Function<T, String> names,
             Function<String, ConfigurationException> missing) {
         List<T> found = all.stream()
-                .filter(one -> nameOf(setting, one, names).equals(name))
+                .filter(provider -> nameOf(setting, provider, names).equals(name))
                 .toList();
         if (found.size() > 1) {
-            throw calledAlike(setting, name, found.get(0), found.get(1));
+            throw duplicateName(setting, name, found.get(0), found.get(1));
         }
         if (found.isEmpty()) {
             throw missing.apply(all.stream()
-                    .map(one -> names.apply(one) + place(one, " (%s)"))
+                    .map(provider -> names.apply(provider) + location(provider, " (%s)"))
                     .sorted()
                     .collect(Collectors.joining(", ")));
         }
@@ -130,16 +133,16 @@ public final class Providers {
         try {
             return Objects.requireNonNull(names.apply(provider), "name() returned null");
         } catch (RuntimeException | LinkageError e) {
-            throw broken(setting, describe(provider) + " failed to report its name", e);
+            throw providerFailed(setting, describe(provider) + " failed to report its name", e);
         }
     }
 
     /** Creates the configuration error for an exception that a provider has thrown. */
-    public static ConfigurationException broken(String setting, String what, Throwable thrown) {
+    public static ConfigurationException providerFailed(String setting, String problem, Throwable thrown) {
         Throwable reason = thrown.getCause() == null ? thrown : thrown.getCause();
-        ConfigurationException mistake = new ConfigurationException(setting, what + ": " + reason, remedy(reason));
-        mistake.initCause(thrown);
-        return mistake;
+        ConfigurationException exception = new ConfigurationException(setting, problem + ": " + reason, remedy(reason));
+        exception.initCause(thrown);
+        return exception;
     }
 
     /** Returns the remedy for an exception that a provider has thrown. */
@@ -153,10 +156,10 @@ public final class Providers {
     }
 
     /** Creates the configuration error for two providers with the same name. */
-    public static ConfigurationException calledAlike(String setting, String name, Object one, Object other) {
+    public static ConfigurationException duplicateName(String setting, String name, Object first, Object second) {
         return new ConfigurationException(
                 setting,
-                "both " + describe(one) + " and " + describe(other) + " are called '" + name + "'",
+                "both " + describe(first) + " and " + describe(second) + " are called '" + name + "'",
                 "Remove one of them from the class path, or its jar from the folder plugins");
     }
 }

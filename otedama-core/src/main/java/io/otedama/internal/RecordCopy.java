@@ -21,27 +21,27 @@ public final class RecordCopy {
      * @throws IllegalArgumentException if the record has no such component
      */
     @SuppressWarnings("unchecked")
-    public static <T extends Record> T with(T like, Map<String, ? extends @Nullable Object> changes) {
-        RecordComponent[] components = like.getClass().getRecordComponents();
-        Map<String, @Nullable Object> left = new HashMap<>(changes);
+    public static <T extends Record> T with(T original, Map<String, ? extends @Nullable Object> changes) {
+        RecordComponent[] components = original.getClass().getRecordComponents();
+        Map<String, @Nullable Object> unapplied = new HashMap<>(changes);
         @Nullable Object[] values = new @Nullable Object[components.length];
         for (int i = 0; i < values.length; i++) {
             String name = components[i].getName();
-            values[i] = left.containsKey(name) ? left.remove(name) : value(components[i], like);
+            values[i] = unapplied.containsKey(name) ? unapplied.remove(name) : value(components[i], original);
         }
-        if (!left.isEmpty()) {
-            throw new IllegalArgumentException(
-                    like.getClass().getSimpleName() + " has no " + left.keySet() + " among its record components");
+        if (!unapplied.isEmpty()) {
+            throw new IllegalArgumentException(original.getClass().getSimpleName() + " has no " + unapplied.keySet()
+                    + " among its record components");
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
-            Constructor<?> constructor = like.getClass().getDeclaredConstructor(types);
+            Constructor<?> constructor = original.getClass().getDeclaredConstructor(types);
             constructor.setAccessible(true);
             return (T) constructor.newInstance(values);
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof RuntimeException refused) {
-                throw refused;
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
             }
             throw new IllegalStateException(e);
         } catch (ReflectiveOperationException e) {
@@ -49,10 +49,10 @@ public final class RecordCopy {
         }
     }
 
-    public static @Nullable Object value(RecordComponent component, Record of) {
+    public static @Nullable Object value(RecordComponent component, Record source) {
         try {
             component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(of);
+            return component.getAccessor().invoke(source);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

@@ -11,18 +11,18 @@ import org.slf4j.LoggerFactory;
 public final class SafeClose {
     private static final Logger LOG = LoggerFactory.getLogger(SafeClose.class);
     private static final ThreadFactory THREADS = Threads.named("otedama-close");
-    private static final long WAIT_MS = 10_000;
+    private static final long TIMEOUT_MS = 10_000;
 
     private SafeClose() {}
 
-    public static void close(@Nullable AutoCloseable part) {
-        if (part == null) {
+    public static void close(@Nullable AutoCloseable resource) {
+        if (resource == null) {
             return;
         }
         try {
-            part.close();
+            resource.close();
         } catch (Exception | Error e) {
-            LOG.warn("{} did not close cleanly", part, e);
+            LOG.warn("{} did not close cleanly", resource, e);
         }
     }
 
@@ -32,11 +32,11 @@ public final class SafeClose {
     }
 
     /** Runs a step, and closes the resource if the step throws, because no one else has a reference to it yet. */
-    public static <T, E extends Exception> T onFailure(AutoCloseable part, Step<T, E> step) throws E {
+    public static <T, E extends Exception> T onFailure(AutoCloseable resource, Step<T, E> step) throws E {
         try {
             return step.run();
         } catch (Exception | Error e) {
-            close(part);
+            close(resource);
             throw e;
         }
     }
@@ -45,27 +45,27 @@ public final class SafeClose {
      * Like {@link #close}, but closes independent resources in parallel, since each may wait for its disk. Returns when
      * all are closed.
      */
-    public static void together(@Nullable AutoCloseable... parts) {
-        List<Thread> closing = Stream.of(parts)
-                .map(part -> THREADS.newThread(() -> close(part)))
+    public static void closeInParallel(@Nullable AutoCloseable... resources) {
+        List<Thread> closing = Stream.of(resources)
+                .map(resource -> THREADS.newThread(() -> close(resource)))
                 .toList();
         closing.forEach(Thread::start);
-        closing.forEach(Threads::awaitEnd);
+        closing.forEach(Threads::joinUninterruptibly);
     }
 
     /** Closes a store, waiting at most ten seconds, because a hung call may hold the lock that closing needs. */
-    public static void closeInTime(@Nullable AutoCloseable store) {
+    public static void closeWithTimeout(@Nullable AutoCloseable store) {
         if (store != null) {
             // Use the class name, because toString may need that lock too.
-            closeInTime(store, store.getClass().getName());
+            closeWithTimeout(store, store.getClass().getName());
         }
     }
 
-    /** Like {@link #closeInTime(AutoCloseable)}, with a name for the log. */
-    public static void closeInTime(AutoCloseable part, String name) {
-        Thread closing = THREADS.newThread(() -> close(part));
+    /** Like {@link #closeWithTimeout(AutoCloseable)}, with a name for the log. */
+    public static void closeWithTimeout(AutoCloseable resource, String name) {
+        Thread closing = THREADS.newThread(() -> close(resource));
         closing.start();
-        if (!Threads.join(closing, WAIT_MS)) {
+        if (!Threads.join(closing, TIMEOUT_MS)) {
             LOG.warn("{} did not close within 10 seconds; shutting down without it", name);
         }
     }

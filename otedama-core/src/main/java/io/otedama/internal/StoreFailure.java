@@ -11,8 +11,8 @@ public final class StoreFailure extends StoreException {
     private final String remedy;
 
     /** Creates a failure without detail or cause. */
-    public StoreFailure(Object place, String problem, String remedy) {
-        this(place, problem, remedy, "", null);
+    public StoreFailure(Object location, String problem, String remedy) {
+        this(location, problem, remedy, "", null);
     }
 
     /**
@@ -21,8 +21,8 @@ public final class StoreFailure extends StoreException {
      * @param remedy starts with a lower-case letter
      * @param detail the variable part of the message; may be empty
      */
-    public StoreFailure(Object place, String problem, String remedy, String detail, @Nullable Throwable cause) {
-        super(place + " " + problem + ": " + remedy + (detail.isEmpty() ? "" : " (" + detail + ")"));
+    public StoreFailure(Object location, String problem, String remedy, String detail, @Nullable Throwable cause) {
+        super(location + " " + problem + ": " + remedy + (detail.isEmpty() ? "" : " (" + detail + ")"));
         initCause(cause);
         this.problem = problem;
         this.remedy = remedy;

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 
 /** Creates named daemon threads and executors, and waits for them to stop. */
 public final class Threads {
-    private static final long IDLE_S = 10;
+    private static final long IDLE_TIMEOUT_SECONDS = 10;
 
     private Threads() {}
 
@@ -30,8 +30,8 @@ public final class Threads {
 
     /** Returns a factory for threads named {@code prefix-1}, {@code prefix-2}, and so on. */
     public static ThreadFactory named(String prefix) {
-        AtomicInteger made = new AtomicInteger();
-        return task -> of(prefix + "-" + made.incrementAndGet(), task);
+        AtomicInteger counter = new AtomicInteger();
+        return task -> of(prefix + "-" + counter.incrementAndGet(), task);
     }
 
     /** Creates a single-threaded scheduler for delayed and periodic tasks. */
@@ -51,12 +51,17 @@ public final class Threads {
     /**
      * Creates an executor whose threads are started on demand and exit after ten idle seconds.
      *
-     * @param most the maximum number of threads
+     * @param maxThreads the maximum number of threads
      * @param maxWaiting the queue capacity; further tasks are rejected with an exception
      */
-    public static ThreadPoolExecutor pool(String name, int most, int maxWaiting) {
+    public static ThreadPoolExecutor pool(String name, int maxThreads, int maxWaiting) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                most, most, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(maxWaiting), named(name));
+                maxThreads,
+                maxThreads,
+                IDLE_TIMEOUT_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(maxWaiting),
+                named(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
@@ -65,7 +70,7 @@ public final class Threads {
      * Like {@link #pool}, with one permanent, prestarted thread, for tasks that must not wait for a thread to be
      * created.
      */
-    public static ThreadPoolExecutor ready(String name, int maxWaiting) {
+    public static ThreadPoolExecutor prestarted(String name, int maxWaiting) {
         ThreadPoolExecutor pool = pool(name, 1, maxWaiting);
         pool.allowCoreThreadTimeOut(false);
         pool.prestartAllCoreThreads();
@@ -77,29 +82,29 @@ public final class Threads {
      *
      * @return false on timeout, or if the caller was interrupted
      */
-    public static boolean finish(ExecutorService threads, long waitMs) {
-        threads.shutdown();
+    public static boolean shutdownAndWait(ExecutorService executor, long waitMs) {
+        executor.shutdown();
         try {
-            return threads.awaitTermination(waitMs, TimeUnit.MILLISECONDS);
+            return executor.awaitTermination(waitMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    /** Like {@link #finish}, but then interrupts the tasks that are still running. */
-    public static boolean end(ExecutorService threads, long waitMs) {
-        boolean finished = finish(threads, waitMs);
+    /** Like {@link #shutdownAndWait}, but then interrupts the tasks that are still running. */
+    public static boolean shutdownOrInterrupt(ExecutorService executor, long waitMs) {
+        boolean finished = shutdownAndWait(executor, waitMs);
         if (!finished) {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
         return finished;
     }
 
     /** Submits a task. Returns false if the executor is shut down or its queue is full. */
-    public static boolean offer(Executor threads, Runnable task) {
+    public static boolean offer(Executor executor, Runnable task) {
         try {
-            threads.execute(task);
+            executor.execute(task);
             return true;
         } catch (RejectedExecutionException e) {
             return false;
@@ -128,10 +133,10 @@ public final class Threads {
     }
 
     /** Polls a condition that has no notification. Returns false on timeout, or if the caller was interrupted. */
-    public static boolean poll(BooleanSupplier condition, Duration limit, long pauseNs) {
-        long end = System.nanoTime() + limit.toNanos();
+    public static boolean poll(BooleanSupplier condition, Duration timeout, long pauseNs) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+            if (System.nanoTime() - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
             LockSupport.parkNanos(pauseNs);
@@ -154,7 +159,7 @@ public final class Threads {
     }
 
     /** Waits uninterruptibly for a thread to terminate, and restores the caller's interrupt status. */
-    public static void awaitEnd(Thread thread) {
+    public static void joinUninterruptibly(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
             try {

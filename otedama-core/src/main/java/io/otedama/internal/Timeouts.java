@@ -22,13 +22,13 @@ public final class Timeouts {
      * itself is not modified.
      */
     public static <T extends @Nullable Object> CompletableFuture<T> orElse(
-            CompletableFuture<T> answer, long millis, @Nullable T otherwise) {
-        CompletableFuture<T> first = answer.copy();
-        if (!first.isDone()) {
-            Future<?> due = TIMER.schedule(() -> first.complete(otherwise), millis, TimeUnit.MILLISECONDS);
-            var unused = first.whenComplete((value, failure) -> due.cancel(false));
+            CompletableFuture<T> future, long millis, @Nullable T fallback) {
+        CompletableFuture<T> result = future.copy();
+        if (!result.isDone()) {
+            Future<?> timeout = TIMER.schedule(() -> result.complete(fallback), millis, TimeUnit.MILLISECONDS);
+            var unused = result.whenComplete((value, failure) -> timeout.cancel(false));
         }
-        return first;
+        return result;
     }
 
     /**

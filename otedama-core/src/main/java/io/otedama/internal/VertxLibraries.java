@@ -26,9 +26,9 @@ public final class VertxLibraries {
      *
      * @throws PoolException naming the incompatible jars and the remedy
      */
-    public static void require(Class<?> user) {
-        Libraries.requireNetty(user);
-        Map<String, String> versions = versions(user.getClassLoader());
+    public static void require(Class<?> caller) {
+        Libraries.requireNetty(caller);
+        Map<String, String> versions = versions(caller.getClassLoader());
         if (versions.values().stream().anyMatch(version -> version.matches("[0-4]\\..*"))) {
             throw new PoolException("The dashboard needs Vert.x 5, and the class path has "
                     + versions.entrySet().stream()
@@ -38,16 +38,16 @@ public final class VertxLibraries {
                     + " need Vert.x 4. If it does, as Quarkus 3 does, set http to off");
         }
         // Since 5.2, Vert.x refers to this constant, which Netty added in 4.2.16.
-        if (hasQueryMethod(user, "io.vertx.core.http.HttpMethod")
-                && !hasQueryMethod(user, "io.netty.handler.codec.http.HttpMethod")) {
+        if (hasQueryMethod(caller, "io.vertx.core.http.HttpMethod")
+                && !hasQueryMethod(caller, "io.netty.handler.codec.http.HttpMethod")) {
             throw new PoolException("The dashboard needs Netty " + Libraries.NETTY_FOR_HTTP
-                    + " or later, and the class path has " + Libraries.describeNetty(user) + ". "
+                    + " or later, and the class path has " + Libraries.describeNetty(caller) + ". "
                     + Libraries.NETTY_REMEDY + ". Without the dashboard, with http set to off, any Netty 4.2 works");
         }
     }
 
-    private static boolean hasQueryMethod(Class<?> user, String className) {
-        Class<?> type = Libraries.find(user, className);
+    private static boolean hasQueryMethod(Class<?> caller, String className) {
+        Class<?> type = Libraries.find(caller, className);
         try {
             return type != null && type.getDeclaredField("QUERY").getType() == type;
         } catch (NoSuchFieldException | LinkageError e) {

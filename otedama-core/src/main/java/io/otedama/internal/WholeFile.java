@@ -38,22 +38,22 @@ public final class WholeFile {
     }
 
     public static void write(Path file, byte[] content) throws IOException {
-        write(file, all(content));
+        write(file, contentOf(content));
     }
 
     /** Like {@link #write(Path, byte[])}, for content that is too large for one array. */
     public static void write(Path file, Content content, FileAttribute<?>... attributes) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + PART);
-        Files.deleteIfExists(part); // It may be left over from a process that was killed while writing.
+        Path tempFile = file.resolveSibling(file.getFileName() + PART);
+        Files.deleteIfExists(tempFile); // It may be left over from a process that was killed while writing.
         try {
             try (FileChannel out = FileChannel.open(
-                    part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
+                    tempFile, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
                 content.writeTo(out);
                 out.force(true);
             }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            Files.deleteIfExists(part); // Free the space, in case the disk is full.
+            Files.deleteIfExists(tempFile); // Free the space, in case the disk is full.
             throw e;
         }
     }
@@ -63,12 +63,12 @@ public final class WholeFile {
      * but a power loss can. An fsync here would delay the saving of found blocks.
      */
     public static void writeUnforced(Path file, String text) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + PART);
+        Path tempFile = file.resolveSibling(file.getFileName() + PART);
         try {
-            Files.writeString(part, text);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(tempFile, text);
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Files.deleteIfExists(part);
+            Files.deleteIfExists(tempFile);
         }
     }
 
@@ -77,11 +77,11 @@ public final class WholeFile {
      * loss.
      */
     public static void writeSecret(Path file, byte[] content) throws IOException {
-        write(file, all(content), ownerOnly(file));
-        forceNames(file.toAbsolutePath().resolveSibling(""));
+        write(file, contentOf(content), ownerOnly(file));
+        fsyncDirectory(file.toAbsolutePath().resolveSibling(""));
     }
 
-    public static Content all(byte[] content) {
+    public static Content contentOf(byte[] content) {
         return out -> {
             ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
@@ -100,12 +100,12 @@ public final class WholeFile {
     }
 
     /** Fsyncs a directory, so that new file names in it survive a power loss. */
-    public static void forceNames(Path directory) throws IOException {
+    public static void fsyncDirectory(Path directory) throws IOException {
         if (File.separatorChar == '\\') {
             return; // Windows cannot open directories, and NTFS journals file names itself.
         }
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 }

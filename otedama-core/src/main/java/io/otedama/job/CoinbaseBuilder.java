@@ -48,14 +48,14 @@ final class CoinbaseBuilder {
     private final ExtranonceLayout layout;
     private final byte[] tag;
     private final CoinbaseSplitSource splits;
-    private final int restBytes;
+    private final int remainderBytes;
 
     CoinbaseBuilder(ExtranonceLayout layout, byte[] poolScript, String tag, CoinbaseSplitSource splits) {
         this.layout = layout;
         this.tag = tag.getBytes(StandardCharsets.US_ASCII);
         this.splits = splits;
         int ownerBytes = splits.perOwner() ? CoinbaseBytes.outputSize(new byte[Owner.MAX_SCRIPT_BYTES]) : 0;
-        this.restBytes = Math.max(ownerBytes, CoinbaseBytes.outputSize(poolScript));
+        this.remainderBytes = Math.max(ownerBytes, CoinbaseBytes.outputSize(poolScript));
     }
 
     /**
@@ -65,25 +65,25 @@ final class CoinbaseBuilder {
      * @param merged the merged-mining commitment for the script; empty if there is none
      * @throws IllegalArgumentException if no valid coinbase can be built
      */
-    List<CoinbasePlan> plan(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
-        CoinbaseFrame frame = frame(t, commitment, merged, boot, job);
+    List<CoinbasePlan> plan(BlockTemplate template, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
+        CoinbaseFrame frame = frame(template, commitment, merged, boot, job);
         List<CoinbasePlan> plans = new ArrayList<>();
-        int leastBytes = frame.leastBytes(restBytes);
+        int minBytes = frame.minBytes(remainderBytes);
         for (ClientClass clientClass : ClientClass.all()) {
-            int budgetBytes = budgetBytes(t, clientClass, frame.fixedBytes() + restBytes);
+            int budgetBytes = budgetBytes(template, clientClass, frame.fixedBytes() + remainderBytes);
             // Call the source even for a class that is skipped: it detects the start of a job by the smallest class.
-            CoinbaseSplit split = splits.split(t.coinbaseValue(), clientClass, budgetBytes);
-            if (leastBytes > clientClass.maxCoinbaseBytes()) {
+            CoinbaseSplit split = splits.split(template.coinbaseValue(), clientClass, budgetBytes);
+            if (minBytes > clientClass.maxCoinbaseBytes()) {
                 continue;
             }
-            int freedBytes = replacesRemainder(split, t.coinbaseValue()) ? restBytes : 0;
+            int freedBytes = replacesRemainder(split, template.coinbaseValue()) ? remainderBytes : 0;
             CoinbasePlan plan = new CoinbasePlan(clientClass, frame, split, budgetBytes + freedBytes);
-            if (plans.isEmpty() || !plans.get(plans.size() - 1).paysLike(plan)) {
+            if (plans.isEmpty() || !plans.get(plans.size() - 1).hasSameOutputs(plan)) {
                 plans.add(plan);
             }
         }
         if (plans.isEmpty()) {
-            throw new IllegalArgumentException("template " + t.height() + " requires a coinbase of " + leastBytes
+            throw new IllegalArgumentException("template " + template.height() + " requires a coinbase of " + minBytes
                     + " bytes, which exceeds the limit of every supported miner firmware");
         }
         return plans;
@@ -94,62 +94,69 @@ final class CoinbaseBuilder {
         return split.outputs().size() == 1 && split.outputs().get(0).value() == value;
     }
 
-    private CoinbaseFrame frame(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
-        byte[] scriptHead = scriptHead(t, merged, boot, job);
+    private CoinbaseFrame frame(
+            BlockTemplate template, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
+        byte[] scriptHead = scriptHead(template, merged, boot, job);
         int widest = Math.max(layout.totalSize(), layout.extranonce1Size() + WideCoinbase.EXTRANONCE2_BYTES);
         int room = Coinbases.MAX_SCRIPT_BYTES - scriptHead.length - widest - 1;
         byte[] scriptTail = push(merged.length > 0 && room < tag.length ? Arrays.copyOf(tag, Math.max(0, room)) : tag);
         int scriptBytes = scriptHead.length + layout.totalSize() + scriptTail.length;
         if (scriptBytes > Coinbases.MAX_SCRIPT_BYTES) {
             throw new IllegalArgumentException("coinbase script of " + scriptBytes + " bytes exceeds "
-                    + Coinbases.MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + t.coinbaseAux().length
+                    + Coinbases.MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + template.coinbaseAux().length
                     + " of those bytes, so use a shorter tag");
         }
-        byte[] prefix = Coinbases.prefix(t.coinbaseVersion(), scriptHead, layout.totalSize() + scriptTail.length);
+        byte[] prefix =
+                Coinbases.prefix(template.coinbaseVersion(), scriptHead, layout.totalSize() + scriptTail.length);
         return new CoinbaseFrame(
-                prefix, layout.totalSize(), scriptTail, t.coinbaseValue(), demanded(t, commitment), end(t));
+                prefix,
+                layout.totalSize(),
+                scriptTail,
+                template.coinbaseValue(),
+                requiredOutputs(template, commitment),
+                trailer(template));
     }
 
-    private static List<Output> demanded(BlockTemplate t, byte @Nullable [] commitment) {
+    private static List<Output> requiredOutputs(BlockTemplate template, byte @Nullable [] commitment) {
         List<Output> outputs = new ArrayList<>();
-        t.requiredPayments().forEach(payment -> outputs.add(new Output(payment.script(), payment.value())));
-        t.requiredOutputs().forEach(script -> outputs.add(new Output(script, 0)));
+        template.requiredPayments().forEach(payment -> outputs.add(new Output(payment.script(), payment.value())));
+        template.requiredOutputs().forEach(script -> outputs.add(new Output(script, 0)));
         if (commitment != null) {
             outputs.add(new Output(commitment, 0));
         }
         return outputs;
     }
 
-    private static byte[] end(BlockTemplate t) {
-        CoinbaseBytes end = new CoinbaseBytes(4);
-        end.writeInt(t.height() - 1);
-        if (t.coinbasePayload().length > 0) {
-            CompactSize.write(end, t.coinbasePayload().length);
-            end.writeBytes(t.coinbasePayload());
+    private static byte[] trailer(BlockTemplate template) {
+        CoinbaseBytes trailer = new CoinbaseBytes(4);
+        trailer.writeInt(template.height() - 1);
+        if (template.coinbasePayload().length > 0) {
+            CompactSize.write(trailer, template.coinbasePayload().length);
+            trailer.writeBytes(template.coinbasePayload());
         }
-        return end.toByteArray();
+        return trailer.toByteArray();
     }
 
     /**
      * Returns the bytes available for split outputs, given the block weight limit and the firmware's coinbase size
      * limit.
      */
-    private static int budgetBytes(BlockTemplate t, ClientClass clientClass, int reserved) {
-        long headerWeight = 4L * (80 + CompactSize.size(t.transactions().size() + 1));
+    private static int budgetBytes(BlockTemplate template, ClientClass clientClass, int reserved) {
+        long headerWeight = 4L * (80 + CompactSize.size(template.transactions().size() + 1));
         long coinbaseWeight = WITNESS_WEIGHT + 4L * (reserved + WideCoinbase.EXTRANONCE2_BYTES);
-        long free = t.weightLimit() - t.transactionWeight() - headerWeight - coinbaseWeight;
+        long free = template.weightLimit() - template.transactionWeight() - headerWeight - coinbaseWeight;
         if (free < 0) {
-            throw new IllegalArgumentException("template " + t.height()
+            throw new IllegalArgumentException("template " + template.height()
                     + " leaves no weight for a coinbase: raise the node's blockreservedweight, or lower its"
                     + " blockmaxweight");
         }
         return (int) Math.max(0, Math.min(free / 4, clientClass.maxCoinbaseBytes() - reserved));
     }
 
-    private byte[] scriptHead(BlockTemplate t, byte[] merged, long boot, long job) {
+    private byte[] scriptHead(BlockTemplate template, byte[] merged, long boot, long job) {
         ByteArrayOutputStream script = new ByteArrayOutputStream();
-        script.writeBytes(CoinbaseHeight.write(t.height()));
-        script.writeBytes(t.coinbaseAux());
+        script.writeBytes(CoinbaseHeight.write(template.height()));
+        script.writeBytes(template.coinbaseAux());
         // The commitment precedes the extranonce, so that miners receive it in one piece.
         script.writeBytes(push(merged));
         script.write(BOOT_AND_JOB_BYTES + layout.totalSize()); // One push of at most 28 bytes.

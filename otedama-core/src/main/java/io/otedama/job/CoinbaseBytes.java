@@ -27,7 +27,7 @@ final class CoinbaseBytes extends ByteArrayOutputStream {
      */
     static List<Output> readOutputs(ByteBuffer in) {
         List<Output> outputs = new ArrayList<>();
-        for (long left = CompactSize.read(in); left != 0; left--) {
+        for (long remaining = CompactSize.read(in); remaining != 0; remaining--) {
             long value = in.getLong();
             outputs.add(new Output(ByteArrays.take(in, CompactSize.read(in)), value));
         }

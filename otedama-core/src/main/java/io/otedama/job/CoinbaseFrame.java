@@ -11,12 +11,17 @@ import java.util.List;
  * @param extranonceBytes the size of extranonce1 plus extranonce2
  * @param scriptTail the rest of the script after the extranonce
  * @param value base units that the pool can pay out
- * @param demanded the final outputs, which the chain requires; the witness commitment is last
- * @param end the lock time and any payload after it
+ * @param requiredOutputs the final outputs, which the chain requires; the witness commitment is last
+ * @param trailer the lock time and any payload after it
  */
 @SuppressWarnings("ArrayRecordComponent") // The arrays are shared by the job's plans and never compared.
 record CoinbaseFrame(
-        byte[] prefix, int extranonceBytes, byte[] scriptTail, long value, List<Output> demanded, byte[] end) {
+        byte[] prefix,
+        int extranonceBytes,
+        byte[] scriptTail,
+        long value,
+        List<Output> requiredOutputs,
+        byte[] trailer) {
     static final int SEQUENCE = 0xfffffffe;
 
     /** The maximum size of the output count; no client class has room for 65,536 outputs. */
@@ -24,21 +29,21 @@ record CoinbaseFrame(
 
     /** Returns the maximum size of a coinbase without its witness and payout outputs. */
     int fixedBytes() {
-        int ends = prefix.length + extranonceBytes + scriptTail.length + 4 + MAX_COUNT_BYTES + end.length;
-        return ends
-                + demanded.stream()
+        int overhead = prefix.length + extranonceBytes + scriptTail.length + 4 + MAX_COUNT_BYTES + trailer.length;
+        return overhead
+                + requiredOutputs.stream()
                         .map(Output::script)
                         .mapToInt(CoinbaseBytes::outputSize)
                         .sum();
     }
 
     /** Returns the size of a coinbase that has only the required outputs and a remainder output of the given size. */
-    int leastBytes(int restBytes) {
-        return fixedBytes() - MAX_COUNT_BYTES + CompactSize.size(demanded.size() + 1) + restBytes;
+    int minBytes(int remainderBytes) {
+        return fixedBytes() - MAX_COUNT_BYTES + CompactSize.size(requiredOutputs.size() + 1) + remainderBytes;
     }
 
     /** Returns the total value of all outputs, in base units. */
-    long wholeValue() {
-        return value + demanded.stream().mapToLong(Output::value).sum();
+    long totalValue() {
+        return value + requiredOutputs.stream().mapToLong(Output::value).sum();
     }
 }

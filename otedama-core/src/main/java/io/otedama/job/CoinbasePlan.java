@@ -24,7 +24,7 @@ final class CoinbasePlan {
     /** The first {@code count} outputs of the split, serialised. */
     private final byte[] outputs;
 
-    private final long rest;
+    private final long remainder;
 
     /**
      * Takes the split's outputs in order, up to the first that does not fit.
@@ -50,8 +50,8 @@ final class CoinbasePlan {
         }
         this.count = fitting;
         this.outputs = out.toByteArray();
-        this.rest = frame.value() - paid;
-        if (rest < 0) {
+        this.remainder = frame.value() - paid;
+        if (remainder < 0) {
             throw new IllegalArgumentException("coinbase split " + splitId + " pays " + paid + " of " + frame.value()
                     + " base units: its outputs exceed the block reward");
         }
@@ -62,14 +62,14 @@ final class CoinbasePlan {
             throw new IllegalArgumentException("coinbase split " + splitId + " pays " + output.value()
                     + " base units in one output, but every output must be positive");
         }
-        if (WitnessCommitment.begins(output.script())) {
+        if (WitnessCommitment.hasPrefix(output.script())) {
             throw new IllegalArgumentException(
                     "coinbase split " + splitId + " has an output that nodes would mistake for a witness commitment");
         }
     }
 
     /** Returns whether both plans pay the same outputs of the same split. */
-    boolean paysLike(CoinbasePlan other) {
+    boolean hasSameOutputs(CoinbasePlan other) {
         return splitId == other.splitId && Arrays.equals(outputs, other.outputs);
     }
 
@@ -78,21 +78,23 @@ final class CoinbasePlan {
      *
      * @param owner the account; empty for the pool
      */
-    JobVariant payRestTo(String owner, byte[] script) {
-        boolean isRestPaid = rest > 0 || count == 0;
+    JobVariant payRemainderTo(String owner, byte[] script) {
+        boolean hasRemainderOutput = remainder > 0 || count == 0;
         CoinbaseBytes out = new CoinbaseBytes(256 + outputs.length);
         out.writeBytes(frame.scriptTail());
         out.writeInt(CoinbaseFrame.SEQUENCE);
-        CompactSize.write(out, (isRestPaid ? 1L : 0L) + count + frame.demanded().size());
-        if (isRestPaid) {
-            out.writeOutput(rest, script);
+        CompactSize.write(
+                out,
+                (hasRemainderOutput ? 1L : 0L) + count + frame.requiredOutputs().size());
+        if (hasRemainderOutput) {
+            out.writeOutput(remainder, script);
         }
         out.writeBytes(outputs);
-        frame.demanded().forEach(output -> out.writeOutput(output.value(), output.script()));
-        out.writeBytes(frame.end());
+        frame.requiredOutputs().forEach(output -> out.writeOutput(output.value(), output.script()));
+        out.writeBytes(frame.trailer());
         JobVariant variant = new JobVariant(clientClass, owner, splitId, frame.prefix(), out.toByteArray());
         CoinbaseAudit.assertSum(
-                variant.coinbaseSuffix(), frame.scriptTail().length, frame.wholeValue(), frame.end().length);
+                variant.coinbaseSuffix(), frame.scriptTail().length, frame.totalValue(), frame.trailer().length);
         CoinbaseAudit.assertSize(variant, frame.extranonceBytes());
         return variant;
     }

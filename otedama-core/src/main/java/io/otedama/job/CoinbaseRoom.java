@@ -11,14 +11,14 @@ public final class CoinbaseRoom {
      */
     static final int MAX_SIGOP_COST = 400;
 
-    private static final int REST_SIGOP_COST = 4; // P2PKH, the most expensive address type.
+    private static final int REMAINDER_SIGOP_COST = 4; // P2PKH, the most expensive address type.
     private static final int LEGACY_FACTOR = 4;
     private static final int MULTISIG_OPS = 20;
     private static final int OP_PUSHDATA1 = 0x4c;
     private static final int OP_PUSHDATA4 = 0x4e;
 
     private long bytes;
-    private int sigOps = MAX_SIGOP_COST - REST_SIGOP_COST;
+    private int sigOps = MAX_SIGOP_COST - REMAINDER_SIGOP_COST;
 
     /** @param budgetBytes the bytes available for outputs, as passed to a {@link io.otedama.spi.CoinbaseSplitSource} */
     public CoinbaseRoom(int budgetBytes) {
@@ -39,18 +39,18 @@ public final class CoinbaseRoom {
      */
     static int sigOpCost(byte[] script) {
         int operations = 0;
-        int at = 0;
-        while (at < script.length) {
-            int opcode = script[at++] & 0xff;
+        int offset = 0;
+        while (offset < script.length) {
+            int opcode = script[offset++] & 0xff;
             if (opcode < OP_PUSHDATA1) {
-                at += opcode;
+                offset += opcode;
             } else if (opcode <= OP_PUSHDATA4) {
                 int lengthBytes = 1 << (opcode - OP_PUSHDATA1);
-                long length = littleEndian(script, at, lengthBytes);
-                if (length > script.length - at - lengthBytes) {
+                long length = littleEndian(script, offset, lengthBytes);
+                if (length > script.length - offset - lengthBytes) {
                     break; // The push runs past the end of the script, so nothing after it is read.
                 }
-                at += lengthBytes + (int) length;
+                offset += lengthBytes + (int) length;
             } else if (opcode == 0xac || opcode == 0xad) { // CHECKSIG, CHECKSIGVERIFY
                 operations++;
             } else if (opcode == 0xae || opcode == 0xaf) { // CHECKMULTISIG, CHECKMULTISIGVERIFY

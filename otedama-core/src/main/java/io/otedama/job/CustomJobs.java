@@ -37,13 +37,13 @@ public final class CustomJobs {
     public static final int EXTRANONCE2_BYTES = 16;
 
     /** The tolerated shortfall against the pool's own job, since the miner's node has a different mempool. */
-    static final int MISSING_PERCENT = 5;
+    static final int MAX_SHORTFALL_PERCENT = 5;
 
     /**
      * Fees above this multiple of the pool's own job's fees, plus a tenth of the subsidy, are implausible. An empty
      * block has no fees.
      */
-    static final int MOST_FEES_FACTOR = 2;
+    static final int MAX_FEES_FACTOR = 2;
 
     /** The maximum merkle branch length; no block can hold a larger tree. */
     static final int MAX_BRANCH = 24;
@@ -90,10 +90,10 @@ public final class CustomJobs {
     /**
      * Returns a copy that takes the subsidy from the given function rather than from the job.
      *
-     * @param known returns the subsidy of the pool's newest job in base units, without fees
+     * @param subsidyOf returns the subsidy of the pool's newest job in base units, without fees
      */
-    public CustomJobs withSubsidy(ToLongFunction<Job> known) {
-        return new CustomJobs(jobs, poolScript, extranonceBytes, declared, known, refresh);
+    public CustomJobs withSubsidy(ToLongFunction<Job> subsidyOf) {
+        return new CustomJobs(jobs, poolScript, extranonceBytes, declared, subsidyOf, refresh);
     }
 
     /**
@@ -143,25 +143,27 @@ public final class CustomJobs {
         try {
             return newest == null
                     ? CoinbaseVerdict.ACCEPTABLE
-                    : verdictOn(read(job.outputs()), job.merkleBranch(), newest);
+                    : verdictOn(readTotals(job.outputs()), job.merkleBranch(), newest);
         } catch (CustomWorkException e) {
             return CoinbaseVerdict.INVALID;
         }
     }
 
-    private CoinbaseVerdict verdictOn(Paid paid, List<Hash256> branch, Job newest) {
-        long created = subsidy.applyAsLong(newest);
-        long own = created + fees(newest);
-        long usual = usualFees(newest);
-        if (paid.toPool < Math.max(1, created) || paid.toPool < Math.min(paid.inAll, created + usual)) {
+    private CoinbaseVerdict verdictOn(OutputTotals totals, List<Hash256> branch, Job newest) {
+        long blockSubsidy = subsidy.applyAsLong(newest);
+        long poolJobValue = blockSubsidy + fees(newest);
+        long expectedFees = expectedFees(newest);
+        if (totals.toPool < Math.max(1, blockSubsidy)
+                || totals.toPool < Math.min(totals.total, blockSubsidy + expectedFees)) {
             return CoinbaseVerdict.INVALID;
         }
-        long most = created + (branch.isEmpty() ? 0 : MOST_FEES_FACTOR * usual + created / 10);
-        if (paid.inAll > most && newest.coinbaseValue() != 0) { // A value of 0 means that the block's value is unknown.
+        long maxValue = blockSubsidy + (branch.isEmpty() ? 0 : MAX_FEES_FACTOR * expectedFees + blockSubsidy / 10);
+        if (totals.total > maxValue
+                && newest.coinbaseValue() != 0) { // A value of 0 means that the block's value is unknown.
             return branch.isEmpty() ? CoinbaseVerdict.INVALID : CoinbaseVerdict.HIGHER_FEES;
         }
-        long least = own - own / 100 * MISSING_PERCENT;
-        return paid.toPool < least ? CoinbaseVerdict.LOWER_FEES : CoinbaseVerdict.ACCEPTABLE;
+        long minValue = poolJobValue - poolJobValue / 100 * MAX_SHORTFALL_PERCENT;
+        return totals.toPool < minValue ? CoinbaseVerdict.LOWER_FEES : CoinbaseVerdict.ACCEPTABLE;
     }
 
     private long fees(Job job) {
@@ -172,11 +174,11 @@ public final class CustomJobs {
      * Returns the fees to expect in a block. Just after a new tip the pool's job has no transactions yet, so at least
      * the previous job's fees are assumed.
      */
-    private long usualFees(Job newest) {
+    private long expectedFees(Job newest) {
         BlockTemplate template = newest.template();
-        boolean early = template != null && template.transactions().isEmpty();
-        Job before = early ? jobs.find(newest.number() - 1) : null;
-        return Math.max(fees(newest), before == null ? 0 : fees(before));
+        boolean isEmptyTemplate = template != null && template.transactions().isEmpty();
+        Job previous = isEmptyTemplate ? jobs.find(newest.number() - 1) : null;
+        return Math.max(fees(newest), previous == null ? 0 : fees(previous));
     }
 
     /**
@@ -208,16 +210,17 @@ public final class CustomJobs {
         }
         require(work.bits() == base.bits(), "invalid-nbits");
         require(work.version() >= MIN_VERSION, "invalid-version");
-        boolean timely = work.minTime() >= base.minTime() && work.minTime() <= base.curTime() + Job.MAX_FUTURE_SECONDS;
-        require(timely, "invalid-min-ntime");
-        require(isPrefix(work.scriptPrefix(), base.height()), "invalid-coinbase-prefix");
+        boolean isTimeValid =
+                work.minTime() >= base.minTime() && work.minTime() <= base.curTime() + Job.MAX_FUTURE_SECONDS;
+        require(isTimeValid, "invalid-min-ntime");
+        require(isValidPrefix(work.scriptPrefix(), base.height()), "invalid-coinbase-prefix");
         boolean isFinal =
                 work.sequence() == FINAL_SEQUENCE || Integer.compareUnsigned(work.lockTime(), base.height()) < 0;
         require(isFinal, "invalid-coinbase-tx-locktime");
         boolean isDeclared = declaredJob == null || declaredJob.merkleBranch().equals(work.merkleBranch());
         require(isDeclared && work.merkleBranch().size() <= MAX_BRANCH, "invalid-merkle-path");
-        Paid paid = read(work.outputs());
-        CoinbaseVerdict verdict = verdictOn(paid, work.merkleBranch(), base);
+        OutputTotals totals = readTotals(work.outputs());
+        CoinbaseVerdict verdict = verdictOn(totals, work.merkleBranch(), base);
         require(verdict != CoinbaseVerdict.INVALID, "invalid-coinbase-tx-outputs");
         boolean verified = declaredJob != null && declaredJob.isVerifiedWith(work.outputs());
         if (verdict == CoinbaseVerdict.LOWER_FEES || (verdict == CoinbaseVerdict.HIGHER_FEES && !verified)) {
@@ -229,7 +232,7 @@ public final class CustomJobs {
                 .number(base.number())
                 .header(work.version(), work.previousBlock(), work.bits(), base.height())
                 .times(work.minTime(), Math.max(base.curTime(), work.minTime()))
-                .coinbaseValue(paid.toPool)
+                .coinbaseValue(totals.toPool)
                 .merkleBranch(work.merkleBranch())
                 .variants(List.of(variant(work)))
                 .selectedByMiner()
@@ -247,7 +250,7 @@ public final class CustomJobs {
         }
     }
 
-    private boolean isPrefix(byte[] prefix, int height) {
+    private boolean isValidPrefix(byte[] prefix, int height) {
         byte[] push = CoinbaseHeight.write(height);
         return prefix.length + extranonceBytes <= Coinbases.MAX_SCRIPT_BYTES
                 && prefix.length >= push.length
@@ -261,18 +264,18 @@ public final class CustomJobs {
     }
 
     /** Sums the serialised outputs, which must have no trailing bytes. */
-    private Paid read(byte[] bytes) throws CustomWorkException {
+    private OutputTotals readTotals(byte[] bytes) throws CustomWorkException {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long toPool = 0;
-        long inAll = 0;
+        long total = 0;
         try {
             for (Output output : CoinbaseBytes.readOutputs(in)) {
                 require(output.value() >= 0, "invalid-coinbase-tx-outputs");
-                inAll = Math.addExact(inAll, output.value());
+                total = Math.addExact(total, output.value());
                 toPool += Arrays.equals(output.script(), poolScript) ? output.value() : 0;
             }
             require(!in.hasRemaining(), "invalid-coinbase-tx-outputs");
-            return new Paid(toPool, inAll);
+            return new OutputTotals(toPool, total);
         } catch (BufferUnderflowException | IllegalArgumentException | ArithmeticException e) {
             throw new CustomWorkException("invalid-coinbase-tx-outputs");
         }
@@ -283,5 +286,5 @@ public final class CustomJobs {
      *
      * @param toPool the amount paid to the pool's script
      */
-    private record Paid(long toPool, long inAll) {}
+    private record OutputTotals(long toPool, long total) {}
 }

@@ -37,7 +37,7 @@ public final class DeclaredCoinbase {
 
     private DeclaredCoinbase(byte[] bytes, int extranonceBytes) throws CustomWorkException {
         this.bytes = bytes;
-        this.scriptBytes = bytes[Coinbases.SCRIPT_LENGTH_AT] & 0xff;
+        this.scriptBytes = bytes[Coinbases.SCRIPT_LENGTH_OFFSET] & 0xff;
         this.extranonceBytes = extranonceBytes;
         this.height = readHeight();
     }
@@ -51,31 +51,31 @@ public final class DeclaredCoinbase {
      */
     public static DeclaredCoinbase read(byte[] prefix, byte[] suffix) throws CustomWorkException {
         boolean witness = prefix.length > 5 && prefix[4] == 0 && prefix[5] == 1;
-        int lengthAt = Coinbases.SCRIPT_LENGTH_AT + (witness ? 2 : 0);
-        if (prefix.length <= lengthAt) {
+        int lengthOffset = Coinbases.SCRIPT_LENGTH_OFFSET + (witness ? 2 : 0);
+        if (prefix.length <= lengthOffset) {
             throw new CustomWorkException("invalid-coinbase-tx");
         }
-        int extranonce = (prefix[lengthAt] & 0xff) - (prefix.length - lengthAt - 1);
-        if (!Arrays.equals(prefix, lengthAt - INPUT.length, lengthAt, INPUT, 0, INPUT.length)
+        int extranonce = (prefix[lengthOffset] & 0xff) - (prefix.length - lengthOffset - 1);
+        if (!Arrays.equals(prefix, lengthOffset - INPUT.length, lengthOffset, INPUT, 0, INPUT.length)
                 || extranonce < 0
                 || extranonce > MAX_EXTRANONCE_BYTES
-                || (prefix[lengthAt] & 0xff) > Coinbases.MAX_SCRIPT_BYTES) {
+                || (prefix[lengthOffset] & 0xff) > Coinbases.MAX_SCRIPT_BYTES) {
             throw new CustomWorkException("invalid-coinbase-tx-input");
         }
         byte[] whole = ByteArrays.concat(prefix, new byte[extranonce], suffix);
         RawTransaction parsed = Calls.parsed(() -> RawTransaction.parse(whole, 0))
-                .filter(one -> one.length() == whole.length)
+                .filter(transaction -> transaction.length() == whole.length)
                 .orElseThrow(() -> new CustomWorkException("invalid-coinbase-tx"));
         return new DeclaredCoinbase(parsed.withoutWitness(), extranonce);
     }
 
     private int readHeight() throws CustomWorkException {
-        int at = Coinbases.SCRIPT_LENGTH_AT + 1;
-        int read = CoinbaseHeight.read(Arrays.copyOfRange(bytes, at, at + scriptBytes));
-        if (read == CoinbaseHeight.NONE) {
+        int offset = Coinbases.SCRIPT_LENGTH_OFFSET + 1;
+        int parsedHeight = CoinbaseHeight.read(Arrays.copyOfRange(bytes, offset, offset + scriptBytes));
+        if (parsedHeight == CoinbaseHeight.NONE) {
             throw new CustomWorkException("invalid-coinbase-tx-input");
         }
-        return read;
+        return parsedHeight;
     }
 
     /** Returns the block height. */
@@ -89,8 +89,8 @@ public final class DeclaredCoinbase {
 
     /** Returns the output count as a CompactSize, followed by the outputs. */
     byte[] outputs() {
-        int at = Coinbases.SCRIPT_LENGTH_AT + 1 + scriptBytes + SEQUENCE_BYTES;
-        return Arrays.copyOfRange(bytes, at, bytes.length - LOCK_TIME_BYTES);
+        int offset = Coinbases.SCRIPT_LENGTH_OFFSET + 1 + scriptBytes + SEQUENCE_BYTES;
+        return Arrays.copyOfRange(bytes, offset, bytes.length - LOCK_TIME_BYTES);
     }
 
     /**
@@ -98,10 +98,10 @@ public final class DeclaredCoinbase {
      *
      * @param extranonce the complete extranonce
      */
-    byte[] with(byte[] extranonce) {
+    byte[] withExtranonce(byte[] extranonce) {
         byte[] whole = bytes.clone();
-        int at = Coinbases.SCRIPT_LENGTH_AT + 1 + scriptBytes - extranonceBytes;
-        System.arraycopy(extranonce, 0, whole, at, extranonceBytes);
+        int offset = Coinbases.SCRIPT_LENGTH_OFFSET + 1 + scriptBytes - extranonceBytes;
+        System.arraycopy(extranonce, 0, whole, offset, extranonceBytes);
         return whole;
     }
 }

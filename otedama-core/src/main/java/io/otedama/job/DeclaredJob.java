@@ -62,8 +62,8 @@ public final class DeclaredJob {
 
     /** Returns the transactions, or an empty list after {@link #forget()}. */
     public List<TemplateTransaction> transactions() {
-        List<TemplateTransaction> kept = transactions;
-        return kept == null ? List.of() : kept;
+        List<TemplateTransaction> retained = transactions;
+        return retained == null ? List.of() : retained;
     }
 
     /** Releases the transactions to free memory. */
@@ -72,11 +72,12 @@ public final class DeclaredJob {
     }
 
     /** Returns an unmined block on the template's tip, for validation as a block proposal. */
-    public FoundBlock proposal(BlockTemplate on) {
+    public FoundBlock proposal(BlockTemplate template) {
         return block(
                 transactions(),
                 new byte[coinbase.extranonceBytes()],
-                new BlockHeader(version, on.previousBlock(), Hash256.ZERO, (int) on.curTime(), on.bits(), 0));
+                new BlockHeader(
+                        version, template.previousBlock(), Hash256.ZERO, (int) template.curTime(), template.bits(), 0));
     }
 
     /**
@@ -87,16 +88,18 @@ public final class DeclaredJob {
      * @return null if the transactions were released or the extranonce has the wrong length
      */
     public @Nullable FoundBlock solvedBy(byte[] extranonce, BlockHeader solved) {
-        List<TemplateTransaction> kept = transactions;
-        return kept == null || extranonce.length != coinbase.extranonceBytes() ? null : block(kept, extranonce, solved);
+        List<TemplateTransaction> retained = transactions;
+        return retained == null || extranonce.length != coinbase.extranonceBytes()
+                ? null
+                : block(retained, extranonce, solved);
     }
 
-    private FoundBlock block(List<TemplateTransaction> all, byte[] extranonce, BlockHeader fields) {
-        byte[] whole = coinbase.with(extranonce);
+    private FoundBlock block(List<TemplateTransaction> blockTransactions, byte[] extranonce, BlockHeader fields) {
+        byte[] coinbaseBytes = coinbase.withExtranonce(extranonce);
         BlockHeader header = new BlockHeader(
                 fields.version(),
                 fields.previousBlock(),
-                MerkleTree.fold(Sha256d.of(whole), merkleBranch),
+                MerkleTree.fold(Sha256d.of(coinbaseBytes), merkleBranch),
                 fields.time(),
                 fields.bits(),
                 fields.nonce());
@@ -104,16 +107,16 @@ public final class DeclaredJob {
                 height(),
                 header.hash(),
                 header.toBytes(),
-                whole,
-                WitnessCommitment.isIn(whole),
-                all,
+                coinbaseBytes,
+                WitnessCommitment.isIn(coinbaseBytes),
+                blockTransactions,
                 NO_EXTENSION_BLOCK);
     }
 
     /** Returns the solution with the declared transactions attached to its job; unchanged if they were released. */
     Solution complete(Solution solution) {
-        List<TemplateTransaction> kept = transactions;
-        if (kept == null) {
+        List<TemplateTransaction> retained = transactions;
+        if (retained == null) {
             return solution;
         }
         Job job = solution.job();
@@ -125,9 +128,9 @@ public final class DeclaredJob {
                 .minTime(job.minTime())
                 .curTime(job.curTime())
                 .coinbaseValue(job.coinbaseValue())
-                .transactions(kept)
+                .transactions(retained)
                 .build();
-        Job whole = Job.builder()
+        Job fullJob = Job.builder()
                 .template(template)
                 .number(job.number())
                 .purpose(job.purpose())
@@ -137,7 +140,7 @@ public final class DeclaredJob {
                 .solutions(job.solutions())
                 .build();
         return new Solution(
-                whole,
+                fullJob,
                 solution.variant(),
                 solution.blockHash(),
                 solution.header(),

@@ -16,7 +16,7 @@ public final class ExtranonceAllocator {
     private final long end;
     private long next;
     // Pairs of the generation at release and the counter, oldest first.
-    private final LongArrayQueue resting = new LongArrayQueue(Long.MIN_VALUE);
+    private final LongArrayQueue released = new LongArrayQueue(Long.MIN_VALUE);
 
     public ExtranonceAllocator(ExtranonceLayout layout) {
         this.base = layout.firstValue();
@@ -30,16 +30,16 @@ public final class ExtranonceAllocator {
      * @return the complete extranonce1 as a number, or {@link #EXHAUSTED}
      */
     public synchronized long allocate(long generation) {
-        if (!resting.isEmpty() && resting.peekLong() < generation) {
-            resting.pollLong();
-            return base | resting.pollLong();
+        if (!released.isEmpty() && released.peekLong() < generation) {
+            released.pollLong();
+            return base | released.pollLong();
         }
         return next < end ? base | next++ : EXHAUSTED;
     }
 
     /** Releases the value of a closed connection. {@code generation} is the job table's current generation. */
     public synchronized void release(long extranonce1, long generation) {
-        resting.addLong(generation);
-        resting.addLong(extranonce1 - base);
+        released.addLong(generation);
+        released.addLong(extranonce1 - base);
     }
 }

@@ -19,9 +19,10 @@ public record ExtranonceLayout(int extranonce1Size, int extranonce2Size, int nod
     public static final ExtranonceLayout DEFAULT = new ExtranonceLayout(4, 8, 8, 0);
 
     public ExtranonceLayout {
-        boolean sizes = extranonce1Size >= 2 && extranonce1Size <= 8 && extranonce2Size >= 4 && extranonce2Size <= 8;
-        boolean withinUpstreams = extranonce1Size == 1 && extranonce2Size >= 2 && extranonce2Size <= 4 && nodeBits == 0;
-        if (!(sizes || withinUpstreams) || nodeBits < 0 || nodeBits > 16 || nodeBits >= extranonce1Size * 8) {
+        boolean isStandardSize =
+                extranonce1Size >= 2 && extranonce1Size <= 8 && extranonce2Size >= 4 && extranonce2Size <= 8;
+        boolean isUpstreamSize = extranonce1Size == 1 && extranonce2Size >= 2 && extranonce2Size <= 4 && nodeBits == 0;
+        if (!(isStandardSize || isUpstreamSize) || nodeBits < 0 || nodeBits > 16 || nodeBits >= extranonce1Size * 8) {
             throw new IllegalArgumentException("extranonce sizes " + extranonce1Size + "+" + extranonce2Size + " with "
                     + nodeBits + " node bits are not possible; use 2-8 + 4-8 bytes and at most 16 node bits");
         }

@@ -149,8 +149,8 @@ public final class Job implements MiningJob {
 
     /** Returns the block subsidy in base units, or the whole coinbase value if the fees are unknown. */
     public long subsidy() {
-        BlockTemplate known = template;
-        return known == null ? coinbaseValue : coinbaseValue - known.fees();
+        BlockTemplate ownTemplate = template;
+        return ownTemplate == null ? coinbaseValue : coinbaseValue - ownTemplate.fees();
     }
 
     @Override
@@ -181,15 +181,16 @@ public final class Job implements MiningJob {
      * Returns the index of the variant for the largest class that is not larger than this one, or 0 if there is none.
      */
     private int indexFor(ClientClass clientClass) {
-        int found = -1;
+        int best = -1;
         for (int i = 0; i < variants.size(); i++) {
-            ClientClass madeFor = variants.get(i).clientClass();
-            boolean larger = found < 0 || madeFor.compareTo(variants.get(found).clientClass()) > 0;
-            if (madeFor.compareTo(clientClass) <= 0 && larger) {
-                found = i;
+            ClientClass variantClass = variants.get(i).clientClass();
+            boolean larger =
+                    best < 0 || variantClass.compareTo(variants.get(best).clientClass()) > 0;
+            if (variantClass.compareTo(clientClass) <= 0 && larger) {
+                best = i;
             }
         }
-        return Math.max(0, found);
+        return Math.max(0, best);
     }
 
     @Override
@@ -321,8 +322,8 @@ public final class Job implements MiningJob {
             return this;
         }
 
-        Builder owners(@Nullable OwnerVariants own) {
-            owners = own;
+        Builder owners(@Nullable OwnerVariants ownerVariants) {
+            owners = ownerVariants;
             return this;
         }
 

@@ -39,9 +39,9 @@ public final class JobFactory {
     private final ExtranonceLayout layout;
     private final byte[] poolScript;
     private final boolean perOwner;
-    private final OwnerCache owners = new OwnerCache(OwnerCache.MAX_KEPT);
+    private final OwnerCache owners = new OwnerCache(OwnerCache.MAX_CACHED);
     private Supplier<@Nullable MergedCommitment> merged = () -> null;
-    private int cleared = ROLLABLE;
+    private int clearedVersionBits = ROLLABLE;
     private long nextNumber;
 
     private @Nullable BlockTemplate cachedTemplate;
@@ -88,7 +88,7 @@ public final class JobFactory {
      * Preserves the version bits that miners may not roll on this chain, such as a chain id. Call before the first job.
      */
     public void keepVersionsOf(Network chain) {
-        cleared = ROLLABLE & chain.rules().versionMask();
+        clearedVersionBits = ROLLABLE & chain.rules().versionMask();
     }
 
     /** Returns the validator for miner-selected work, or null if each miner has its own coinbase, as in solo mode. */
@@ -139,11 +139,11 @@ public final class JobFactory {
             cachedTemplate = template;
         }
         long number = nextNumber;
-        MergedCommitment along = merged.get();
-        byte[] named = along == null ? new byte[0] : along.bytes();
-        List<CoinbasePlan> plans = coinbases.plan(template, cachedCommitment, named, boot, number);
+        MergedCommitment commitment = merged.get();
+        byte[] commitmentBytes = commitment == null ? new byte[0] : commitment.bytes();
+        List<CoinbasePlan> plans = coinbases.plan(template, cachedCommitment, commitmentBytes, boot, number);
         List<JobVariant> variants =
-                plans.stream().map(plan -> plan.payRestTo("", poolScript)).toList();
+                plans.stream().map(plan -> plan.payRemainderTo("", poolScript)).toList();
         Job job = Job.builder()
                 .template(template)
                 .header(versionOf(template), template.previousBlock(), template.bits(), template.height())
@@ -154,7 +154,7 @@ public final class JobFactory {
                 .variants(variants)
                 .owners(perOwner ? owners.add(plans) : null)
                 .solutions(solutions)
-                .merged(along)
+                .merged(commitment)
                 .build();
         nextNumber++; // Increment only after success: the job table relies on numbers without gaps.
         return job;
@@ -180,6 +180,6 @@ public final class JobFactory {
      */
     private int versionOf(BlockTemplate template) {
         int version = template.version();
-        return version >>> 29 == BIP9_TOP_BITS ? version & ~cleared : version;
+        return version >>> 29 == BIP9_TOP_BITS ? version & ~clearedVersionBits : version;
     }
 }

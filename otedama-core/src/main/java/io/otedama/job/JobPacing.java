@@ -33,24 +33,24 @@ final class JobPacing {
         this.refreshNs = config.refreshInterval().toNanos();
     }
 
-    boolean refreshDue(long silentNs, int jobs) {
+    boolean isRefreshDue(long sinceLastJobNs, int jobs) {
         if (jobs >= JobTable.MAX_JOBS_PER_BLOCK) {
             return false;
         }
-        return silentNs >= refreshNs * (jobs < 192 ? 1 : jobs < 240 ? 2 : 60);
+        return sinceLastJobNs >= refreshNs * (jobs < 192 ? 1 : jobs < 240 ? 2 : 60);
     }
 
-    boolean mergedDue(long silentNs, int jobs) {
+    boolean isMergedJobDue(long sinceLastJobNs, int jobs) {
         if (jobs < 192) {
-            return silentNs >= TimeUnit.SECONDS.toNanos(jobs < 128 ? 1 : 5);
+            return sinceLastJobNs >= TimeUnit.SECONDS.toNanos(jobs < 128 ? 1 : 5);
         }
-        return jobs < 240 && silentNs >= refreshNs;
+        return jobs < 240 && sinceLastJobNs >= refreshNs;
     }
 
-    boolean redifficultyDue(long silentNs, int jobs) {
+    boolean isDifficultyJobDue(long sinceLastJobNs, int jobs) {
         if (jobs < 64) {
-            return silentNs >= TimeUnit.SECONDS.toNanos(1);
+            return sinceLastJobNs >= TimeUnit.SECONDS.toNanos(1);
         }
-        return jobs < 128 && silentNs >= TimeUnit.SECONDS.toNanos(5);
+        return jobs < 128 && sinceLastJobNs >= TimeUnit.SECONDS.toNanos(5);
     }
 }

@@ -56,24 +56,25 @@ public final class JobTable {
      * @throws IllegalStateException if this tip already has {@value #MAX_JOBS_PER_BLOCK} jobs
      */
     public void add(Job job) {
-        Entry before = newest;
-        boolean own = job.upstream() == null;
-        long inGeneration = generation();
-        if (before == null || !before.job.previousBlock().equals(job.previousBlock())) {
+        Entry previous = newest;
+        boolean isOwnJob = job.upstream() == null;
+        long jobGeneration = generation();
+        if (previous == null || !previous.job.previousBlock().equals(job.previousBlock())) {
             jobsInGeneration = 0;
-            inGeneration++;
-        } else if (own && jobsInGeneration >= MAX_JOBS_PER_BLOCK) {
+            jobGeneration++;
+        } else if (isOwnJob && jobsInGeneration >= MAX_JOBS_PER_BLOCK) {
             throw new IllegalStateException("more than " + MAX_JOBS_PER_BLOCK + " jobs on " + job.previousBlock()
                     + " were issued, which exceeds the limit for one chain tip");
         }
-        Hash256 ownTip = own ? job.previousBlock() : before == null ? null : before.ownTip;
-        long broadcasts = (before == null ? 0 : before.broadcasts) + (job.purpose() == Purpose.REDIFFICULTY ? 0 : 1);
-        Entry entry = new Entry(job, inGeneration, ownTip, broadcasts);
+        Hash256 ownTip = isOwnJob ? job.previousBlock() : previous == null ? null : previous.ownTip;
+        long broadcasts =
+                (previous == null ? 0 : previous.broadcasts) + (job.purpose() == Purpose.REDIFFICULTY ? 0 : 1);
+        Entry entry = new Entry(job, jobGeneration, ownTip, broadcasts);
         slots.set(slot(job.number()), entry);
         tips.set(slot(job.number()), job.previousBlock());
-        jobsInGeneration += own ? 1 : 0;
+        jobsInGeneration += isOwnJob ? 1 : 0;
         newest = entry;
-        if (own && before != null && before.generation != inGeneration) {
+        if (isOwnJob && previous != null && previous.generation != jobGeneration) {
             releaseOwnJobs();
         }
     }
@@ -94,9 +95,9 @@ public final class JobTable {
 
     /** Stops crediting the pool's own jobs until it issues another on their tip. Job thread only. */
     public void expireOwnJobs() {
-        Entry now = newest;
-        if (now != null) {
-            newest = new Entry(now.job, now.generation, null, now.broadcasts);
+        Entry current = newest;
+        if (current != null) {
+            newest = new Entry(current.job, current.generation, null, current.broadcasts);
         }
     }
 
@@ -123,8 +124,8 @@ public final class JobTable {
         if (upstream != null) {
             return upstream.isLive();
         }
-        Entry now = newest;
-        return now != null && Objects.equals(job.previousBlock(), now.ownTip);
+        Entry current = newest;
+        return current != null && Objects.equals(job.previousBlock(), current.ownTip);
     }
 
     /** Returns whether one of the last {@value #MAX_JOBS} jobs built on this block. Not for the hot path. */
@@ -138,8 +139,8 @@ public final class JobTable {
     }
 
     public @Nullable Job newest() {
-        Entry now = newest;
-        return now == null ? null : now.job;
+        Entry current = newest;
+        return current == null ? null : current.job;
     }
 
     /** Returns how many jobs the pool has built itself on the current tip. Job thread only. */
@@ -149,14 +150,14 @@ public final class JobTable {
 
     /** Returns a counter that increases by one with each change of tip. */
     public long generation() {
-        Entry now = newest;
-        return now == null ? 0 : now.generation;
+        Entry current = newest;
+        return current == null ? 0 : current.generation;
     }
 
     /** Returns a number that grows whenever the extranonce1 values released so far may be assigned again. */
     public long extranonceEpoch() {
-        Entry now = newest;
-        return now == null ? 0 : hasUpstreams ? now.broadcasts : now.generation;
+        Entry current = newest;
+        return current == null ? 0 : hasUpstreams ? current.broadcasts : current.generation;
     }
 
     private static int slot(long number) {

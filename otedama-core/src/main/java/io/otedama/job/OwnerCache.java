@@ -16,20 +16,20 @@ import java.util.stream.Stream;
  */
 final class OwnerCache {
     /** The maximum number of cached coinbases; one without split outputs takes about 250 bytes. */
-    static final int MAX_KEPT = 1 << 18;
+    static final int MAX_CACHED = 1 << 18;
 
-    private final int maxKept;
-    private final AtomicInteger kept = new AtomicInteger();
+    private final int maxCached;
+    private final AtomicInteger size = new AtomicInteger();
     private final Deque<OwnerVariants> jobs = new ArrayDeque<>(); // Oldest first; accessed only by the job thread.
 
-    OwnerCache(int maxKept) {
-        this.maxKept = maxKept;
+    OwnerCache(int maxCached) {
+        this.maxCached = maxCached;
     }
 
     /** Creates the coinbase cache for the newest job. Job thread only. */
     OwnerVariants add(List<CoinbasePlan> plans) {
-        while (!jobs.isEmpty() && (kept.get() > maxKept / 2 || jobs.size() >= JobTable.MAX_JOBS)) {
-            kept.addAndGet(-jobs.removeFirst().forget());
+        while (!jobs.isEmpty() && (size.get() > maxCached / 2 || jobs.size() >= JobTable.MAX_JOBS)) {
+            size.addAndGet(-jobs.removeFirst().evict());
         }
         OwnerVariants newest = new OwnerVariants(plans);
         jobs.addLast(newest);
@@ -37,16 +37,16 @@ final class OwnerCache {
     }
 
     /** Reserves room for one more coinbase, and returns false if the cache is full. Thread-safe. */
-    private boolean tryKeep() {
-        if (kept.incrementAndGet() <= maxKept) {
+    private boolean tryReserve() {
+        if (size.incrementAndGet() <= maxCached) {
             return true;
         }
-        kept.decrementAndGet();
+        size.decrementAndGet();
         return false;
     }
 
-    int kept() {
-        return kept.get();
+    int size() {
+        return size.get();
     }
 
     /**
@@ -59,7 +59,7 @@ final class OwnerCache {
         private final List<CoinbasePlan> plans;
         private final List<Map<Owner, JobVariant>> byPlan;
 
-        private boolean forgotten; // Guarded by this.
+        private boolean evicted; // Guarded by this.
 
         OwnerVariants(List<CoinbasePlan> plans) {
             this.plans = plans;
@@ -72,30 +72,30 @@ final class OwnerCache {
         /**
          * Returns an owner's coinbase.
          *
-         * @param plan the index of the plan
+         * @param planIndex the index of the plan
          * @param owner an owner that has a script
          */
-        JobVariant of(int plan, Owner owner) {
-            JobVariant known = byPlan.get(plan).get(owner);
-            return known != null
-                    ? known
-                    : keep(plan, owner, plans.get(plan).payRestTo(owner.account(), owner.script()));
+        JobVariant of(int planIndex, Owner owner) {
+            JobVariant cached = byPlan.get(planIndex).get(owner);
+            return cached != null
+                    ? cached
+                    : cache(planIndex, owner, plans.get(planIndex).payRemainderTo(owner.account(), owner.script()));
         }
 
-        private synchronized JobVariant keep(int plan, Owner owner, JobVariant made) {
-            JobVariant other = byPlan.get(plan).get(owner);
-            if (other != null) {
-                return other; // Another thread cached it first.
+        private synchronized JobVariant cache(int planIndex, Owner owner, JobVariant variant) {
+            JobVariant existing = byPlan.get(planIndex).get(owner);
+            if (existing != null) {
+                return existing; // Another thread cached it first.
             }
-            if (!forgotten && tryKeep()) {
-                byPlan.get(plan).put(owner, made);
+            if (!evicted && tryReserve()) {
+                byPlan.get(planIndex).put(owner, variant);
             }
-            return made;
+            return variant;
         }
 
         /** Evicts all coinbases, disables further caching, and returns the number evicted. */
-        synchronized int forget() {
-            forgotten = true;
+        synchronized int evict() {
+            evicted = true;
             int count = byPlan.stream().mapToInt(Map::size).sum();
             byPlan.forEach(Map::clear);
             return count;

@@ -51,20 +51,20 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private final PoolClock clock;
     private final ErrorHandler errors;
     private final ScheduledExecutorService jobThread = Threads.scheduler("otedama-jobs");
-    private final AtomicBoolean redifficultyWanted = new AtomicBoolean();
+    private final AtomicBoolean difficultyJobRequested = new AtomicBoolean();
     private final AtomicBoolean mergedChanged = new AtomicBoolean();
     private final AtomicBoolean templateRequested = new AtomicBoolean();
     private final AtomicLong nextRefreshNs;
 
     /** At most one update waits for the job thread; while it is busy, newer updates replace older ones. */
-    private final AtomicReference<@Nullable TemplateUpdate> waiting = new AtomicReference<>();
+    private final AtomicReference<@Nullable TemplateUpdate> pendingUpdate = new AtomicReference<>();
 
     private @Nullable BlockTemplate latest;
-    private @Nullable BlockTemplate lastTransactions; // The newest template that has transactions.
+    private @Nullable BlockTemplate lastNonEmptyTemplate; // The newest template that has transactions.
     private long latestReceivedNs;
-    private long lastTryNs;
-    private long lastForEverybodyNs;
-    private Runnable turns = () -> {};
+    private long lastAttemptNs;
+    private long lastBroadcastNs;
+    private Runnable sourceSelector = () -> {};
     private boolean paused;
     private boolean unbuildable; // Whether no job could be built from the latest template.
 
@@ -102,7 +102,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     }
 
     private void onTimer() {
-        errors.guard(JOBS, turns);
+        errors.guard(JOBS, sourceSelector);
         errors.guard(JOBS, this::tick);
     }
 
@@ -110,10 +110,10 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
      * Alternates the pool's own work with that of upstream pools: jobs are then issued only between {@link #resume} and
      * {@link #pause}. Call before the first template.
      *
-     * @param decide runs on the job thread after every template and on every tick
+     * @param selector runs on the job thread after every template and on every tick
      */
-    public void takeTurns(Runnable decide) {
-        turns = decide;
+    public void takeTurns(Runnable selector) {
+        sourceSelector = selector;
         paused = true;
     }
 
@@ -144,15 +144,15 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
 
     /** Returns and clears a pending request for a difficulty-change job, which the caller must then issue. */
     public boolean takeRedifficultyRequest() {
-        return redifficultyWanted.getAndSet(false);
+        return difficultyJobRequested.getAndSet(false);
     }
 
     @Override
     public void onTemplate(TemplateUpdate update) {
-        if (waiting.getAndAccumulate(update, TemplateFollower::newer) != null) {
+        if (pendingUpdate.getAndAccumulate(update, TemplateFollower::newer) != null) {
             return; // The job thread is already scheduled to pick it up.
         }
-        if (!Threads.offer(jobThread, () -> errors.guard(JOBS, this::acceptWaiting))) {
+        if (!Threads.offer(jobThread, () -> errors.guard(JOBS, this::acceptPending))) {
             LOG.debug("Ignoring a block template that arrived after shutdown");
         }
     }
@@ -162,24 +162,24 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         if (first == null) {
             return second;
         }
-        boolean wentBack =
+        boolean isLowerHeight =
                 !second.reorg() && second.template().height() < first.template().height();
-        TemplateUpdate kept = wentBack ? first : second;
+        TemplateUpdate kept = isLowerHeight ? first : second;
         return new TemplateUpdate(kept.template(), first.reorg() || second.reorg(), kept.source());
     }
 
-    private void acceptWaiting() {
-        TemplateUpdate update = waiting.getAndSet(null);
+    private void acceptPending() {
+        TemplateUpdate update = pendingUpdate.getAndSet(null);
         if (update != null) {
             accept(update);
-            turns.run();
+            sourceSelector.run();
         }
     }
 
     /** Requests a job for a session's pending difficulty change. Thread-safe, and cheap if one is already requested. */
     public void requestRedifficulty() {
-        if (!redifficultyWanted.get()) {
-            redifficultyWanted.set(true);
+        if (!difficultyJobRequested.get()) {
+            difficultyJobRequested.set(true);
         }
     }
 
@@ -191,7 +191,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     /** Processes a template update and issues a job if one is due. Job thread only. */
     void accept(TemplateUpdate update) {
         if (paused) {
-            keep(update);
+            storeWhilePaused(update);
             return;
         }
         BlockTemplate template = update.template();
@@ -222,13 +222,13 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     }
 
     /** Stores a template while paused. The newest job is an upstream's, so its height is irrelevant. */
-    private void keep(TemplateUpdate update) {
+    private void storeWhilePaused(TemplateUpdate update) {
         BlockTemplate template = update.template();
-        BlockTemplate before = latest;
-        if (before != null && !update.reorg() && template.height() < before.height()) {
+        BlockTemplate previous = latest;
+        if (previous != null && !update.reorg() && template.height() < previous.height()) {
             return;
         }
-        if (before != null && !before.previousBlock().equals(template.previousBlock())) {
+        if (previous != null && !previous.previousBlock().equals(template.previousBlock())) {
             table.expireOwnJobs();
         }
         remember(template);
@@ -253,9 +253,9 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     }
 
     private BlockTemplate sharingTransactions(BlockTemplate template) {
-        BlockTemplate before = lastTransactions;
-        BlockTemplate shared = before == null ? template : template.sharingTransactionsOf(before);
-        lastTransactions = shared;
+        BlockTemplate previous = lastNonEmptyTemplate;
+        BlockTemplate shared = previous == null ? template : template.sharingTransactionsOf(previous);
+        lastNonEmptyTemplate = shared;
         return shared;
     }
 
@@ -266,37 +266,37 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
             return;
         }
         long now = clock.nanoTime();
-        long silentNs = now - lastTryNs;
+        long sinceLastJobNs = now - lastAttemptNs;
         int jobs = table.jobsOnThisBlock();
         if (isNewBlock(template)) {
-            if (silentNs >= RETRY_NS) {
+            if (sinceLastJobNs >= RETRY_NS) {
                 issue(template, Purpose.NEW_BLOCK);
             }
-        } else if (pacing.refreshDue(now - lastForEverybodyNs, jobs)
-                || (mergedChanged.get() && pacing.mergedDue(silentNs, jobs))) {
+        } else if (pacing.isRefreshDue(now - lastBroadcastNs, jobs)
+                || (mergedChanged.get() && pacing.isMergedJobDue(sinceLastJobNs, jobs))) {
             issue(template, Purpose.REFRESH);
-        } else if (redifficultyWanted.get() && pacing.redifficultyDue(silentNs, jobs)) {
+        } else if (difficultyJobRequested.get() && pacing.isDifficultyJobDue(sinceLastJobNs, jobs)) {
             issue(template, Purpose.REDIFFICULTY);
         }
     }
 
     private void issue(BlockTemplate template, Purpose purpose) {
-        lastTryNs = clock.nanoTime();
+        lastAttemptNs = clock.nanoTime();
         // Difficulty-change jobs go to only a few miners; the others still wait for a refresh.
         if (purpose != Purpose.REDIFFICULTY) {
-            lastForEverybodyNs = lastTryNs;
+            lastBroadcastNs = lastAttemptNs;
             // Clear the flag before the job reads the merge-mined work, so that no change is missed.
             mergedChanged.set(false);
         }
         // Use the node's clock, advanced by the time since the template was received.
-        long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(lastTryNs - latestReceivedNs);
-        boolean wanted = redifficultyWanted.getAndSet(false);
+        long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(lastAttemptNs - latestReceivedNs);
+        boolean wasRequested = difficultyJobRequested.getAndSet(false);
         try {
             publisher.prepare(factory.nextNumber(), template);
             publisher.publish(factory.make(template, purpose, template.curTime() + ageSeconds));
         } catch (RuntimeException | Error e) {
             unbuildable = true;
-            redifficultyWanted.compareAndSet(false, wanted);
+            difficultyJobRequested.compareAndSet(false, wasRequested);
             throw e;
         }
     }
@@ -304,6 +304,6 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
     @Override
     public void close() {
         jobThread.shutdownNow();
-        Threads.finish(jobThread, 5_000);
+        Threads.shutdownAndWait(jobThread, 5_000);
     }
 }

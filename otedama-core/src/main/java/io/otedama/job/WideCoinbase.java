@@ -17,7 +17,7 @@ public final class WideCoinbase {
 
     /** Returns whether the script of this coinbase has room for the larger extranonce2. */
     public static boolean hasRoom(JobVariant variant, int extranonce2Size) {
-        int scriptBytes = variant.coinbasePrefix()[Coinbases.SCRIPT_LENGTH_AT] & 0xff;
+        int scriptBytes = variant.coinbasePrefix()[Coinbases.SCRIPT_LENGTH_OFFSET] & 0xff;
         return scriptBytes + EXTRANONCE2_BYTES - extranonce2Size <= Coinbases.MAX_SCRIPT_BYTES;
     }
 
@@ -33,10 +33,10 @@ public final class WideCoinbase {
                     "the coinbase script has no room for an extranonce2 of " + EXTRANONCE2_BYTES + " bytes");
         }
         byte[] prefix = variant.coinbasePrefix().clone();
-        int more = EXTRANONCE2_BYTES - extranonce2Size;
-        prefix[Coinbases.SCRIPT_LENGTH_AT] += (byte) more;
+        int extraBytes = EXTRANONCE2_BYTES - extranonce2Size;
+        prefix[Coinbases.SCRIPT_LENGTH_OFFSET] += (byte) extraBytes;
         // The length byte of the push that contains the extranonce.
-        prefix[prefix.length - CoinbaseBuilder.BOOT_AND_JOB_BYTES - 1] += (byte) more;
+        prefix[prefix.length - CoinbaseBuilder.BOOT_AND_JOB_BYTES - 1] += (byte) extraBytes;
         return new JobVariant(
                 variant.clientClass(), variant.owner(), variant.splitId(), prefix, variant.coinbaseSuffix());
     }

@@ -35,25 +35,25 @@ public final class WitnessCommitment {
      * @throws IllegalArgumentException if the node's commitment does not match its transactions
      */
     static byte @Nullable [] of(BlockTemplate template) {
-        byte[] given = template.witnessCommitment();
+        byte[] reported = template.witnessCommitment();
         boolean witness = template.transactions().stream().anyMatch(TemplateTransaction::hasWitness);
-        if (given == null && !witness) {
+        if (reported == null && !witness) {
             return null;
         }
-        byte[] own = of(template.transactions());
-        if (given != null && !Arrays.equals(given, own)) {
-            throw new IllegalArgumentException("witness commitment of " + template + " is " + Hex.encode(given)
-                    + " but the commitment computed from its transactions is " + Hex.encode(own));
+        byte[] computed = of(template.transactions());
+        if (reported != null && !Arrays.equals(reported, computed)) {
+            throw new IllegalArgumentException("witness commitment of " + template + " is " + Hex.encode(reported)
+                    + " but the commitment computed from its transactions is " + Hex.encode(computed));
         }
-        return own;
+        return computed;
     }
 
     /** Returns whether nodes treat an output with this script as a witness commitment. */
     public static boolean isOne(byte[] script) {
-        return script.length >= BYTES && begins(script);
+        return script.length >= BYTES && hasPrefix(script);
     }
 
-    static boolean begins(byte[] script) {
+    static boolean hasPrefix(byte[] script) {
         return Arrays.equals(PREFIX, 0, PREFIX.length, script, 0, Math.min(script.length, PREFIX.length));
     }
 
@@ -66,7 +66,7 @@ public final class WitnessCommitment {
     public static boolean isIn(byte[] coinbase) {
         try {
             ByteBuffer in = RawTransaction.parse(coinbase, 0).body();
-            ByteArrays.take(in, Coinbases.SCRIPT_LENGTH_AT - Integer.BYTES); // The body starts after the version.
+            ByteArrays.take(in, Coinbases.SCRIPT_LENGTH_OFFSET - Integer.BYTES); // The body starts after the version.
             ByteArrays.take(in, CompactSize.read(in) + Integer.BYTES); // Skip the script and the sequence number.
             return CoinbaseBytes.readOutputs(in).stream().anyMatch(output -> isOne(output.script()));
         } catch (BufferUnderflowException | IllegalArgumentException e) {

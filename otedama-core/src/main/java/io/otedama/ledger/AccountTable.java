@@ -37,20 +37,21 @@ public final class AccountTable {
      */
     public static final String UNASSIGNED = "pool:unassigned";
 
-    private static final List<String> OWN = List.of("pool:fee", "pool:reserve", "pool:rounding", "chain");
+    private static final List<String> POOL_ACCOUNT_NAMES =
+            List.of("pool:fee", "pool:reserve", "pool:rounding", "chain");
 
-    private final List<String> names = new ArrayList<>(OWN);
+    private final List<String> names = new ArrayList<>(POOL_ACCOUNT_NAMES);
     private final Map<String, Integer> byName = new HashMap<>();
 
     public AccountTable() {
-        for (int i = 0; i < OWN.size(); i++) {
-            byName.put(OWN.get(i), i);
+        for (int i = 0; i < POOL_ACCOUNT_NAMES.size(); i++) {
+            byName.put(POOL_ACCOUNT_NAMES.get(i), i);
         }
     }
 
     /** Whether the name belongs to one of the pool's own accounts, which are never paid out to a miner. */
     public static boolean isOwn(String name) {
-        return OWN.contains(name) || name.equals(UNASSIGNED);
+        return POOL_ACCOUNT_NAMES.contains(name) || name.equals(UNASSIGNED);
     }
 
     /** Whether the account is a miner's rather than one of the pool's own. */
@@ -60,9 +61,9 @@ public final class AccountTable {
 
     /** Returns the number of an account, creating the account if the name is new. */
     public int acquire(String name) {
-        Integer known = byName.get(name);
-        if (known != null) {
-            return known;
+        Integer existing = byName.get(name);
+        if (existing != null) {
+            return existing;
         }
         names.add(name);
         byName.put(name, names.size() - 1);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockBook {
     private final Map<Hash256, Entry> byHash = new LinkedHashMap<>();
-    private final BooleanSupplier recalls;
+    private final BooleanSupplier keepsFoundTime;
 
     /** Creates a list that keeps only the time of each block's latest status. */
     public BlockBook() {
@@ -31,17 +31,18 @@ public final class BlockBook {
      *
      * @param recalls whether the accounting rules in force keep the time at which a block was found
      */
-    public BlockBook(BooleanSupplier recalls) {
-        this.recalls = recalls;
+    public BlockBook(BooleanSupplier keepsFoundTime) {
+        this.keepsFoundTime = keepsFoundTime;
     }
 
     /** Applies a status record. A repeated FOUND for a known block is ignored. */
     public void apply(BlockRecord record) {
-        Entry known = byHash.get(record.hash());
-        if (known == null || record.status() != Status.FOUND) {
-            long foundMillis = known != null && recalls.getAsBoolean() ? known.foundMillis : record.epochMillis();
+        Entry existing = byHash.get(record.hash());
+        if (existing == null || record.status() != Status.FOUND) {
+            long foundMillis =
+                    existing != null && keepsFoundTime.getAsBoolean() ? existing.foundMillis : record.epochMillis();
             Origin origin = new Origin(record.jobNumber(), record.splitId());
-            Entry now = new Entry(
+            Entry updated = new Entry(
                     record.hash(),
                     record.height(),
                     record.status(),
@@ -50,7 +51,7 @@ public final class BlockBook {
                     foundMillis,
                     record.epochMillis(),
                     record.coinbaseValue());
-            byHash.put(now.hash, now);
+            byHash.put(updated.hash, updated);
         }
     }
 
@@ -62,7 +63,7 @@ public final class BlockBook {
                     .putLong(e.foundMillis)
                     .putLong(e.coinbaseValue)
                     .putLong(e.splitId());
-            if (recalls.getAsBoolean()) {
+            if (keepsFoundTime.getAsBoolean()) {
                 out.putLong(e.statusMillis);
             }
         }
@@ -80,7 +81,7 @@ public final class BlockBook {
                     in.getLong(),
                     in.getLong(),
                     in.getLong());
-            byHash.put(entry.hash, recalls.getAsBoolean() ? entry.judgedAt(in.getLong()) : entry);
+            byHash.put(entry.hash, keepsFoundTime.getAsBoolean() ? entry.withStatusMillis(in.getLong()) : entry);
         }
     }
 
@@ -184,7 +185,7 @@ public final class BlockBook {
                             splitId());
         }
 
-        private Entry judgedAt(long millis) {
+        private Entry withStatusMillis(long millis) {
             return new Entry(hash, height, status, workerId, origin, foundMillis, millis, coinbaseValue);
         }
 

@@ -32,7 +32,7 @@ public final class Ledger {
     private long[] balances = new long[64 * BUCKETS.length];
 
     /** Maps each merged account to the account that it was merged into. */
-    private final TreeMap<Integer, Integer> joined = new TreeMap<>();
+    private final TreeMap<Integer, Integer> mergedInto = new TreeMap<>();
 
     private int[] cells = new int[64];
     private long[] deltas = new long[64];
@@ -65,16 +65,16 @@ public final class Ledger {
      *
      * @throws ArithmeticException if a balance overflows 64 bits
      */
-    public void post(int named, Bucket bucket, long delta) {
-        post(PostingCause.RECORD, named, bucket, delta);
+    public void post(int requestedAccount, Bucket bucket, long delta) {
+        post(PostingCause.RECORD, requestedAccount, bucket, delta);
     }
 
     /** Like {@link #post(int, Bucket, long)}, for a posting that is a side effect of the record. */
-    public void post(PostingCause cause, int named, Bucket bucket, long delta) {
+    public void post(PostingCause cause, int requestedAccount, Bucket bucket, long delta) {
         if (delta == 0) {
             return;
         }
-        int account = owner(named);
+        int account = owner(requestedAccount);
         accounts.name(account); // Throws if the account does not exist.
         int cell = account * BUCKETS.length + bucket.index();
         if (cell >= balances.length) {
@@ -100,27 +100,27 @@ public final class Ledger {
      */
     public boolean join(int from, int to) {
         int target = owner(to);
-        if (from < AccountTable.FIRST_MINER || joined.containsKey(from) || from == target) {
+        if (from < AccountTable.FIRST_MINER || mergedInto.containsKey(from) || from == target) {
             return false;
         }
         for (Bucket bucket : BUCKETS) {
-            long all = balance(from, bucket);
-            post(from, bucket, -all);
-            post(target, bucket, all);
+            long amount = balance(from, bucket);
+            post(from, bucket, -amount);
+            post(target, bucket, amount);
         }
-        joined.replaceAll((account, owner) -> owner == from ? target : owner);
-        joined.put(from, target);
+        mergedInto.replaceAll((account, owner) -> owner == from ? target : owner);
+        mergedInto.put(from, target);
         return true;
     }
 
     /** Returns the account that receives this account's postings: itself, unless it was merged into another. */
     public int owner(int account) {
-        return joined.isEmpty() ? account : joined.getOrDefault(account, account);
+        return mergedInto.isEmpty() ? account : mergedInto.getOrDefault(account, account);
     }
 
     /** Returns the number of merged accounts, which never decreases. */
     public int joins() {
-        return joined.size();
+        return mergedInto.size();
     }
 
     /** Moves an amount between two balances of the same account. */
@@ -182,12 +182,12 @@ public final class Ledger {
 
     /** Writes the account merges, which {@link #write} does not include. */
     public void writeJoined(StateWriter out) {
-        out.putAll(joined, (from, to) -> out.putInt(from).putInt(to));
+        out.putAll(mergedInto, (from, to) -> out.putInt(from).putInt(to));
     }
 
     /** Restores the account merges that {@link #writeJoined} saved. */
     public void readJoined(StateReader in) {
-        joined.putAll(in.getMap(in::getInt, in::getInt));
+        mergedInto.putAll(in.getMap(in::getInt, in::getInt));
     }
 
     public void write(StateWriter out) {

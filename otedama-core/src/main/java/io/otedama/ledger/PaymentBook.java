@@ -35,7 +35,7 @@ public final class PaymentBook {
     private final Ledger ledger;
     private final Map<Long, Payment> open = new LinkedHashMap<>();
     private final RefusedPayees refused = new RefusedPayees();
-    private final EndedPayments ended = new EndedPayments();
+    private final FinishedPayments finished = new FinishedPayments();
     private final BooleanSupplier recalls;
     private long lastId;
     private long lastMillis;
@@ -49,11 +49,11 @@ public final class PaymentBook {
     /**
      * Creates an instance without payments.
      *
-     * @param recalls whether the accounting rules in force keep finished payments in the ledger state
+     * @param keepsFinishedPayments whether the accounting rules in force keep finished payments in the ledger state
      */
-    public PaymentBook(Ledger ledger, BooleanSupplier recalls) {
+    public PaymentBook(Ledger ledger, BooleanSupplier keepsFinishedPayments) {
         this.ledger = ledger;
-        this.recalls = recalls;
+        this.recalls = keepsFinishedPayments;
     }
 
     /**
@@ -65,9 +65,9 @@ public final class PaymentBook {
     public void onIntent(PaymentIntentRecord record) {
         refused.onIntent(record);
         Payment payment = Payment.of(record);
-        Payment first = open.get(payment.id);
-        if (first != null) {
-            open.put(payment.id, first.replacedBy(payment));
+        Payment existing = open.get(payment.id);
+        if (existing != null) {
+            open.put(payment.id, existing.replacedBy(payment));
             return;
         }
         if (payment.id <= lastId) {
@@ -85,7 +85,7 @@ public final class PaymentBook {
         if (note.kind() == PaymentNoteRecord.Kind.PAYEE_REFUSED) {
             refused.add(note.account(), new RefusedPayees.Refusal(note.epochMillis(), note.text()));
         } else if (recalls()) {
-            ended.onIgnored(note.txid());
+            finished.onIgnored(note.txid());
         }
     }
 
@@ -98,12 +98,12 @@ public final class PaymentBook {
             return;
         }
         switch (record.status()) {
-            case BROADCAST, CONFLICTED -> open.put(payment.id, payment.with(record.status()));
+            case BROADCAST, CONFLICTED -> open.put(payment.id, payment.withStatus(record.status()));
             case CONFIRMED -> {
                 open.remove(payment.id);
                 confirm(payment, record.txid(), 1);
                 if (recalls()) {
-                    ended.onConfirmed(payment, record.txid());
+                    finished.onConfirmed(payment, record.txid());
                 }
             }
             case UNDONE -> {} // The payment is already pending.
@@ -115,10 +115,10 @@ public final class PaymentBook {
     }
 
     private void reopen(long id) {
-        EndedPayments.Confirmed lost = ended.takeBack(id);
-        if (lost != null) {
-            confirm(lost.payment(), lost.txid(), -1);
-            open.put(id, lost.payment().with(Status.UNDONE));
+        FinishedPayments.Confirmed undone = finished.removeConfirmed(id);
+        if (undone != null) {
+            confirm(undone.payment(), undone.txid(), -1);
+            open.put(id, undone.payment().withStatus(Status.UNDONE));
         }
     }
 
@@ -129,13 +129,13 @@ public final class PaymentBook {
      */
     private void confirm(Payment payment, Hash256 txid, int sign) {
         long fee = payment.transaction(txid).fee;
-        long borne = 0;
+        long payeesFee = 0;
         for (Output output : payment.outputs) {
             ledger.post(output.account(), Bucket.PAYING, -sign * output.debited());
             ledger.post(output.account(), Bucket.PAID, sign * output.sent());
-            borne = Math.addExact(borne, output.debited() - output.sent());
+            payeesFee = Math.addExact(payeesFee, output.debited() - output.sent());
         }
-        ledger.post(AccountTable.POOL, Bucket.PAYABLE, sign * (borne - fee));
+        ledger.post(AccountTable.POOL, Bucket.PAYABLE, sign * (payeesFee - fee));
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, sign * fee);
         confirmed += sign;
     }
@@ -153,7 +153,7 @@ public final class PaymentBook {
      * operator has upheld.
      */
     public Map<Hash256, List<Payment>> lastConfirmed() {
-        return ended.lastConfirmed();
+        return finished.lastConfirmed();
     }
 
     /**
@@ -161,12 +161,12 @@ public final class PaymentBook {
      * operator chose to ignore.
      */
     public Set<Hash256> explained() {
-        return ended.explained();
+        return finished.explainedIds();
     }
 
     /** Returns a copy of the remembered manual payments: base units by account, for each transaction. */
     public Map<Hash256, Map<Integer, Long>> paidByHand() {
-        return ended.paidByHand();
+        return finished.manualPaymentsByTxid();
     }
 
     /** Returns a copy of the payments that are neither confirmed nor cancelled, oldest first. */
@@ -210,7 +210,7 @@ public final class PaymentBook {
         out.putLong(lastId).putLong(lastMillis).putLong(confirmed);
         out.putAll(open.values(), payment -> payment.write(out));
         if (recalls()) {
-            ended.write(out);
+            finished.write(out);
         }
     }
 
@@ -220,7 +220,7 @@ public final class PaymentBook {
         confirmed = in.getLong();
         in.getList(() -> Payment.read(in)).forEach(payment -> open.put(payment.id, payment));
         if (recalls()) {
-            ended.read(in);
+            finished.read(in);
         }
     }
 
@@ -276,8 +276,8 @@ public final class PaymentBook {
             return new Payment(id, sinceMillis, status, List.copyOf(all), outputs);
         }
 
-        private Payment with(Status now) {
-            return new Payment(id, sinceMillis, now, transactions, outputs);
+        private Payment withStatus(Status newStatus) {
+            return new Payment(id, sinceMillis, newStatus, transactions, outputs);
         }
 
         Transaction transaction(Hash256 txid) {
@@ -308,8 +308,8 @@ public final class PaymentBook {
             List<Transaction> transactions =
                     in.getList(() -> new Transaction(in.getHash(), in.getBytes(), in.getLong(), in.getList(input)));
             List<Output> outputs = in.getList(() -> new Output(in.getInt(), in.getLong(), in.getLong()));
-            Status known = status.isEmpty() ? null : Status.valueOf(status);
-            return new Payment(id, since, known, transactions, outputs);
+            Status parsedStatus = status.isEmpty() ? null : Status.valueOf(status);
+            return new Payment(id, since, parsedStatus, transactions, outputs);
         }
     }
 }

@@ -23,8 +23,8 @@ public final class RefusedPayees {
      */
     public record Refusal(long epochMillis, String reason) {}
 
-    public void add(int account, Refusal refusal) {
-        byAccount.put(account, refusal);
+    public void add(int account, Refusal rejection) {
+        byAccount.put(account, rejection);
     }
 
     /** Clears the entries of all accounts in a new payment. */
@@ -37,7 +37,7 @@ public final class RefusedPayees {
     /** Returns a copy of the latest rejection of each account, omitting those before {@code epochMillis}. */
     public Map<Integer, Refusal> since(long epochMillis) {
         Map<Integer, Refusal> recent = new HashMap<>(byAccount);
-        recent.values().removeIf(refusal -> refusal.epochMillis < epochMillis);
+        recent.values().removeIf(rejection -> rejection.epochMillis < epochMillis);
         return recent;
     }
 }

@@ -26,15 +26,15 @@ public final class StateReader {
     }
 
     public int getInt() {
-        return need(Integer.BYTES).getInt();
+        return requireRemaining(Integer.BYTES).getInt();
     }
 
     public long getLong() {
-        return need(Long.BYTES).getLong();
+        return requireRemaining(Long.BYTES).getLong();
     }
 
     public boolean getBoolean() {
-        return need(1).get() != 0;
+        return requireRemaining(1).get() != 0;
     }
 
     public String getText() {
@@ -43,11 +43,11 @@ public final class StateReader {
 
     public byte[] getBytes() {
         int length = getInt();
-        return ByteArrays.take(need(length), length);
+        return ByteArrays.take(requireRemaining(length), length);
     }
 
     public Hash256 getHash() {
-        return Hash256.ofInternal(ByteArrays.take(need(Hash256.BYTES), Hash256.BYTES));
+        return Hash256.ofInternal(ByteArrays.take(requireRemaining(Hash256.BYTES), Hash256.BYTES));
     }
 
     public Work getWork() {
@@ -95,7 +95,7 @@ public final class StateReader {
         }
     }
 
-    private ByteBuffer need(int bytes) {
+    private ByteBuffer requireRemaining(int bytes) {
         if (bytes < 0 || buffer.remaining() < bytes) {
             throw new IllegalStateException(
                     "the ledger state is truncated at byte " + buffer.limit() + ", " + bytes + " more are needed",

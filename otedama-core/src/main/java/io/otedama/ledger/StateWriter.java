@@ -20,17 +20,17 @@ public final class StateWriter {
     public StateWriter() {}
 
     public StateWriter putInt(int value) {
-        room(Integer.BYTES).putInt(value);
+        ensureCapacity(Integer.BYTES).putInt(value);
         return this;
     }
 
     public StateWriter putLong(long value) {
-        room(Long.BYTES).putLong(value);
+        ensureCapacity(Long.BYTES).putLong(value);
         return this;
     }
 
     public StateWriter putBoolean(boolean value) {
-        room(1).put(value ? (byte) 1 : 0);
+        ensureCapacity(1).put(value ? (byte) 1 : 0);
         return this;
     }
 
@@ -42,12 +42,12 @@ public final class StateWriter {
     /** Writes a byte array, prefixed with its length. */
     public StateWriter putBytes(byte[] bytes) {
         putInt(bytes.length);
-        room(bytes.length).put(bytes);
+        ensureCapacity(bytes.length).put(bytes);
         return this;
     }
 
     public StateWriter putHash(Hash256 hash) {
-        room(Hash256.BYTES).put(hash.toBytes());
+        ensureCapacity(Hash256.BYTES).put(hash.toBytes());
         return this;
     }
 
@@ -80,7 +80,7 @@ public final class StateWriter {
         return all;
     }
 
-    private ByteBuffer room(int bytes) {
+    private ByteBuffer ensureCapacity(int bytes) {
         if (buffer.remaining() < bytes) {
             int capacity = Math.max(Math.addExact(buffer.position(), bytes), Math.multiplyExact(buffer.capacity(), 2));
             ByteBuffer larger = LittleEndian.bytes(capacity);

@@ -40,7 +40,7 @@ public final class AuxPowRules {
     /** The maximum length of a branch in the merged-mining tree. */
     static final int MAX_BRANCH = 30;
 
-    private static final int LATEST_BARE_ROOT = 20;
+    private static final int MAX_ROOT_OFFSET_WITHOUT_MAGIC = 20;
 
     private final byte[] script;
     private final Hash256 coinbaseId;
@@ -48,11 +48,11 @@ public final class AuxPowRules {
     private final int coinbaseIndex;
     private final List<Hash256> treeBranch;
     private final int slot;
-    private final byte[] parent;
+    private final byte[] parentHeader;
     private final int length;
 
     private AuxPowRules(byte[] bytes, int offset) {
-        RawTransaction coinbase = coinbase(bytes, offset);
+        RawTransaction coinbase = parseCoinbase(bytes, offset);
         byte[] stripped = coinbase.withoutWitness();
         ByteBuffer body = coinbase.body();
         if (stripped.length != coinbase.length() || CompactSize.read(body) == 0) {
@@ -64,11 +64,11 @@ public final class AuxPowRules {
         this.coinbaseId = Sha256d.of(stripped);
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset + coinbase.length());
         ByteArrays.take(in, Hash256.BYTES);
-        this.coinbaseBranch = branch(in);
+        this.coinbaseBranch = readBranch(in);
         this.coinbaseIndex = in.getInt();
-        this.treeBranch = branch(in);
+        this.treeBranch = readBranch(in);
         this.slot = in.getInt();
-        this.parent = ByteArrays.take(in, BlockHeader.BYTES);
+        this.parentHeader = ByteArrays.take(in, BlockHeader.BYTES);
         this.length = in.position() - offset;
     }
 
@@ -83,13 +83,13 @@ public final class AuxPowRules {
      */
     public static String fault(byte[] proof, Hash256 block, int chainId, Target target, PowHasher hasher) {
         AuxPowRules rules = read(proof, 0);
-        String structure = rules.structure(block, chainId);
-        if (!structure.isEmpty()) {
-            return structure;
+        String violation = rules.checkStructure(block, chainId);
+        if (!violation.isEmpty()) {
+            return violation;
         }
-        byte[] work = new byte[Hash256.BYTES];
-        hasher.hash(rules.parent, 0, work, 0);
-        return target.isMetBy(work, 0) ? "" : "AUX proof of work failed";
+        byte[] powHash = new byte[Hash256.BYTES];
+        hasher.hash(rules.parentHeader, 0, powHash, 0);
+        return target.isMetBy(powHash, 0) ? "" : "AUX proof of work failed";
     }
 
     /**
@@ -126,7 +126,7 @@ public final class AuxPowRules {
         }
     }
 
-    private static RawTransaction coinbase(byte[] bytes, int offset) {
+    private static RawTransaction parseCoinbase(byte[] bytes, int offset) {
         try {
             return RawTransaction.parse(bytes, offset);
         } catch (IllegalArgumentException e) {
@@ -135,8 +135,8 @@ public final class AuxPowRules {
         }
     }
 
-    private String structure(Hash256 block, int chainId) {
-        BlockHeader header = BlockHeader.parse(parent, 0);
+    private String checkStructure(Hash256 block, int chainId) {
+        BlockHeader header = BlockHeader.parse(parentHeader, 0);
         if (coinbaseIndex != 0) {
             return "AuxPow is not a generate";
         }
@@ -149,7 +149,7 @@ public final class AuxPowRules {
         if (!MerkleTree.fold(coinbaseId, coinbaseBranch).equals(header.merkleRoot())) {
             return "Aux POW merkle root incorrect";
         }
-        return commitment(Hex.reversed(root(block, treeBranch, slot).toBytes()), chainId);
+        return checkCommitment(Hex.reversed(root(block, treeBranch, slot).toBytes()), chainId);
     }
 
     /** Computes the merkle root from a leaf, its branch and its slot. */
@@ -163,22 +163,22 @@ public final class AuxPowRules {
         return node;
     }
 
-    private String commitment(byte[] root, int chainId) {
-        int magicAt = find(MergedJob.MAGIC, 0);
-        int rootAt = find(root, 0);
-        if (rootAt < 0) {
+    private String checkCommitment(byte[] root, int chainId) {
+        int magicIndex = indexOf(MergedJob.MAGIC, 0);
+        int rootIndex = indexOf(root, 0);
+        if (rootIndex < 0) {
             return "Aux POW missing chain merkle root in parent coinbase";
         }
-        if (magicAt >= 0 && find(MergedJob.MAGIC, magicAt + 1) >= 0) {
+        if (magicIndex >= 0 && indexOf(MergedJob.MAGIC, magicIndex + 1) >= 0) {
             return "Multiple merged mining headers in coinbase";
         }
-        if (magicAt >= 0 && magicAt + MergedJob.MAGIC.length != rootAt) {
+        if (magicIndex >= 0 && magicIndex + MergedJob.MAGIC.length != rootIndex) {
             return "Merged mining header is not just before chain merkle root";
         }
-        if (magicAt < 0 && rootAt > LATEST_BARE_ROOT) {
+        if (magicIndex < 0 && rootIndex > MAX_ROOT_OFFSET_WITHOUT_MAGIC) {
             return "Aux POW chain merkle root must start in the first 20 bytes of the parent coinbase";
         }
-        ByteBuffer rest = ByteBuffer.wrap(script).order(ByteOrder.LITTLE_ENDIAN).position(rootAt + root.length);
+        ByteBuffer rest = ByteBuffer.wrap(script).order(ByteOrder.LITTLE_ENDIAN).position(rootIndex + root.length);
         if (rest.remaining() < 2 * Integer.BYTES) {
             return "Aux POW missing chain merkle tree size and nonce in parent coinbase";
         }
@@ -189,16 +189,16 @@ public final class AuxPowRules {
         return MergedTree.slot(chainId, rest.getInt(), size) == slot ? "" : "Aux POW wrong index";
     }
 
-    private int find(byte[] wanted, int from) {
-        for (int i = from; i + wanted.length <= script.length; i++) {
-            if (Arrays.equals(script, i, i + wanted.length, wanted, 0, wanted.length)) {
+    private int indexOf(byte[] pattern, int from) {
+        for (int i = from; i + pattern.length <= script.length; i++) {
+            if (Arrays.equals(script, i, i + pattern.length, pattern, 0, pattern.length)) {
                 return i;
             }
         }
         return -1;
     }
 
-    private static List<Hash256> branch(ByteBuffer in) {
+    private static List<Hash256> readBranch(ByteBuffer in) {
         List<Hash256> nodes = new ArrayList<>();
         for (long left = CompactSize.read(in); left != 0; left--) {
             nodes.add(Hash256.ofInternal(ByteArrays.take(in, Hash256.BYTES)));

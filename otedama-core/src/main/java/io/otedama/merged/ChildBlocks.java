@@ -32,41 +32,41 @@ import org.slf4j.LoggerFactory;
 final class ChildBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(ChildBlocks.class);
 
-    private final int number;
+    private final int chainIndex;
     private final MergedChain chain;
     private final @Nullable Path directory;
     private final MergedListener listener;
     private final ErrorHandler errors;
     private final BlockSender sender;
-    private final MetricsSink.Counter refused;
-    private volatile String last = "none";
+    private final MetricsSink.Counter rejectedBlocks;
+    private volatile String lastBlockStatus = "none";
 
     /** This many consecutive failures cannot be explained by stale blocks. */
-    private static final int MAX_UNTAKEN = 3;
+    private static final int MAX_UNACCEPTED = 3;
 
     /** The number of blocks found since the daemon last accepted one. */
-    private final AtomicInteger untaken = new AtomicInteger();
+    private final AtomicInteger unacceptedBlocks = new AtomicInteger();
 
     /**
      * @param directory the parent directory of all merge-mined chains, with a subdirectory per chain id; null to save
      *     nothing
-     * @param refused counts rejected blocks; shared with the other chains
+     * @param rejectedBlocks counts rejected blocks; shared with the other chains
      */
     ChildBlocks(
-            int number,
+            int chainIndex,
             MergedChain chain,
             MergedListener listener,
             @Nullable Path directory,
-            MetricsSink.Counter refused,
+            MetricsSink.Counter rejectedBlocks,
             ErrorHandler errors) {
-        this.number = number;
+        this.chainIndex = chainIndex;
         this.chain = chain;
         this.directory = directory;
-        this.refused = refused;
+        this.rejectedBlocks = rejectedBlocks;
         this.listener = listener;
         this.errors = (where, error, fatal) -> errors.onError(chain.name() + " " + where, error, fatal);
-        Path its = directory == null ? null : directory.resolve(Integer.toString(chain.chainId()));
-        this.sender = BlockSender.ofProofs(submitter(chain.node()), its, this.errors);
+        Path chainDirectory = directory == null ? null : directory.resolve(Integer.toString(chain.chainId()));
+        this.sender = BlockSender.ofProofs(submitter(chain.node()), chainDirectory, this.errors);
     }
 
     private static BlockSubmitter submitter(MergedNode node) {
@@ -85,9 +85,9 @@ final class ChildBlocks {
 
     /** Submits a solved block asynchronously. */
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
-        last = work.height() + " being submitted";
-        untaken.incrementAndGet();
-        BlockClaim claim = listener.claim(number, work, jobNumber, workerId);
+        lastBlockStatus = work.height() + " being submitted";
+        unacceptedBlocks.incrementAndGet();
+        BlockClaim claim = listener.claim(chainIndex, work, jobNumber, workerId);
         sender.send(new Solved(work.hash(), work.height(), proof, claim, work, this));
     }
 
@@ -97,27 +97,27 @@ final class ChildBlocks {
             implements BlockSender.Found {
         @Override
         public CompletableFuture<?> record() {
-            return owner.listener.onFound(owner.number, claim);
+            return owner.listener.onFound(owner.chainIndex, claim);
         }
 
         @Override
-        public void onAnswer(SubmitResult answer) {
-            owner.answered(work, answer);
+        public void onAnswer(SubmitResult result) {
+            owner.onSubmitResult(work, result);
         }
     }
 
     /** Records a block as rejected without submitting it, because its proof failed the pool's own check. */
-    void spoilt(MergedWork work, String fault) {
-        untaken.incrementAndGet();
-        answered(work, new SubmitResult(Outcome.REJECTED, "its AuxPoW is invalid: '" + fault + "'"));
+    void rejectInvalidProof(MergedWork work, String fault) {
+        unacceptedBlocks.incrementAndGet();
+        onSubmitResult(work, new SubmitResult(Outcome.REJECTED, "its AuxPoW is invalid: '" + fault + "'"));
     }
 
     /** Resubmits and journals the blocks that a previous run left unfinished. */
     void resume() {
-        sender.resume(claim -> listener.onRecovered(number, claim), block -> true);
+        sender.resume(claim -> listener.onRecovered(chainIndex, claim), block -> true);
         if (directory != null) {
             try {
-                Directories.list(directory, chain.chainId() + "-*.auxpow").forEach(this::resumeOlder);
+                Directories.list(directory, chain.chainId() + "-*.auxpow").forEach(this::resumeLegacyFile);
             } catch (IOException e) {
                 sender.onUnreadable(directory, e);
             }
@@ -128,13 +128,13 @@ final class ChildBlocks {
      * Resubmits a block from an older version, which kept the proof and its claim in one file. A corrupt file does not
      * stop the others from being resumed.
      */
-    private void resumeOlder(Path file) {
+    private void resumeLegacyFile(Path file) {
         try {
-            byte[] whole = Files.readAllBytes(file);
-            int end = AuxPowRules.length(whole, 0);
-            BlockClaim claim = BlockClaim.parse(new String(whole, end, whole.length - end, StandardCharsets.UTF_8));
-            CompletableFuture<?> recorded = listener.onRecovered(number, claim);
-            sender.resend(claim.block().hash(), Arrays.copyOf(whole, end), recorded, () -> delete(file));
+            byte[] content = Files.readAllBytes(file);
+            int end = AuxPowRules.length(content, 0);
+            BlockClaim claim = BlockClaim.parse(new String(content, end, content.length - end, StandardCharsets.UTF_8));
+            CompletableFuture<?> recorded = listener.onRecovered(chainIndex, claim);
+            sender.resend(claim.block().hash(), Arrays.copyOf(content, end), recorded, () -> delete(file));
         } catch (IOException | RuntimeException e) {
             sender.onUnreadable(file, e);
         }
@@ -148,36 +148,39 @@ final class ChildBlocks {
         }
     }
 
-    private void answered(MergedWork work, SubmitResult answer) {
-        last = work.height() + " " + answer.outcome().name().toLowerCase(Locale.ROOT) + " " + answer.reason();
-        if (answer.outcome() == Outcome.REJECTED) {
-            refused.increment();
+    private void onSubmitResult(MergedWork work, SubmitResult result) {
+        lastBlockStatus =
+                work.height() + " " + result.outcome().name().toLowerCase(Locale.ROOT) + " " + result.reason();
+        if (result.outcome() == Outcome.REJECTED) {
+            rejectedBlocks.increment();
             LOG.warn(
                     "Merge-mined {} block {} at height {} was rejected: {}",
                     chain.name(),
                     work.hash(),
                     work.height(),
-                    answer.reason());
+                    result.reason());
         } else {
-            untaken.set(0);
+            unacceptedBlocks.set(0);
         }
-        errors.guard("block " + work.hash(), () -> listener.onSubmitted(number, work, answer));
+        errors.guard("block " + work.hash(), () -> listener.onSubmitted(chainIndex, work, result));
     }
 
-    ComponentHealth addTo(ComponentHealth health) {
-        int lost = untaken.get();
+    ComponentHealth addToHealth(ComponentHealth health) {
+        int unaccepted = unacceptedBlocks.get();
         ComponentHealth archive = sender.health();
-        ComponentHealth all = health;
-        if (health.status() == Status.UP && lost >= MAX_UNTAKEN) {
-            all = health.saying(Status.DEGRADED, "the last " + lost + " blocks were not accepted: " + last.strip())
+        ComponentHealth combined = health;
+        if (health.status() == Status.UP && unaccepted >= MAX_UNACCEPTED) {
+            combined = health.saying(
+                            Status.DEGRADED,
+                            "the last " + unaccepted + " blocks were not accepted: " + lastBlockStatus.strip())
                     .because(
                             "a merge-mined chain is not accepting the pool's blocks",
                             "Check that no other program requests merged-mining work from that daemon, and that it "
                                     + "allows submitauxblock.");
         } else if (health.status() == Status.UP && archive != null) {
-            all = health.saying(archive.status(), archive.detail()).because(archive.cause(), archive.remedy());
+            combined = health.saying(archive.status(), archive.detail()).because(archive.cause(), archive.remedy());
         }
-        return all.with("lastBlock", last.strip()).with("untakenBlocks", lost);
+        return combined.with("lastBlock", lastBlockStatus.strip()).with("untakenBlocks", unaccepted);
     }
 
     BlockSender sender() {

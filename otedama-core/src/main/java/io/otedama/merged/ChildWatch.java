@@ -21,44 +21,44 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildWatch implements AutoCloseable {
     /** How often a newer template for the same tip is fetched, to collect more fees. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration MAX_POLL_WAIT = Duration.ofSeconds(30);
 
     /**
      * The number of block intervals without a new tip that indicates a problem. By chance alone it happens once in
      * three million blocks.
      */
-    private static final int OLD_TIP_INTERVALS = 15;
+    private static final int STALE_TIP_INTERVALS = 15;
 
     private static final long RETRY_MS = 1_000;
     private static final long CLOSE_WAIT_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(ChildWatch.class);
 
     private final MergedChain chain;
-    private final Consumer<MergedWork> changed;
-    private final Consumer<String> lost;
+    private final Consumer<MergedWork> onWorkChanged;
+    private final Consumer<String> onWorkLost;
     private final PoolClock clock;
-    private final long oldTipMs;
+    private final long staleTipMs;
     private final Thread thread;
     private Hash256 tip = Hash256.ZERO; // Accessed only by the polling thread.
     private volatile @Nullable MergedWork work;
-    private volatile long grewMs;
-    private volatile long answeredMs;
-    private volatile String trouble = "the daemon has not responded yet";
+    private volatile long tipChangedMs;
+    private volatile long lastResponseMs;
+    private volatile String problem = "the daemon has not responded yet";
     private volatile boolean closed;
 
     /**
-     * @param changed called when there is a new block to solve, except for a newer template on the same tip
-     * @param lost called with the reason why there is no work, repeatedly until {@code changed} is called again
+     * @param onWorkChanged called when there is a new block to solve, except for a newer template on the same tip
+     * @param onWorkLost called with the reason why there is no work, repeatedly until {@code onWorkChanged} is called again
      */
-    ChildWatch(MergedChain chain, Consumer<MergedWork> changed, Consumer<String> lost, PoolClock clock) {
+    ChildWatch(MergedChain chain, Consumer<MergedWork> onWorkChanged, Consumer<String> onWorkLost, PoolClock clock) {
         this.chain = chain;
-        this.changed = changed;
-        this.lost = lost;
+        this.onWorkChanged = onWorkChanged;
+        this.onWorkLost = onWorkLost;
         this.clock = clock;
-        this.oldTipMs = Network.named(chain.name())
+        this.staleTipMs = Network.named(chain.name())
                 .filter(network -> !network.test()) // Test networks can go days without a block.
                 .map(network -> TimeUnit.SECONDS.toMillis(
-                        (long) OLD_TIP_INTERVALS * network.rules().blockSeconds()))
+                        (long) STALE_TIP_INTERVALS * network.rules().blockSeconds()))
                 .orElse(Long.MAX_VALUE);
         this.thread = Threads.of("otedama-merged-" + chain.name(), this::run);
     }
@@ -77,12 +77,12 @@ final class ChildWatch implements AutoCloseable {
         while (!closed) {
             try {
                 MergedWork next = chain.node().work(chain.address());
-                take(next);
-                chain.node().awaitChange(next.previousBlock(), LONGEST_WAIT);
+                updateWork(next);
+                chain.node().awaitChange(next.previousBlock(), MAX_POLL_WAIT);
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException | Error e) {
-                lose(e);
+                suspend(e);
                 if (!Threads.sleep(RETRY_MS)) {
                     return;
                 }
@@ -90,59 +90,59 @@ final class ChildWatch implements AutoCloseable {
         }
     }
 
-    private void take(MergedWork next) {
+    private void updateWork(MergedWork next) {
         ChainIds.require(chain.node().name(), next.chainId(), chain.name(), chain.chainId());
         Target.ofCompact(next.bits()); // Throws here on invalid bits, so that job creation never does.
-        MergedWork before = work;
-        answeredMs = clock.epochMillis();
+        MergedWork previous = work;
+        lastResponseMs = clock.epochMillis();
         if (!next.previousBlock().equals(tip)) {
             tip = next.previousBlock();
-            grewMs = answeredMs;
+            tipChangedMs = lastResponseMs;
         }
         work = next;
-        if (!trouble.isEmpty()) {
-            trouble = "";
+        if (!problem.isEmpty()) {
+            problem = "";
             LOG.info("Merged mining of {} is active from height {}", chain.name(), next.height());
         }
-        if (before == null || !before.previousBlock().equals(next.previousBlock())) {
-            changed.accept(next);
+        if (previous == null || !previous.previousBlock().equals(next.previousBlock())) {
+            onWorkChanged.accept(next);
         }
     }
 
-    private void lose(Throwable e) {
-        String why = String.valueOf(e.getMessage());
+    private void suspend(Throwable e) {
+        String reason = String.valueOf(e.getMessage());
         work = null;
-        if (!closed && !why.equals(trouble)) {
-            LOG.warn("Merged mining of {} is suspended: {}", chain.name(), why);
+        if (!closed && !reason.equals(problem)) {
+            LOG.warn("Merged mining of {} is suspended: {}", chain.name(), reason);
         }
-        trouble = why;
-        lost.accept(why);
+        problem = reason;
+        onWorkLost.accept(reason);
     }
 
     ComponentHealth health() {
-        MergedWork now = work;
-        if (now == null) {
-            return ComponentHealth.down(chain.name(), "merged mining is suspended: " + trouble)
+        MergedWork current = work;
+        if (current == null) {
+            return ComponentHealth.down(chain.name(), "merged mining is suspended: " + problem)
                     .because(
                             "a merge-mined chain has no work",
                             "Start its daemon, and check that the pool can reach it and that it has peers and is "
                                     + "fully synced.");
         }
-        long stillMs = clock.epochMillis() - grewMs;
-        String concern = stillMs < oldTipMs
+        long tipAgeMs = clock.epochMillis() - tipChangedMs;
+        String warning = tipAgeMs < staleTipMs
                 ? chain.node().concern()
-                : "has had no new block for " + TimeUnit.MILLISECONDS.toMinutes(stillMs)
+                : "has had no new block for " + TimeUnit.MILLISECONDS.toMinutes(tipAgeMs)
                         + " minutes, which is implausibly long: it may be cut off from its network";
-        ComponentHealth health = concern.isEmpty()
+        ComponentHealth health = warning.isEmpty()
                 ? ComponentHealth.up(
                         chain.name(), "merge-mined through " + chain.node().name())
-                : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + concern)
+                : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + warning)
                         .because(
                                 "a merge-mined chain's daemon may be disconnected from its network",
                                 "Update that daemon, and check that it has peers.");
-        return (stillMs < oldTipMs && !concern.isEmpty() ? chain.node().explain(health) : health)
-                .with("height", now.height())
-                .with("templateAgeSeconds", TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis() - answeredMs));
+        return (tipAgeMs < staleTipMs && !warning.isEmpty() ? chain.node().explain(health) : health)
+                .with("height", current.height())
+                .with("templateAgeSeconds", TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis() - lastResponseMs));
     }
 
     @Override

@@ -29,22 +29,22 @@ final class MergedJob implements MergedCommitment {
 
     private final List<Child> children = new ArrayList<>();
     private final byte[] bytes;
-    private final Target easiest;
-    private final IntFunction<String> names;
-    private final BiConsumer<MergedJob, Solution> solved;
+    private final Target easiestTarget;
+    private final IntFunction<String> chainNames;
+    private final BiConsumer<MergedJob, Solution> solutionHandler;
 
     /**
      * @param chains the indexes of the chains, in ascending order
      * @param work their blocks, in the same order; at least one
-     * @param names maps a chain's index to its name
-     * @param solved receives a solution that may solve one of the blocks; must not block
+     * @param chainNames maps a chain's index to its name
+     * @param solutionHandler receives a solution that may solve one of the blocks; must not block
      */
     MergedJob(
             List<Integer> chains,
             List<MergedWork> work,
-            IntFunction<String> names,
-            BiConsumer<MergedJob, Solution> solved) {
-        this.names = names;
+            IntFunction<String> chainNames,
+            BiConsumer<MergedJob, Solution> solutionHandler) {
+        this.chainNames = chainNames;
         MergedTree tree = MergedTree.of(
                 work.stream().map(MergedWork::chainId).toList(),
                 work.stream().map(MergedWork::hash).toList());
@@ -58,9 +58,9 @@ final class MergedJob implements MergedCommitment {
                 .put(Hex.reversed(tree.root().toBytes()))
                 .putInt(tree.size())
                 .array();
-        this.easiest =
+        this.easiestTarget =
                 Collections.max(children, Comparator.comparing(Child::target)).target();
-        this.solved = solved;
+        this.solutionHandler = solutionHandler;
     }
 
     @Override
@@ -70,19 +70,19 @@ final class MergedJob implements MergedCommitment {
 
     @Override
     public Target easiestTarget() {
-        return easiest;
+        return easiestTarget;
     }
 
     @Override
     public void onSolution(Solution solution) {
-        solved.accept(this, solution);
+        solutionHandler.accept(this, solution);
     }
 
     @Override
     public List<SolvedBlock> solvedBy(byte[] proofOfWork) {
         return children.stream()
                 .filter(child -> child.target().isMetBy(proofOfWork, 0))
-                .map(child -> new SolvedBlock(names.apply(child.chain()), child.work()))
+                .map(child -> new SolvedBlock(chainNames.apply(child.chain()), child.work()))
                 .toList();
     }
 

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class MergedMining implements AutoCloseable {
-    private static final int REMEMBERED = 4096;
+    private static final int MAX_RECENT_SOLUTIONS = 4096;
     private static final long CLOSE_WAIT_MS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(MergedMining.class);
 
@@ -39,11 +39,11 @@ public final class MergedMining implements AutoCloseable {
     private final List<ChildBlocks> blocks = new ArrayList<>();
     private final PowHasher hasher;
     private final ErrorHandler errors;
-    private final MetricsSink.Counter found;
-    private final Set<Hash256> headers = RecentMap.sharedSet(REMEMBERED);
-    private final Set<Hash256> solved = RecentMap.sharedSet(REMEMBERED);
-    private final ThreadPoolExecutor solver = Threads.pool("otedama-merged", 1, REMEMBERED);
-    private volatile Runnable changed = () -> {};
+    private final MetricsSink.Counter foundBlocks;
+    private final Set<Hash256> seenHeaders = RecentMap.synchronizedSet(MAX_RECENT_SOLUTIONS);
+    private final Set<Hash256> solvedBlocks = RecentMap.synchronizedSet(MAX_RECENT_SOLUTIONS);
+    private final ThreadPoolExecutor solver = Threads.pool("otedama-merged", 1, MAX_RECENT_SOLUTIONS);
+    private volatile Runnable onWorkChanged = () -> {};
 
     /**
      * @param chains the chains, identified by their index in this list
@@ -61,19 +61,19 @@ public final class MergedMining implements AutoCloseable {
         this.chains = List.copyOf(chains);
         this.hasher = algorithm.newHasher();
         this.errors = errors;
-        this.found = metrics.counter("merged.blocks.found", "Distinct blocks found on merge-mined chains");
-        MetricsSink.Counter refused =
+        this.foundBlocks = metrics.counter("merged.blocks.found", "Distinct blocks found on merge-mined chains");
+        MetricsSink.Counter rejectedBlocks =
                 metrics.counter("merged.blocks.refused", "Merge-mined blocks that their daemon rejected");
         for (MergedChain chain : chains) {
-            int number = blocks.size();
-            blocks.add(new ChildBlocks(number, chain, listener, directory, refused, errors));
+            int chainIndex = blocks.size();
+            blocks.add(new ChildBlocks(chainIndex, chain, listener, directory, rejectedBlocks, errors));
             watches.add(new ChildWatch(
                     chain,
                     work -> {
-                        changed.run();
-                        listener.onWork(number, work);
+                        onWorkChanged.run();
+                        listener.onWork(chainIndex, work);
                     },
-                    why -> listener.onLost(number, why),
+                    reason -> listener.onLost(chainIndex, reason),
                     clock));
         }
     }
@@ -81,38 +81,39 @@ public final class MergedMining implements AutoCloseable {
     /**
      * Starts polling the daemons without waiting for any of them.
      *
-     * @param otherWork called when the work has changed enough to issue a new job to all miners; must not block
+     * @param onWorkChanged called when the work has changed enough to issue a new job to all miners; must not block
      */
-    public void start(Runnable otherWork) {
-        changed = otherWork;
+    public void start(Runnable onWorkChanged) {
+        this.onWorkChanged = onWorkChanged;
         blocks.forEach(ChildBlocks::resume);
         watches.forEach(ChildWatch::start);
     }
 
     /** Returns the commitment for a job created now, or null while no chain has work. */
     public @Nullable MergedCommitment commitment() {
-        List<Integer> numbers = new ArrayList<>();
+        List<Integer> chainIndexes = new ArrayList<>();
         List<MergedWork> work = new ArrayList<>();
         for (int i = 0; i < watches.size(); i++) {
-            MergedWork its = watches.get(i).work();
-            if (its != null) {
-                numbers.add(i);
-                work.add(its);
+            MergedWork chainWork = watches.get(i).work();
+            if (chainWork != null) {
+                chainIndexes.add(i);
+                work.add(chainWork);
             }
         }
         return work.isEmpty()
                 ? null
-                : new MergedJob(numbers, work, number -> chains.get(number).name(), this::onSolution);
+                : new MergedJob(
+                        chainIndexes, work, chainIndex -> chains.get(chainIndex).name(), this::onSolution);
     }
 
     private void onSolution(MergedJob job, Solution solution) {
-        if (!headers.add(solution.blockHash())) {
+        if (!seenHeaders.add(solution.blockHash())) {
             return;
         }
         try {
             solver.execute(() -> solve(job, solution));
         } catch (RejectedExecutionException e) {
-            headers.remove(solution.blockHash());
+            seenHeaders.remove(solution.blockHash());
             errors.onError("merged mining: the queue of solutions is full", e, false);
         }
     }
@@ -126,7 +127,7 @@ public final class MergedMining implements AutoCloseable {
     private void solve(MergedJob.Child child, Solution solution) {
         MergedWork work = child.work();
         byte[] pow = new byte[Hash256.BYTES];
-        if (solved.contains(work.hash())) {
+        if (solvedBlocks.contains(work.hash())) {
             return; // Submit each block once, however many shares solve it.
         }
         hasher.hash(solution.header(), 0, pow, 0);
@@ -136,11 +137,11 @@ public final class MergedMining implements AutoCloseable {
         byte[] proof = AuxPowRules.proof(solution, child);
         String fault = AuxPowRules.fault(proof, work.hash(), work.chainId(), child.target(), hasher);
         if (!fault.isEmpty()) {
-            blocks.get(child.chain()).spoilt(work, fault);
+            blocks.get(child.chain()).rejectInvalidProof(work, fault);
             return;
         }
-        solved.add(work.hash());
-        found.increment();
+        solvedBlocks.add(work.hash());
+        foundBlocks.increment();
         LOG.atInfo()
                 .addKeyValue("chain", nameOf(child))
                 .addKeyValue("block", work.hash())
@@ -157,21 +158,21 @@ public final class MergedMining implements AutoCloseable {
     public ComponentHealth health() {
         List<ComponentHealth> parts = new ArrayList<>();
         for (int i = 0; i < chains.size(); i++) {
-            parts.add(blocks.get(i).addTo(watches.get(i).health()));
+            parts.add(blocks.get(i).addToHealth(watches.get(i).health()));
         }
         long up = parts.stream().filter(part -> part.status() == Status.UP).count();
-        ComponentHealth all = up == parts.size()
+        ComponentHealth overall = up == parts.size()
                 ? ComponentHealth.up("merged", "all merge-mined chains are healthy")
                 : ComponentHealth.degraded("merged", up + " of " + parts.size() + " merge-mined chains are healthy");
-        return all.withParts(parts);
+        return overall.withParts(parts);
     }
 
     /** Waits briefly for pending submissions, then stops. The daemons are not closed. */
     @Override
     public void close() {
-        Threads.finish(solver, CLOSE_WAIT_MS);
-        blocks.forEach(one -> one.sender().shutdown());
-        blocks.forEach(one -> one.sender().close());
+        Threads.shutdownAndWait(solver, CLOSE_WAIT_MS);
+        blocks.forEach(chainBlocks -> chainBlocks.sender().shutdown());
+        blocks.forEach(chainBlocks -> chainBlocks.sender().close());
         watches.forEach(ChildWatch::close);
     }
 }

@@ -17,8 +17,8 @@ import java.util.Set;
  * @param branches each chain's merkle branch from its leaf to the root, in the same order
  */
 record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256>> branches) {
-    private static final int FACTOR = 1103515245;
-    private static final int SUMMAND = 12345;
+    private static final int LCG_MULTIPLIER = 1103515245;
+    private static final int LCG_INCREMENT = 12345;
 
     /**
      * Builds the tree.
@@ -40,18 +40,18 @@ record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256
             for (int i = 0; i < blocks.size(); i++) {
                 branches.get(i).add(level.getOrDefault(slots.get(i) >> height ^ 1, empty));
             }
-            Map<Integer, Hash256> above = new HashMap<>();
+            Map<Integer, Hash256> parentLevel = new HashMap<>();
             for (int node : level.keySet()) {
                 Hash256 left = level.getOrDefault(node & ~1, empty);
-                above.put(node >> 1, pair(left, level.getOrDefault(node | 1, empty)));
+                parentLevel.put(node >> 1, hashPair(left, level.getOrDefault(node | 1, empty)));
             }
-            level = above;
-            empty = pair(empty, empty);
+            level = parentLevel;
+            empty = hashPair(empty, empty);
         }
         return new MergedTree(size, level.getOrDefault(0, empty), slots, branches);
     }
 
-    private static Hash256 pair(Hash256 left, Hash256 right) {
+    private static Hash256 hashPair(Hash256 left, Hash256 right) {
         return MerkleTree.fold(left, List.of(right));
     }
 
@@ -73,7 +73,7 @@ record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256
      * @param size the tree size, a power of two
      */
     static int slot(int chainId, int nonce, int size) {
-        int r = (nonce * FACTOR + SUMMAND + chainId) * FACTOR + SUMMAND;
+        int r = (nonce * LCG_MULTIPLIER + LCG_INCREMENT + chainId) * LCG_MULTIPLIER + LCG_INCREMENT;
         return r & (size - 1);
     }
 }

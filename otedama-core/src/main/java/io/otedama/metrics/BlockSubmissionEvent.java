@@ -42,15 +42,15 @@ public final class BlockSubmissionEvent extends Event {
 
     /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable BlockSubmissionEvent beginIfWanted() {
-        return PROBE.isEnabled() ? FlightEvents.begun(new BlockSubmissionEvent()) : null;
+        return PROBE.isEnabled() ? FlightEvents.start(new BlockSubmissionEvent()) : null;
     }
 
     /** Ends the event and commits it, if its duration reaches the recording's threshold. */
-    public void end(String hash, int blockHeight, int asked, boolean taken) {
+    public void end(String hash, int height, int nodes, boolean accepted) {
         block = hash;
-        height = blockHeight;
-        nodes = asked;
-        accepted = taken;
+        this.height = height;
+        this.nodes = nodes;
+        this.accepted = accepted;
         commit();
     }
 }

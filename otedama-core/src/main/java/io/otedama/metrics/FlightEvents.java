@@ -24,7 +24,7 @@ public final class FlightEvents {
         return FlightRecorder.isInitialized() ? event.get() : null;
     }
 
-    static <E extends Event> E begun(E event) {
+    static <E extends Event> E start(E event) {
         event.begin();
         return event;
     }

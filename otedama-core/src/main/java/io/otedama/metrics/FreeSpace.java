@@ -27,14 +27,14 @@ public final class FreeSpace {
     public static final long UNKNOWN = -1;
 
     /** Bounds the wait for a reading, because the caller may be the one that has to report a hung disk. */
-    private static final long PATIENCE_MS = 5_000;
+    private static final long READ_TIMEOUT_MS = 5_000;
 
     private final Reading reading;
     private final PoolClock clock;
-    private final AtomicBoolean asking = new AtomicBoolean();
+    private final AtomicBoolean refreshing = new AtomicBoolean();
     private volatile long bytes = UNKNOWN;
-    private volatile long askedNs;
-    private volatile boolean asked;
+    private volatile long refreshedNs;
+    private volatile boolean hasReading;
 
     /** Reads a disk's free space in bytes. */
     @FunctionalInterface
@@ -50,28 +50,28 @@ public final class FreeSpace {
     /** Returns the free space in bytes, or {@value #UNKNOWN} if it cannot be determined. */
     public long bytes() {
         long now = clock.nanoTime();
-        boolean old = !asked || now - askedNs > TimeUnit.MILLISECONDS.toNanos(FRESH_MS);
-        if (old && asking.compareAndSet(false, true)) {
-            Thread thread = Threads.of("otedama-free-space", () -> ask(now));
+        boolean isStale = !hasReading || now - refreshedNs > TimeUnit.MILLISECONDS.toNanos(FRESH_MS);
+        if (isStale && refreshing.compareAndSet(false, true)) {
+            Thread thread = Threads.of("otedama-free-space", () -> refresh(now));
             try {
                 thread.start();
             } catch (OutOfMemoryError e) { // No thread could be created; the next caller retries.
-                asking.set(false);
+                refreshing.set(false);
             }
-            Threads.join(thread, PATIENCE_MS);
+            Threads.join(thread, READ_TIMEOUT_MS);
         }
         return bytes;
     }
 
-    private void ask(long nowNs) {
+    private void refresh(long nowNs) {
         try {
             bytes = reading.freeBytes();
         } catch (IOException | RuntimeException e) {
             bytes = UNKNOWN;
         } finally {
-            askedNs = nowNs;
-            asked = true;
-            asking.set(false);
+            refreshedNs = nowNs;
+            hasReading = true;
+            refreshing.set(false);
         }
     }
 

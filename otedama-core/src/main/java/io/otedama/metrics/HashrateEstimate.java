@@ -43,38 +43,38 @@ public final class HashrateEstimate extends SeqLocked {
      * @param workLo the lower 64 bits, unsigned
      */
     public void add(long timeMs, long workHi, long workLo) {
-        long odd = beginWrite();
+        long stamp = beginWrite();
         if (observedMs < 0) {
             observedMs = 0;
         } else {
             advance(Math.max(timeMs - lastMs, 0));
-            double work = number(workHi, workLo);
+            double work = toDouble(workHi, workLo);
             for (int i = 0; i < decayed.length; i++) {
                 decayed[i] += work;
             }
         }
         lastMs = timeMs;
-        endWrite(odd);
+        endWrite(stamp);
     }
 
-    private void advance(long passedMs) {
-        if (passedMs == 0) {
+    private void advance(long elapsedMs) {
+        if (elapsedMs == 0) {
             return;
         }
-        observedMs += passedMs;
+        observedMs += elapsedMs;
         for (int i = 0; i < decayed.length; i++) {
-            decayed[i] *= Math.exp(-passedMs / (double) WINDOWS[i].millis());
+            decayed[i] *= Math.exp(-elapsedMs / (double) WINDOWS[i].millis());
         }
     }
 
     /** Returns the hashrate in hashes per second at {@code nowMs}, or 0 before the second share. Thread-safe. */
     public double hashesPerSecond(HashrateWindow window, long nowMs) {
         while (true) {
-            long before = beginRead();
+            long stamp = beginRead();
             double sum = decayed[window.slot()];
             long last = lastMs;
             long observed = observedMs;
-            if (endRead(before)) {
+            if (endRead(stamp)) {
                 return rate(sum, window.millis(), observed, Math.max(nowMs - last, 0));
             }
             Thread.onSpinWait();
@@ -95,7 +95,7 @@ public final class HashrateEstimate extends SeqLocked {
             return 0;
         }
         double windows = (double) Math.max(observedMs + idleMs, MIN_OBSERVED_MS) / windowMs;
-        double seen = -Math.expm1(-windows);
-        return sum * Math.exp(-(double) idleMs / windowMs) / (windowMs / 1e3 * seen);
+        double biasCorrection = -Math.expm1(-windows);
+        return sum * Math.exp(-(double) idleMs / windowMs) / (windowMs / 1e3 * biasCorrection);
     }
 }

@@ -69,15 +69,15 @@ public final class InMemoryMetrics implements MetricsSink {
     public MetricsSnapshot snapshot() {
         SortedMap<String, Long> counts = new TreeMap<>();
         counters.forEach((name, adder) -> counts.put(name, adder.sum()));
-        SortedMap<String, LatencySnapshot> times = new TreeMap<>();
-        latencies.forEach((name, histogram) -> times.put(name, histogram.snapshot()));
-        SortedMap<String, Double> numbers = new TreeMap<>();
+        SortedMap<String, LatencySnapshot> latencySnapshots = new TreeMap<>();
+        latencies.forEach((name, histogram) -> latencySnapshots.put(name, histogram.snapshot()));
+        SortedMap<String, Double> gaugeValues = new TreeMap<>();
         gauges.forEach((name, gauge) -> {
             if (!gauge.isEmpty()) {
-                numbers.put(name, gauge.value());
+                gaugeValues.put(name, gauge.value());
             }
         });
-        return new MetricsSnapshot(counts, times, numbers);
+        return new MetricsSnapshot(counts, latencySnapshots, gaugeValues);
     }
 
     private static <T> T instrument(Map<String, T> instruments, String name, Supplier<T> factory) {

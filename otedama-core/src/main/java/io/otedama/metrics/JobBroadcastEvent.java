@@ -42,14 +42,14 @@ public final class JobBroadcastEvent extends Event {
 
     /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable JobBroadcastEvent beginIfWanted() {
-        return PROBE.isEnabled() ? FlightEvents.begun(new JobBroadcastEvent()) : null;
+        return PROBE.isEnabled() ? FlightEvents.start(new JobBroadcastEvent()) : null;
     }
 
     /** Ends the event and commits it, if its duration reaches the recording's threshold. */
-    public void end(long number, int blockHeight, String why, int loopCount) {
-        job = number;
+    public void end(long jobNumber, int blockHeight, String purpose, int loopCount) {
+        job = jobNumber;
         height = blockHeight;
-        purpose = why;
+        this.purpose = purpose;
         loops = loopCount;
         commit();
     }

@@ -32,13 +32,13 @@ public final class JournalFlushEvent extends Event {
 
     /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable JournalFlushEvent beginIfWanted() {
-        return PROBE.isEnabled() ? FlightEvents.begun(new JournalFlushEvent()) : null;
+        return PROBE.isEnabled() ? FlightEvents.start(new JournalFlushEvent()) : null;
     }
 
     /** Ends the event and commits it, if its duration reaches the recording's threshold. */
-    public void end(int count, boolean all) {
-        records = count;
-        kept = all;
+    public void end(int records, boolean allKept) {
+        this.records = records;
+        kept = allKept;
         commit();
     }
 }

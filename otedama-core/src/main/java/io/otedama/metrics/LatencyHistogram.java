@@ -33,9 +33,9 @@ public final class LatencyHistogram implements MetricsSink.LatencyRecorder {
     public void record(long nanos) {
         long value = Math.max(nanos, 0);
         buckets.getAndIncrement(bucketOf(value));
-        long seen = max.get();
-        while (value > seen && !max.compareAndSet(seen, value)) {
-            seen = max.get();
+        long currentMax = max.get();
+        while (value > currentMax && !max.compareAndSet(currentMax, value)) {
+            currentMax = max.get();
         }
     }
 
@@ -65,11 +65,11 @@ public final class LatencyHistogram implements MetricsSink.LatencyRecorder {
     }
 
     private static long percentile(long[] counts, long rank, long maxNs) {
-        long below = 0;
+        long cumulative = 0;
         for (int i = 0; i < BUCKETS - 1; i++) {
-            below += counts[i];
-            if (below >= rank) {
-                return Math.min(highestOf(i), maxNs);
+            cumulative += counts[i];
+            if (cumulative >= rank) {
+                return Math.min(upperBoundOf(i), maxNs);
             }
         }
         return maxNs;
@@ -81,7 +81,7 @@ public final class LatencyHistogram implements MetricsSink.LatencyRecorder {
         return value >= 1L << MAX_BITS ? BUCKETS - 1 : bucket;
     }
 
-    private static long highestOf(int bucket) {
+    private static long upperBoundOf(int bucket) {
         int shift = Math.max(0, (bucket >>> SUB_BITS) - 1);
         long first = bucket - ((long) shift << SUB_BITS);
         return ((first + 1) << shift) - 1;

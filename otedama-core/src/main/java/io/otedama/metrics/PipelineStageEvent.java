@@ -39,13 +39,13 @@ public final class PipelineStageEvent extends Event {
 
     /** Starts the event, or returns null if no recording has enabled it. */
     public static @Nullable PipelineStageEvent beginIfWanted() {
-        return PROBE.isEnabled() ? FlightEvents.begun(new PipelineStageEvent()) : null;
+        return PROBE.isEnabled() ? FlightEvents.start(new PipelineStageEvent()) : null;
     }
 
     /** Ends the event and commits it, if its duration reaches the recording's threshold. */
-    public void end(String stageName, long first, int count) {
+    public void end(String stageName, long firstSequence, int count) {
         stage = stageName;
-        firstSequence = first;
+        this.firstSequence = firstSequence;
         events = count;
         commit();
     }

@@ -8,13 +8,13 @@ import java.lang.invoke.VarHandle;
  * retries if it overlapped a write. Allocates nothing.
  */
 abstract class SeqLocked {
-    private static final VarHandle VERSION = version();
+    private static final VarHandle VERSION = findVersionHandle();
     private static final double TWO_64 = 0x1p64;
 
     /** Odd while a write is in progress. The writer updates it without a full fence. */
     private volatile long version;
 
-    private static VarHandle version() {
+    private static VarHandle findVersionHandle() {
         try {
             return MethodHandles.lookup().findVarHandle(SeqLocked.class, "version", long.class);
         } catch (ReflectiveOperationException e) {
@@ -28,14 +28,14 @@ abstract class SeqLocked {
      * @return the stamp to pass to {@link #endWrite}
      */
     final long beginWrite() {
-        long odd = (long) VERSION.getOpaque(this) + 1;
-        VERSION.setOpaque(this, odd);
+        long stamp = (long) VERSION.getOpaque(this) + 1;
+        VERSION.setOpaque(this, stamp);
         VarHandle.storeStoreFence();
-        return odd;
+        return stamp;
     }
 
-    final void endWrite(long odd) {
-        VERSION.setRelease(this, odd + 1);
+    final void endWrite(long stamp) {
+        VERSION.setRelease(this, stamp + 1);
     }
 
     /**
@@ -50,13 +50,13 @@ abstract class SeqLocked {
     /**
      * Returns false if a write overlapped the read since {@link #beginRead}, so that the values may be inconsistent.
      */
-    final boolean endRead(long before) {
+    final boolean endRead(long stamp) {
         VarHandle.acquireFence();
-        return (before & 1) == 0 && before == version;
+        return (stamp & 1) == 0 && stamp == version;
     }
 
     /** Converts an unsigned 128-bit integer, such as work, to a double. */
-    static double number(long hi, long lo) {
+    static double toDouble(long hi, long lo) {
         return unsigned(hi) * TWO_64 + unsigned(lo);
     }
 

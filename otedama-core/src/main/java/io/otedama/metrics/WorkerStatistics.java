@@ -79,8 +79,9 @@ public final class WorkerStatistics {
 
     /** Returns the worker's device and its current run of rejected shares. Allocates. */
     public WorkerActivity activity() {
-        long run = acceptedAtRejection.get() == accepted.get() ? rejectedInARow.get() : 0;
-        return new WorkerActivity(userAgent, firstLoginMillis.get(), run, lastRejection, creditedHashes());
+        long consecutiveRejections = acceptedAtRejection.get() == accepted.get() ? rejectedInARow.get() : 0;
+        return new WorkerActivity(
+                userAgent, firstLoginMillis.get(), consecutiveRejections, lastRejection, creditedHashes());
     }
 
     /**
@@ -169,7 +170,7 @@ public final class WorkerStatistics {
         private long sumLo;
         private long markHi;
         private long markLo;
-        private double settled;
+        private double expectedBeforeMark;
         private long blocks;
         private int bits;
 
@@ -182,9 +183,9 @@ public final class WorkerStatistics {
          * @param networkBits the compact network target of the share's job
          */
         void add(long workHi, long workLo, int networkBits, boolean isBlock) {
-            long odd = beginWrite();
+            long stamp = beginWrite();
             if (networkBits != bits) {
-                settled += sinceMark() / networkWork;
+                expectedBeforeMark += workSinceMark() / networkWork;
                 markHi = sumHi;
                 markLo = sumLo;
                 bits = networkBits;
@@ -196,26 +197,26 @@ public final class WorkerStatistics {
             if (isBlock) {
                 blocks++;
             }
-            endWrite(odd);
+            endWrite(stamp);
         }
 
         /** Returns a consistent snapshot of the totals so far. Thread-safe; allocates. */
         BlockExpectation read() {
             while (true) {
-                long before = beginRead();
-                double work = number(sumHi, sumLo);
-                double expected = settled + sinceMark() / networkWork;
+                long stamp = beginRead();
+                double work = toDouble(sumHi, sumLo);
+                double expected = expectedBeforeMark + workSinceMark() / networkWork;
                 long found = blocks;
-                if (endRead(before)) {
+                if (endRead(stamp)) {
                     return new BlockExpectation(work, expected, found);
                 }
                 Thread.onSpinWait();
             }
         }
 
-        private double sinceMark() {
+        private double workSinceMark() {
             long borrow = Long.compareUnsigned(sumLo, markLo) < 0 ? 1 : 0;
-            return number(sumHi - markHi - borrow, sumLo - markLo);
+            return toDouble(sumHi - markHi - borrow, sumLo - markLo);
         }
 
         /**

@@ -5,7 +5,7 @@ import io.otedama.CorrectionReport;
 import io.otedama.chain.CoinUnit;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.CorrectionRecord;
@@ -19,7 +19,7 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
 
     @Override
     public CorrectionReport preview(CoinLedger ledger) {
-        return Answers.await(
+        return FutureResults.await(
                 ledger.gate().query(accounting -> new CorrectionRules(accounting, ledger.chain()).check(correction)),
                 "the ledger did not respond; nothing was moved");
     }
@@ -50,7 +50,7 @@ public record CorrectionAction(Correction correction) implements OperatorAction<
     /** Distinguishes a rejected record from one whose outcome is unknown, which must not be repeated blindly. */
     private static long write(BooksGate gate, CorrectionRecord record) {
         try {
-            return Answers.await(
+            return FutureResults.await(
                     gate.publish(record),
                     "the journal did not confirm the correction; check the balances before you try again");
         } catch (PoolException e) {

@@ -1,7 +1,7 @@
 package io.otedama.operator;
 
 import io.otedama.chain.Hash256;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.payment.HandPayments;
 import io.otedama.payment.PayoutRun;
 import java.util.Collections;
@@ -37,7 +37,7 @@ public record HandPaymentAction(Hash256 txid, Map<String, Long> paid, long deduc
         if (payouts == null) {
             payments(ledger).book(txid, paid, deductedFee);
         } else {
-            Answers.await(
+            FutureResults.await(
                     payouts.bookHandPayment(txid, paid, deductedFee),
                     PAYOUT_WAIT_MS,
                     "the booking was not confirmed, but may still complete. Check the pool's health, then repeat it:"

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class BoundedCall<T> {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeChecks.class);
 
-    private final Executor threads;
-    private final long waitMs;
+    private final Executor executor;
+    private final long timeoutMs;
     private final boolean usesLateResult;
     private @Nullable Future<T> outstanding;
 
@@ -29,9 +29,9 @@ final class BoundedCall<T> {
      * @param usesLateResult whether a result that arrives after its call timed out is returned by the next call instead
      *     of being discarded
      */
-    BoundedCall(Executor threads, long waitMs, boolean usesLateResult) {
-        this.threads = threads;
-        this.waitMs = waitMs;
+    BoundedCall(Executor executor, long timeoutMs, boolean usesLateResult) {
+        this.executor = executor;
+        this.timeoutMs = timeoutMs;
         this.usesLateResult = usesLateResult;
     }
 
@@ -43,16 +43,16 @@ final class BoundedCall<T> {
         }
         try {
             Future<T> future =
-                    earlier != null && usesLateResult ? earlier : CompletableFuture.supplyAsync(task, threads);
+                    earlier != null && usesLateResult ? earlier : CompletableFuture.supplyAsync(task, executor);
             outstanding = future;
-            T result = future.get(waitMs, TimeUnit.MILLISECONDS);
+            T result = future.get(timeoutMs, TimeUnit.MILLISECONDS);
             outstanding = null;
             return Optional.of(result);
         } catch (ExecutionException | RejectedExecutionException e) {
             outstanding = null;
             LOG.debug("An outcome check could not read its data: {}", e.toString());
         } catch (TimeoutException e) {
-            LOG.debug("An outcome check is still waiting for its data after {} ms", waitMs);
+            LOG.debug("An outcome check is still waiting for its data after {} ms", timeoutMs);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,6 @@
 package io.otedama.outcome;
 
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +22,16 @@ final class CoinChecks {
     private final BoundedCall<LedgerReading> ledger;
     private final PayabilityCheck payability;
     private final PaymentCheck payment;
-    private @Nullable LedgerReading last;
-    private long readNs;
-    private @Nullable Long unreadSinceNs;
+    private @Nullable LedgerReading lastReading;
+    private long lastReadNs;
+    private @Nullable Long unresponsiveSinceNs;
     private List<Finding> unpayable = List.of();
     private List<Finding> late = List.of();
 
     /** @param readers runs the calls to the ledger and the history, up to one of each at a time */
     CoinChecks(CheckedCoin coin, Downtime downtime, Executor readers) {
         this.coin = coin;
-        this.ledger = new BoundedCall<>(readers, Answers.WAIT_MS, false);
+        this.ledger = new BoundedCall<>(readers, FutureResults.DEFAULT_TIMEOUT_MS, false);
         Payees payees = new Payees(coin.chain(), coin.policy());
         this.payability = new PayabilityCheck(coin, payees);
         this.payment = new PaymentCheck(coin, payees, downtime, readers);
@@ -43,8 +43,9 @@ final class CoinChecks {
      * @param splitId the split of the coinbase that the next block is likely to have
      */
     List<CheckResult> evaluate(long nowNs, long nowMillis, long splitId) {
-        if (last == null
-                || nowNs - readNs >= Math.min(MAX_PAUSE_NS, last.balances().size() * PAUSE_NS_PER_BALANCE)) {
+        if (lastReading == null
+                || nowNs - lastReadNs
+                        >= Math.min(MAX_PAUSE_NS, lastReading.balances().size() * PAUSE_NS_PER_BALANCE)) {
             read(nowNs, nowMillis, splitId);
         }
         return List.of(
@@ -53,33 +54,34 @@ final class CoinChecks {
     }
 
     private void read(long nowNs, long nowMillis, long splitId) {
-        long afterPaymentId = last == null ? Long.MAX_VALUE : last.lastPaymentId();
+        long afterPaymentId = lastReading == null ? Long.MAX_VALUE : lastReading.lastPaymentId();
         boolean isWorkInDoubt = payability.isWorkInDoubt();
         LedgerReading reading = ledger.call(() -> coin.ledger()
-                        .ask(books -> LedgerReading.of(books, nowMillis, afterPaymentId, splitId, isWorkInDoubt)))
+                        .ask(accounting ->
+                                LedgerReading.of(accounting, nowMillis, afterPaymentId, splitId, isWorkInDoubt)))
                 .orElse(null);
         if (reading != null) {
-            last = reading;
-            readNs = nowNs;
-            unreadSinceNs = null;
+            lastReading = reading;
+            lastReadNs = nowNs;
+            unresponsiveSinceNs = null;
             unpayable = payability.evaluate(nowNs, reading);
             late = payment.evaluate(nowMillis, reading);
-        } else if (unreadSinceNs == null) {
-            unreadSinceNs = nowNs;
-        } else if (nowNs - unreadSinceNs >= UNRESPONSIVE_NS) {
-            late = List.of(unresponsive(nowNs - unreadSinceNs));
+        } else if (unresponsiveSinceNs == null) {
+            unresponsiveSinceNs = nowNs;
+        } else if (nowNs - unresponsiveSinceNs >= UNRESPONSIVE_NS) {
+            late = List.of(unresponsiveFinding(nowNs - unresponsiveSinceNs));
         }
     }
 
     /** No payment can be made without the ledger, so everything that it owed is at stake. */
-    private Finding unresponsive(long forNs) {
+    private Finding unresponsiveFinding(long durationNs) {
         Map<String, Long> owed = new HashMap<>();
-        if (last != null) {
-            last.balances().stream()
+        if (lastReading != null) {
+            lastReading.balances().stream()
                     .filter(balance -> balance.payable() > 0)
                     .forEach(balance -> owed.put(balance.name(), balance.payable()));
         }
-        String detail = "the ledger has not responded for " + TimeUnit.NANOSECONDS.toMinutes(forNs)
+        String detail = "the ledger has not responded for " + TimeUnit.NANOSECONDS.toMinutes(durationNs)
                 + " minutes; it last owed " + coin.format(Finding.total(owed)) + " to " + owed.size() + " account(s)";
         return Finding.ofBalances(Problem.LEDGER_UNRESPONSIVE, detail, owed);
     }

@@ -23,13 +23,13 @@ final class CoinbaseCoverage {
      * @param work the value of each account's unpaid work
      * @param poolOutput what the coinbase pays to the pool
      */
-    Map<String, Long> uncovered(LedgerReading ledger, Map<String, Long> work, long poolOutput) {
+    Map<String, Long> uncovered(LedgerReading reading, Map<String, Long> work, long poolOutput) {
         Map<String, Long> carried = new HashMap<>();
-        ledger.coinbase().forEach(output -> carried.put(output.address(), output.carried()));
+        reading.coinbase().forEach(output -> carried.put(output.address(), output.carried()));
 
         Map<String, Long> claims = new HashMap<>(work);
         Map<String, Long> debts = new HashMap<>();
-        for (Balance balance : ledger.balances()) {
+        for (Balance balance : reading.balances()) {
             claims.merge(balance.name(), balance.payable(), Long::sum);
             long notCarried = Math.max(0, balance.payable() - carried.getOrDefault(balance.name(), 0L));
             debts.put(balance.name(), notCarried + balance.immature());
@@ -41,7 +41,7 @@ final class CoinbaseCoverage {
         earlierClaimants = claims.keySet();
 
         // Immature balances become payable one block at a time, and meanwhile the pool finds about as many new blocks.
-        boolean canPayDebts = Finding.total(debts) / (1 + ledger.immatureBlocks()) <= poolOutput;
+        boolean canPayDebts = Finding.total(debts) / (1 + reading.immatureBlocks()) <= poolOutput;
         Map<String, Long> uncovered = new HashMap<>(debts);
         if (canPayDebts) {
             uncovered.keySet().retainAll(leftOut);

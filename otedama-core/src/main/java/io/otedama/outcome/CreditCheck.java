@@ -29,7 +29,7 @@ final class CreditCheck {
     private final ActiveWorkers workers;
 
     /** Detects a loss that is spread over many workers long before their individual tests do. */
-    private final GapTest pool = new GapTest();
+    private final GapTest poolGap = new GapTest();
 
     private final Map<String, UpstreamCredit> upstreams = new TreeMap<>();
 
@@ -42,18 +42,19 @@ final class CreditCheck {
     /**
      * Evaluates the workers' latest period.
      *
-     * @param ledger reads the credit of the workers with these ids; returns null if the ledger does not respond
+     * @param creditReader reads the credit of the workers with these ids; returns null if the ledger does not respond
      */
     List<Finding> evaluate(
-            long nowNs, Function<int[], @Nullable CreditReading> ledger, List<UpstreamState> upstreamStates) {
+            long nowNs, Function<int[], @Nullable CreditReading> creditReader, List<UpstreamState> upstreamStates) {
         List<ActiveWorker> active = workers.all();
         compareWithLedger(
                 nowNs,
                 active,
-                ledger.apply(active.stream().mapToInt(one -> one.worker().id()).toArray()));
+                creditReader.apply(
+                        active.stream().mapToInt(worker -> worker.worker().id()).toArray()));
         for (UpstreamState state : upstreamStates) {
             upstreams
-                    .computeIfAbsent(state.name(), first -> new UpstreamCredit())
+                    .computeIfAbsent(state.name(), key -> new UpstreamCredit())
                     .add(nowNs, evidence.tallyOf(state.name()).take(), state.verdicts());
         }
         List<Finding> findings = workerFindings(active);
@@ -84,7 +85,7 @@ final class CreditCheck {
                 credit.losses().forEach((problem, work) -> losses.merge(problem, work, Double::sum));
             }
         }
-        pool.add(nowNs, shares, proven, losses);
+        poolGap.add(nowNs, shares, proven, losses);
     }
 
     /**
@@ -97,16 +98,16 @@ final class CreditCheck {
 
     private List<Finding> workerFindings(List<ActiveWorker> active) {
         Map<Problem, List<ActiveWorker>> affected = new EnumMap<>(Problem.class);
-        Problem ofPool = pool.isFailing() ? pool.mainProblem() : null;
+        Problem poolProblem = poolGap.isFailing() ? poolGap.mainProblem() : null;
         for (ActiveWorker worker : active) {
             GapTest gap = worker.credit().gap();
             Problem problem = gap.mainProblem();
-            if (problem != null && (gap.isFailing() || problem == ofPool)) {
-                affected.computeIfAbsent(problem, first -> new ArrayList<>()).add(worker);
+            if (problem != null && (gap.isFailing() || problem == poolProblem)) {
+                affected.computeIfAbsent(problem, key -> new ArrayList<>()).add(worker);
             }
         }
         List<Finding> findings = new ArrayList<>();
-        affected.forEach((problem, its) -> findings.add(finding(problem, its)));
+        affected.forEach((problem, affectedWorkers) -> findings.add(finding(problem, affectedWorkers)));
         return findings;
     }
 
@@ -120,8 +121,8 @@ final class CreditCheck {
             values.put(worker.worker(), coin.valueOf(gap.lostWork()));
             lost += gap.lostWork();
             proven += gap.lostWork() / gap.lostFraction();
-            double seen = problem == Problem.HARDWARE_FLOOR ? 1 - gap.lostFraction() : 1;
-            recentlyLost += worker.recentWork() / seen * gap.lostFraction();
+            double visibleFraction = problem == Problem.HARDWARE_FLOOR ? 1 - gap.lostFraction() : 1;
+            recentlyLost += worker.recentWork() / visibleFraction * gap.lostFraction();
         }
         long atStake = coin.valueOf(lost);
         String detail = percent(lost / proven) + " of the work of " + affected.size()

@@ -17,15 +17,15 @@ record CreditReading(List<Work> totals, boolean hasScheme, boolean hadScheme) {
      * Takes the reading on the ledger's thread. Work of a worker that is unknown to the ledger goes to the pool, not
      * the miner.
      */
-    static CreditReading of(Accounting ledger, int[] workerIds) {
+    static CreditReading of(Accounting accounting, int[] workerIds) {
         List<Work> totals = new ArrayList<>(workerIds.length);
         for (int id : workerIds) {
             totals.add(
-                    ledger.workers().name(id).isEmpty()
+                    accounting.workers().name(id).isEmpty()
                             ? Work.ZERO
-                            : ledger.credits().work(id));
+                            : accounting.credits().work(id));
         }
         return new CreditReading(
-                totals, ledger.terms().isPresent(), ledger.schemes().hasModernTerms());
+                totals, accounting.terms().isPresent(), accounting.schemes().hasModernTerms());
     }
 }

@@ -23,7 +23,7 @@ public record Downtime(long stoppedMillis, long startedMillis) {
 
     /** Returns the time between two instants, without the part of the downtime that lies between them. */
     Duration waited(long sinceMillis, long nowMillis) {
-        long down = Math.max(0, startedMillis - Math.max(sinceMillis, stoppedMillis));
-        return Duration.ofMillis(nowMillis - sinceMillis - down);
+        long downtimeMillis = Math.max(0, startedMillis - Math.max(sinceMillis, stoppedMillis));
+        return Duration.ofMillis(nowMillis - sinceMillis - downtimeMillis);
     }
 }

@@ -46,31 +46,31 @@ final class DueBalances {
         this.payees = payees;
     }
 
-    void update(long nowMillis, LedgerReading ledger) {
+    void update(long nowMillis, LedgerReading reading) {
         Map<String, Wait> current = new HashMap<>();
         Set<String> stillUndated = new HashSet<>();
-        for (Balance balance : ledger.balances()) {
+        for (Balance balance : reading.balances()) {
             long threshold = payees.thresholdOf(balance.name());
             if (balance.payable() < threshold || !payees.isAddress(balance.name())) {
                 continue;
             }
-            Wait before = waits.get(balance.name());
-            long remaining = before == null
+            Wait previous = waits.get(balance.name());
+            long remaining = previous == null
                     ? 0
                     : Math.min(
                             balance.payable(),
-                            before.remaining() - ledger.debited().getOrDefault(balance.account(), 0L));
+                            previous.remaining() - reading.debited().getOrDefault(balance.account(), 0L));
             boolean continues = remaining >= threshold;
             current.put(
                     balance.name(),
-                    before != null && continues
-                            ? new Wait(before.sinceMillis(), remaining, balance.payable())
+                    previous != null && continues
+                            ? new Wait(previous.sinceMillis(), remaining, balance.payable())
                             : new Wait(nowMillis, balance.payable(), balance.payable()));
             if (undated == null || (continues && undated.contains(balance.name()))) {
                 stillUndated.add(balance.name());
             }
         }
-        firstSequence = undated == null ? ledger.sequence() : firstSequence;
+        firstSequence = undated == null ? reading.sequence() : firstSequence;
         waits = current;
         undated = stillUndated;
     }
@@ -94,7 +94,7 @@ final class DueBalances {
      *
      * @param history their statement lines since {@code fromMillis}
      */
-    void date(Map<String, List<StatementLine>> history, long fromMillis) {
+    void backdate(Map<String, List<StatementLine>> history, long fromMillis) {
         for (String account : undated()) {
             Wait wait = waits.get(account);
             List<StatementLine> lines = history.get(account);
@@ -114,16 +114,16 @@ final class DueBalances {
                 credits.merge(latestTimeOf(line.event()), line.change(), Long::sum);
             }
         }
-        long older = wait.remaining();
+        long olderCredits = wait.remaining();
         long sinceMillis = fromMillis;
         for (Map.Entry<Long, Long> credit : credits.descendingMap().entrySet()) {
-            if (older - credit.getValue() < threshold) {
+            if (olderCredits - credit.getValue() < threshold) {
                 sinceMillis = credit.getKey();
                 break;
             }
-            older -= Math.max(0, credit.getValue());
+            olderCredits -= Math.max(0, credit.getValue());
         }
-        return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, older, wait.payable()) : wait;
+        return sinceMillis < wait.sinceMillis() ? new Wait(sinceMillis, olderCredits, wait.payable()) : wait;
     }
 
     /**

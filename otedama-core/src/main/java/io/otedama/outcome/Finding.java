@@ -25,8 +25,8 @@ record Finding(Problem problem, String detail, long atStake, Map<String, Account
         Map<String, AccountIssue> accounts = new HashMap<>();
         amounts.forEach(
                 (account, amount) -> accounts.put(account, new AccountIssue(problem.effect(), amount, List.of())));
-        String named = amounts.isEmpty() ? "" : ": " + largest(amounts);
-        return new Finding(problem, detail + named, total(amounts), accounts, true);
+        String nameList = amounts.isEmpty() ? "" : ": " + namesOfLargest(amounts);
+        return new Finding(problem, detail + nameList, total(amounts), accounts, true);
     }
 
     /** Creates a finding about work, given as its value in base units by worker. */
@@ -44,15 +44,15 @@ record Finding(Problem problem, String detail, long atStake, Map<String, Account
                     .toList();
             accounts.put(account, new AccountIssue(problem.effect(), amount, names));
         });
-        String named = byName.isEmpty() ? "" : "; affected workers: " + largest(byName);
-        return new Finding(problem, detail + named, atStake, accounts, degrades);
+        String nameList = byName.isEmpty() ? "" : "; affected workers: " + namesOfLargest(byName);
+        return new Finding(problem, detail + nameList, atStake, accounts, degrades);
     }
 
     static long total(Map<?, Long> amounts) {
         return amounts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private static String largest(Map<String, Long> amounts) {
+    private static String namesOfLargest(Map<String, Long> amounts) {
         String names = amounts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
                 .limit(MAX_NAMED)

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GapTest {
     /** The log-likelihood ratio that establishes a finding: e^-21 is about one in a billion. */
-    static final double EVIDENCE = 21;
+    static final double EVIDENCE_THRESHOLD = 21;
 
     /** A finding expires when no loss has added to it for this long. */
     static final long QUIET_NS = TimeUnit.HOURS.toNanos(1);
@@ -30,7 +30,7 @@ final class GapTest {
     private long lastLossNs;
 
     // Totals since the evidence was last zero.
-    private double proven;
+    private double provenWork;
     private Map<Problem, Double> lost = Map.of();
 
     /**
@@ -43,15 +43,15 @@ final class GapTest {
             double fraction = Math.min(1, total(losses) / work);
             double step =
                     (int) Math.min(shares, MAX_SHARES) * (fraction * PER_LOST_SHARE + (1 - fraction) * PER_KEPT_SHARE);
-            evidence = Math.min(evidence + step, EVIDENCE);
+            evidence = Math.min(evidence + step, EVIDENCE_THRESHOLD);
             lastLossNs = step > 0 ? nowNs : lastLossNs;
-            failing |= evidence >= EVIDENCE;
+            failing |= evidence >= EVIDENCE_THRESHOLD;
         }
-        if (evidence <= (failing ? EVIDENCE / 2 : 0) || nowNs - lastLossNs >= QUIET_NS) {
+        if (evidence <= (failing ? EVIDENCE_THRESHOLD / 2 : 0) || nowNs - lastLossNs >= QUIET_NS) {
             reset();
             return;
         }
-        proven += work;
+        provenWork += work;
         if (!losses.isEmpty()) {
             Map<Problem, Double> sums = new EnumMap<>(Problem.class);
             sums.putAll(lost);
@@ -63,7 +63,7 @@ final class GapTest {
     private void reset() {
         evidence = 0;
         failing = false;
-        proven = 0;
+        provenWork = 0;
         lost = Map.of();
     }
 
@@ -78,7 +78,7 @@ final class GapTest {
 
     /** Returns the fraction of the work that was lost since the losses began. */
     double lostFraction() {
-        return proven == 0 ? 0 : Math.min(1, lostWork() / proven);
+        return provenWork == 0 ? 0 : Math.min(1, lostWork() / provenWork);
     }
 
     /** Returns the reason for most of the lost work; null if none was lost. */

@@ -73,69 +73,72 @@ record LedgerReading(
      * @param isWorkInDoubt whether to read the unpaid work even if a scheme is in force; that takes a second pass
      */
     static LedgerReading of(
-            Accounting ledger, long nowMillis, long afterPaymentId, long splitId, boolean isWorkInDoubt) {
-        List<BlockShares> immature = immatureBlocks(ledger);
-        List<Payment> open = ledger.payments().open();
-        boolean hasScheme = ledger.terms().isPresent();
-        boolean readsWork = isWorkInDoubt || !hasScheme || ledger.earnings().unassigned() > 0;
+            Accounting accounting, long nowMillis, long afterPaymentId, long splitId, boolean isWorkInDoubt) {
+        List<BlockShares> immature = immatureBlocks(accounting);
+        List<Payment> open = accounting.payments().open();
+        boolean hasScheme = accounting.terms().isPresent();
+        boolean readsWork = isWorkInDoubt || !hasScheme || accounting.earnings().unassigned() > 0;
         return new LedgerReading(
-                ledger.lastSequence(),
-                balances(ledger, immature),
-                open.stream().map(payment -> describe(ledger, payment)).toList(),
-                ledger.payments().lastId(),
-                debited(ledger, open, afterPaymentId),
+                accounting.lastSequence(),
+                balances(accounting, immature),
+                open.stream().map(payment -> describe(accounting, payment)).toList(),
+                accounting.payments().lastId(),
+                debited(accounting, open, afterPaymentId),
                 hasScheme,
-                readsWork ? new UnpaidWork(PendingWeights.ofUnpaid(ledger), UnsettledWork.of(ledger)) : null,
-                ledger.schemes().direct(),
-                ledger.split(splitId).map(RecordedSplit::payments).orElse(List.of()),
+                readsWork ? new UnpaidWork(PendingWeights.ofUnpaid(accounting), UnsettledWork.of(accounting)) : null,
+                accounting.schemes().direct(),
+                accounting.split(splitId).map(RecordedSplit::payments).orElse(List.of()),
                 immature.size(),
-                ledger.earnings().unassigned(),
-                UnsettledWork.overdue(ledger, nowMillis));
+                accounting.earnings().unassigned(),
+                UnsettledWork.overdue(accounting, nowMillis));
     }
 
-    private static List<BlockShares> immatureBlocks(Accounting ledger) {
-        return ledger.blocks().list().stream()
+    private static List<BlockShares> immatureBlocks(Accounting accounting) {
+        return accounting.blocks().list().stream()
                 .filter(block -> block.status() == BlockRecord.Status.IN_CHAIN)
-                .map(block -> ledger.shares(block.hash()))
+                .map(block -> accounting.shares(block.hash()))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static List<Balance> balances(Accounting ledger, List<BlockShares> immatureBlocks) {
+    private static List<Balance> balances(Accounting accounting, List<BlockShares> immatureBlocks) {
         Map<Integer, Long> paidDirectly = new HashMap<>();
         for (BlockShares block : immatureBlocks) {
             block.direct()
                     .forEach((account, amount) ->
-                            paidDirectly.merge(ledger.ledger().owner(account), amount, Long::sum));
+                            paidDirectly.merge(accounting.ledger().owner(account), amount, Long::sum));
         }
         List<Balance> balances = new ArrayList<>();
-        for (int account = AccountTable.FIRST_MINER; account < ledger.accounts().size(); account++) {
-            long payable = ledger.ledger().balance(account, Bucket.PAYABLE);
-            long immature = ledger.ledger().balance(account, Bucket.IMMATURE);
+        for (int account = AccountTable.FIRST_MINER;
+                account < accounting.accounts().size();
+                account++) {
+            long payable = accounting.ledger().balance(account, Bucket.PAYABLE);
+            long immature = accounting.ledger().balance(account, Bucket.IMMATURE);
             if (immature > 0 && !paidDirectly.isEmpty()) {
                 immature = Math.max(0, immature - paidDirectly.getOrDefault(account, 0L));
             }
-            if (payable + immature > 0 && ledger.accounts().isMiner(account)) {
-                balances.add(new Balance(account, ledger.accounts().name(account), payable, immature));
+            if (payable + immature > 0 && accounting.accounts().isMiner(account)) {
+                balances.add(new Balance(account, accounting.accounts().name(account), payable, immature));
             }
         }
         return balances;
     }
 
-    private static OpenPayment describe(Accounting ledger, Payment payment) {
+    private static OpenPayment describe(Accounting accounting, Payment payment) {
         Map<String, Long> amounts = new HashMap<>();
         payment.outputs()
-                .forEach(
-                        output -> amounts.merge(ledger.accounts().name(output.account()), output.debited(), Long::sum));
+                .forEach(output ->
+                        amounts.merge(accounting.accounts().name(output.account()), output.debited(), Long::sum));
         return new OpenPayment(payment.id(), payment.sinceMillis(), amounts);
     }
 
-    private static Map<Integer, Long> debited(Accounting ledger, List<Payment> open, long afterPaymentId) {
+    private static Map<Integer, Long> debited(Accounting accounting, List<Payment> open, long afterPaymentId) {
         Map<Integer, Long> debited = new HashMap<>();
-        if (ledger.payments().lastId() > afterPaymentId) {
+        if (accounting.payments().lastId() > afterPaymentId) {
             Stream.concat(
                             open.stream(),
-                            ledger.payments().lastConfirmed().values().stream().flatMap(List::stream))
+                            accounting.payments().lastConfirmed().values().stream()
+                                    .flatMap(List::stream))
                     .filter(payment -> payment.id() > afterPaymentId)
                     .flatMap(payment -> payment.outputs().stream())
                     .forEach(output -> debited.merge(output.account(), output.debited(), Long::sum));

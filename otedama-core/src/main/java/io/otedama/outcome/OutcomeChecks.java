@@ -2,7 +2,7 @@ package io.otedama.outcome;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.spi.ClientClass;
@@ -34,7 +34,7 @@ public final class OutcomeChecks implements AutoCloseable {
     /** The statistics treat each period as independent evidence, so periods must not be much shorter than planned. */
     private static final long MIN_PERIOD_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final long CLOSE_MS = 1_000;
+    private static final long CLOSE_TIMEOUT_MS = 1_000;
 
     private final Sources sources;
     private final CheckedCoin primary;
@@ -45,9 +45,9 @@ public final class OutcomeChecks implements AutoCloseable {
     private final BoundedCall<CreditReading> creditLedger;
     private final List<CoinChecks> coins;
     private final Executor readers;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-outcomes");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-outcomes");
     private long evaluatedNs;
-    private Hash256 minedBlock = Hash256.ZERO;
+    private Hash256 minedTip = Hash256.ZERO;
     private volatile OutcomeReport report;
 
     /**
@@ -77,7 +77,7 @@ public final class OutcomeChecks implements AutoCloseable {
         this.workers = new ActiveWorkers(sources.shares());
         this.credit = new CreditCheck(primary, sources.shares(), workers);
         this.tip = new TipCheck(primary, workers);
-        this.creditLedger = new BoundedCall<>(readers, Answers.WAIT_MS, false);
+        this.creditLedger = new BoundedCall<>(readers, FutureResults.DEFAULT_TIMEOUT_MS, false);
         this.coins = sources.coins().stream()
                 .map(coin -> new CoinChecks(coin, sources.downtime(), readers))
                 .toList();
@@ -100,7 +100,7 @@ public final class OutcomeChecks implements AutoCloseable {
     }
 
     public void start(ErrorHandler errors) {
-        var unused = thread.scheduleWithFixedDelay(
+        var unused = scheduler.scheduleWithFixedDelay(
                 () -> evaluateOrReport(errors), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -122,17 +122,17 @@ public final class OutcomeChecks implements AutoCloseable {
         workers.update(nowNs, nowNs - evaluatedNs);
         evaluatedNs = nowNs;
         Job job = sources.newestJob().get();
-        if (job != null && !job.previousBlock().equals(minedBlock)) {
-            minedBlock = job.previousBlock();
+        if (job != null && !job.previousBlock().equals(minedTip)) {
+            minedTip = job.previousBlock();
             sources.shares().onNewBlock();
         }
         List<UpstreamState> upstreams = sources.upstreams().get();
-        List<Finding> late = tip.evaluate(nowNs, sources.tips().view(upstreams));
-        List<Finding> uncredited = credit.evaluate(nowNs, this::readCredit, upstreams);
+        List<Finding> tipFindings = tip.evaluate(nowNs, sources.tips().view(upstreams));
+        List<Finding> creditFindings = credit.evaluate(nowNs, this::readCredit, upstreams);
 
         List<CheckResult> results = new ArrayList<>();
-        results.add(new CheckResult(Check.CREDIT, primary, "the miners' work is credited", uncredited));
-        results.add(new CheckResult(Check.TIP, primary, "miners work on the best known block", late));
+        results.add(new CheckResult(Check.CREDIT, primary, "the miners' work is credited", creditFindings));
+        results.add(new CheckResult(Check.TIP, primary, "miners work on the best known block", tipFindings));
         long splitId = likelySplit(job);
         coins.forEach(coin -> results.addAll(coin.evaluate(nowNs, clock.epochMillis(), splitId)));
         publish(OutcomeReport.of(results));
@@ -140,7 +140,7 @@ public final class OutcomeChecks implements AutoCloseable {
 
     private @Nullable CreditReading readCredit(int[] workerIds) {
         return creditLedger
-                .call(() -> primary.ledger().ask(ledger -> CreditReading.of(ledger, workerIds)))
+                .call(() -> primary.ledger().ask(accounting -> CreditReading.of(accounting, workerIds)))
                 .orElse(null);
     }
 
@@ -153,11 +153,11 @@ public final class OutcomeChecks implements AutoCloseable {
     }
 
     private void publish(OutcomeReport next) {
-        List<ComponentHealth> before = report.health().parts();
+        List<ComponentHealth> previous = report.health().parts();
         report = next;
-        for (int i = 0; i < before.size(); i++) {
+        for (int i = 0; i < previous.size(); i++) {
             ComponentHealth check = next.health().parts().get(i);
-            if (check.cause().equals(before.get(i).cause())) {
+            if (check.cause().equals(previous.get(i).cause())) {
                 continue;
             }
             if (check.status() == ComponentHealth.Status.UP) {
@@ -180,11 +180,11 @@ public final class OutcomeChecks implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        scheduler.shutdownNow();
         if (readers instanceof ExecutorService service) {
             service.shutdownNow();
-            Threads.finish(service, CLOSE_MS);
+            Threads.shutdownAndWait(service, CLOSE_TIMEOUT_MS);
         }
-        Threads.finish(thread, CLOSE_MS);
+        Threads.shutdownAndWait(scheduler, CLOSE_TIMEOUT_MS);
     }
 }

@@ -37,17 +37,18 @@ public record OutcomeReport(
         Map<String, Map<String, List<AccountIssue>>> issues = new HashMap<>();
         Map<Check, Long> atStake = new EnumMap<>(Check.class);
         for (CheckResult result : results) {
-            Map<String, List<AccountIssue>> ofCoin =
-                    issues.computeIfAbsent(result.coin().ticker(), first -> new HashMap<>());
+            Map<String, List<AccountIssue>> coinIssues =
+                    issues.computeIfAbsent(result.coin().ticker(), key -> new HashMap<>());
             result.findings()
                     .forEach(finding -> finding.accounts()
-                            .forEach((account, issue) -> ofCoin.computeIfAbsent(account, first -> new ArrayList<>(1))
+                            .forEach((account, issue) -> coinIssues
+                                    .computeIfAbsent(account, key -> new ArrayList<>(1))
                                     .add(issue)));
             if (result.coin().suffix().isEmpty()) {
                 atStake.put(result.check(), result.atStake());
             }
         }
-        issues.replaceAll((ticker, ofCoin) -> Collections.unmodifiableMap(ofCoin));
+        issues.replaceAll((ticker, coinIssues) -> Collections.unmodifiableMap(coinIssues));
         return new OutcomeReport(health.withParts(parts), Map.copyOf(issues), atStake);
     }
 

@@ -28,15 +28,15 @@ final class PayabilityCheck {
      * Problems that may resolve by themselves: a job's coinbase lags behind the ledger, and an upstream's payment may
      * be recorded or matched a little later.
      */
-    private static final Set<Problem> MAY_PASS =
+    private static final Set<Problem> TRANSIENT_PROBLEMS =
             Set.of(Problem.NO_COINBASE_ROOM, Problem.UNASSIGNED, Problem.UPSTREAM_OVERDUE);
 
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final CheckedCoin coin;
     private final Payees payees;
     private final CoinbaseCoverage coinbase = new CoinbaseCoverage();
-    private final Map<Problem, Long> sinceNs = new EnumMap<>(Problem.class);
+    private final Map<Problem, Long> firstSeenNs = new EnumMap<>(Problem.class);
     private long previousNs;
 
     PayabilityCheck(CheckedCoin coin, Payees payees) {
@@ -49,29 +49,29 @@ final class PayabilityCheck {
         return coin.payer() == Payer.WATCH_ONLY_WALLET || (coin.payer() != Payer.WALLET && !coin.manualPayments());
     }
 
-    List<Finding> evaluate(long nowNs, LedgerReading ledger) {
-        Map<String, Long> upstreamWork = upstreamWork(ledger);
-        Map<String, Long> work = ownWork(ledger);
+    List<Finding> evaluate(long nowNs, LedgerReading reading) {
+        Map<String, Long> upstreamWork = upstreamWork(reading);
+        Map<String, Long> work = ownWork(reading);
         upstreamWork.forEach((account, value) -> work.merge(account, value, Long::sum));
 
-        Map<Problem, Map<String, Long>> stranded = new EnumMap<>(Problem.class);
-        if (!ledger.hasScheme() && !coin.keepsRewards()) {
-            stranded.put(Problem.SCHEME_REMOVED, work);
+        Map<Problem, Map<String, Long>> unpayable = new EnumMap<>(Problem.class);
+        if (!reading.hasScheme() && !coin.keepsRewards()) {
+            unpayable.put(Problem.SCHEME_REMOVED, work);
         }
-        uncovered(ledger, ledger.hasScheme() ? work : Map.of()).forEach((account, amount) -> {
+        uncovered(reading, reading.hasScheme() ? work : Map.of()).forEach((account, amount) -> {
             Problem problem = obstacleOf(account);
             if (problem != null) {
-                stranded.computeIfAbsent(problem, first -> new HashMap<>()).put(account, amount);
+                unpayable.computeIfAbsent(problem, key -> new HashMap<>()).put(account, amount);
             }
         });
 
         // Otherwise the unassigned money is probably the overdue payment.
-        if (ledger.unassigned() <= payees.threshold()) {
-            stranded.put(Problem.UPSTREAM_OVERDUE, ledger.overdueWork().byMiner());
+        if (reading.unassigned() <= payees.threshold()) {
+            unpayable.put(Problem.UPSTREAM_OVERDUE, reading.overdueWork().byMiner());
         }
 
         List<Finding> findings = new ArrayList<>();
-        stranded.forEach((problem, amounts) -> {
+        unpayable.forEach((problem, amounts) -> {
             long total = Finding.total(amounts);
             if (total > 0 && total >= payees.threshold()) {
                 String detail = coin.format(total) + " in balances and unpaid work has no way to " + amounts.size()
@@ -79,19 +79,19 @@ final class PayabilityCheck {
                 findings.add(Finding.ofBalances(problem, detail, amounts));
             }
         });
-        if (ledger.unassigned() > payees.threshold()) {
-            findings.add(unassigned(ledger.unassigned(), upstreamWork));
+        if (reading.unassigned() > payees.threshold()) {
+            findings.add(unassignedFinding(reading.unassigned(), upstreamWork));
         }
-        return lasting(nowNs, findings);
+        return withoutTransient(nowNs, findings);
     }
 
     /** Returns what each account has earned that no coinbase will pay. */
-    private Map<String, Long> uncovered(LedgerReading ledger, Map<String, Long> work) {
+    private Map<String, Long> uncovered(LedgerReading reading, Map<String, Long> work) {
         if (coin.coinbasePays()) {
-            return coinbase.uncovered(ledger, work, poolsPartOfCoinbase(ledger));
+            return coinbase.uncovered(reading, work, poolsPartOfCoinbase(reading));
         }
         Map<String, Long> owed = new HashMap<>(work);
-        for (Balance balance : ledger.balances()) {
+        for (Balance balance : reading.balances()) {
             if (obstacleOf(balance.name()) != null) {
                 owed.merge(balance.name(), balance.payable() + balance.immature(), Long::sum);
             }
@@ -114,12 +114,12 @@ final class PayabilityCheck {
     }
 
     /** Returns what is left of the current coinbase after it has paid its miners. */
-    private long poolsPartOfCoinbase(LedgerReading ledger) {
+    private long poolsPartOfCoinbase(LedgerReading reading) {
         NextBlock block = coin.nextBlock().get();
         long value = block == null ? 0 : block.value();
-        long available = ledger.direct() == DirectPayment.OWNER ? value - minersPart(value) : value;
+        long available = reading.direct() == DirectPayment.OWNER ? value - minersPart(value) : value;
         return available
-                - ledger.coinbase().stream()
+                - reading.coinbase().stream()
                         .mapToLong(CoinbaseClaims.Payment::amount)
                         .sum();
     }
@@ -130,9 +130,9 @@ final class PayabilityCheck {
     }
 
     /** Returns what the next block would credit to each account. */
-    private Map<String, Long> ownWork(LedgerReading ledger) {
+    private Map<String, Long> ownWork(LedgerReading reading) {
         Map<String, Long> values = new HashMap<>();
-        LedgerReading.UnpaidWork work = ledger.unpaidWork();
+        LedgerReading.UnpaidWork work = reading.unpaidWork();
         NextBlock block = coin.nextBlock().get();
         if (work != null && block != null) {
             BigInteger reward = BigInteger.valueOf(minersPart(block.value()));
@@ -148,8 +148,8 @@ final class PayabilityCheck {
         return values;
     }
 
-    private static Map<String, Long> upstreamWork(LedgerReading ledger) {
-        LedgerReading.UnpaidWork work = ledger.unpaidWork();
+    private static Map<String, Long> upstreamWork(LedgerReading reading) {
+        LedgerReading.UnpaidWork work = reading.unpaidWork();
         return work == null ? Map.of() : work.upstream().byMiner();
     }
 
@@ -157,7 +157,7 @@ final class PayabilityCheck {
      * Creates the finding for unassigned upstream payments, attributing them to the miners whose upstream work is still
      * unpaid.
      */
-    private Finding unassigned(long amount, Map<String, Long> upstreamWork) {
+    private Finding unassignedFinding(long amount, Map<String, Long> upstreamWork) {
         long allWork = Math.max(1, Finding.total(upstreamWork));
         Map<String, AccountIssue> accounts = new HashMap<>();
         upstreamWork.forEach((account, value) -> {
@@ -169,17 +169,17 @@ final class PayabilityCheck {
     }
 
     /** Suppresses a transient problem until it had already outlasted the grace period at the previous evaluation. */
-    private List<Finding> lasting(long nowNs, List<Finding> findings) {
+    private List<Finding> withoutTransient(long nowNs, List<Finding> findings) {
         long confirmedNs = previousNs;
         previousNs = nowNs;
-        sinceNs.keySet().retainAll(findings.stream().map(Finding::problem).toList());
-        List<Finding> lasting = new ArrayList<>();
+        firstSeenNs.keySet().retainAll(findings.stream().map(Finding::problem).toList());
+        List<Finding> persistent = new ArrayList<>();
         for (Finding finding : findings) {
-            Long since = sinceNs.putIfAbsent(finding.problem(), nowNs);
-            if (!MAY_PASS.contains(finding.problem()) || (since != null && confirmedNs - since >= PATIENCE_NS)) {
-                lasting.add(finding);
+            Long since = firstSeenNs.putIfAbsent(finding.problem(), nowNs);
+            if (!TRANSIENT_PROBLEMS.contains(finding.problem()) || (since != null && confirmedNs - since >= GRACE_NS)) {
+                persistent.add(finding);
             }
         }
-        return lasting;
+        return persistent;
     }
 }

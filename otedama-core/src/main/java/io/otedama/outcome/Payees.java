@@ -12,21 +12,21 @@ import java.util.Map;
 /** Determines which accounts of one coin a wallet can pay, and their payout thresholds. Not thread-safe. */
 final class Payees {
     /** The size of the cache that avoids parsing every address in every evaluation. */
-    private static final int MAX_KNOWN = 1_000_000;
+    private static final int MAX_CACHED_ADDRESSES = 1_000_000;
 
     private final Network chain;
     private final long threshold;
     private final Map<String, Long> thresholds = new HashMap<>();
-    private final Map<String, Boolean> isAddress = RecentMap.byAge(MAX_KNOWN);
+    private final Map<String, Boolean> isAddress = RecentMap.byAge(MAX_CACHED_ADDRESSES);
 
     Payees(Network chain, PaymentPolicy policy) {
         this.chain = chain;
         // A payee that bears the fee must stay above the dust limit after losing up to half of the amount.
-        long leastOutput = policy.feePayer() == FeePayer.OUTPUTS ? 2 * policy.dust() : policy.dust();
-        this.threshold = Math.max(policy.threshold(), leastOutput);
+        long minOutput = policy.feePayer() == FeePayer.OUTPUTS ? 2 * policy.dust() : policy.dust();
+        this.threshold = Math.max(policy.threshold(), minOutput);
         policy.thresholds()
-                .forEach((address, units) -> thresholds.merge(
-                        WorkerNames.canonical(address, chain), Math.max(units, leastOutput), Math::max));
+                .forEach((address, units) ->
+                        thresholds.merge(WorkerNames.canonical(address, chain), Math.max(units, minOutput), Math::max));
     }
 
     boolean isAddress(String account) {

@@ -1,6 +1,6 @@
 package io.otedama.outcome;
 
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.outcome.CheckedCoin.Payer;
 import io.otedama.outcome.LedgerReading.OpenPayment;
 import io.otedama.payment.PaymentPolicy;
@@ -49,14 +49,14 @@ final class PaymentCheck {
         this.coin = coin;
         this.downtime = downtime;
         this.due = new DueBalances(payees);
-        this.history = new BoundedCall<>(readers, Answers.WAIT_MS, true);
+        this.history = new BoundedCall<>(readers, FutureResults.DEFAULT_TIMEOUT_MS, true);
         Duration interval = Collections.max(List.of(coin.policy().interval(), MIN_INTERVAL));
-        Duration blocks = Duration.ofSeconds(
+        Duration confirmationTime = Duration.ofSeconds(
                 (long) coin.policy().confirmations() * coin.chain().rules().blockSeconds());
         this.maxWait =
                 Collections.min(List.of(interval, PaymentPolicy.ON_REQUEST)).multipliedBy(INTERVALS);
         this.maxTracked = Collections.min(List.of(interval, MAX_CONFIRMATION_INTERVAL))
-                .plus(blocks)
+                .plus(confirmationTime)
                 .multipliedBy(INTERVALS);
     }
 
@@ -65,25 +65,25 @@ final class PaymentCheck {
         return coin.payer() == Payer.WALLET && coin.policy().interval().compareTo(PaymentPolicy.ON_REQUEST) < 0;
     }
 
-    List<Finding> evaluate(long nowMillis, LedgerReading ledger) {
+    List<Finding> evaluate(long nowMillis, LedgerReading reading) {
         List<Finding> findings = new ArrayList<>();
         if (hasSchedule()) {
-            due.update(nowMillis, ledger);
-            dateFromHistory();
+            due.update(nowMillis, reading);
+            backdateFromHistory();
             overdue(nowMillis).ifPresent(findings::add);
         }
-        unconfirmed(nowMillis, ledger.open()).ifPresent(findings::add);
+        unconfirmed(nowMillis, reading.open()).ifPresent(findings::add);
         return findings;
     }
 
-    private void dateFromHistory() {
+    private void backdateFromHistory() {
         Set<String> accounts = due.undated();
         if (!accounts.isEmpty()) {
             long sequence = due.firstSequence();
             long fromMillis = Math.max(0, downtime.stoppedMillis() - 2 * maxWait.toMillis());
             history.call(() -> coin.history().since(accounts, fromMillis, sequence))
                     .flatMap(lines -> lines)
-                    .ifPresent(lines -> due.date(lines, fromMillis));
+                    .ifPresent(lines -> due.backdate(lines, fromMillis));
         }
     }
 

@@ -26,7 +26,7 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
         Collector collector = new Collector(accounts, fromMillis);
         try {
             new OfflineReplay(past.journal(), past.snapshots())
-                    .observeFromBefore(ledger -> isFrom(ledger, fromMillis), collector)
+                    .observeFromBefore(accounting -> mayIncludeRecordsSince(accounting, fromMillis), collector)
                     .close();
         } catch (JournalException e) {
             return Optional.of(Map.of()); // The records have been deleted, as soon happens with an in-memory journal.
@@ -35,7 +35,7 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
     }
 
     /** Returns whether a snapshot's ledger may include records from this time on. */
-    private boolean isFrom(Accounting snapshot, long fromMillis) {
+    private boolean mayIncludeRecordsSince(Accounting snapshot, long fromMillis) {
         try (JournalCursor cursor = past.journal().readFrom(snapshot.lastSequence() + 1)) {
             return !cursor.next() || cursor.record().epochMillis() >= fromMillis;
         }
@@ -44,7 +44,7 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
     private static final class Collector implements OfflineReplay.Observer {
         private final Map<String, List<StatementLine>> lines = new HashMap<>();
         private final long fromMillis;
-        private boolean begun;
+        private boolean started;
 
         Collector(Set<String> accounts, long fromMillis) {
             this.fromMillis = fromMillis;
@@ -52,13 +52,13 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
         }
 
         @Override
-        public void afterRecord(Accounting ledger, RecordView record, List<StoredEntry> entries) {
+        public void afterRecord(Accounting accounting, RecordView record, List<StoredEntry> entries) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new PoolException("the pool is stopping");
             }
-            if (!begun) {
-                begun = true;
-                creditOpeningBalances(ledger, record);
+            if (!started) {
+                started = true;
+                creditOpeningBalances(accounting, record);
             }
             if (record.epochMillis() >= fromMillis) {
                 entries.forEach(
@@ -69,24 +69,24 @@ record ReplayedHistory(PastLedger past) implements CreditHistory {
         /**
          * Treats the snapshot's balances as new credits, because they may have been credited just before it was taken.
          */
-        private void creditOpeningBalances(Accounting ledger, RecordView first) {
+        private void creditOpeningBalances(Accounting accounting, RecordView first) {
             EntryEvent opening = new EntryEvent(first.epochMillis(), first.sequence(), EntryKind.CORRECTION, "", 0, "");
             for (String name : lines.keySet()) {
-                int account = ledger.accounts().find(name);
+                int account = accounting.accounts().find(name);
                 if (account >= 0) {
                     add(
                             name,
                             opening,
-                            ledger.ledger().balance(account, Bucket.PAYABLE)
-                                    + ledger.ledger().balance(account, Bucket.PAYING));
+                            accounting.ledger().balance(account, Bucket.PAYABLE)
+                                    + accounting.ledger().balance(account, Bucket.PAYING));
                 }
             }
         }
 
         private void add(String account, EntryEvent event, long amount) {
-            List<StatementLine> its = lines.get(account);
-            if (its != null) {
-                its.add(new StatementLine(event, amount));
+            List<StatementLine> accountLines = lines.get(account);
+            if (accountLines != null) {
+                accountLines.add(new StatementLine(event, amount));
             }
         }
     }

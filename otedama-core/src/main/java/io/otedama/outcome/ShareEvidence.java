@@ -118,14 +118,14 @@ public final class ShareEvidence implements ShareObserver {
 
     UpstreamTally tallyOf(String upstream) {
         UpstreamTally tally = upstreams.get(upstream);
-        return tally != null ? tally : upstreams.computeIfAbsent(upstream, first -> new UpstreamTally());
+        return tally != null ? tally : upstreams.computeIfAbsent(upstream, key -> new UpstreamTally());
     }
 
     /** Returns the workers that have become active since the last call. */
     synchronized Map<Worker, WorkerTally> takeNewWorkers() {
-        Map<Worker, WorkerTally> taken = newWorkers;
+        Map<Worker, WorkerTally> drained = newWorkers;
         newWorkers = new LinkedHashMap<>();
-        return taken;
+        return drained;
     }
 
     synchronized void forget(Worker worker) {

@@ -27,7 +27,7 @@ final class TipCheck {
     private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
     /** How long a worker counts as being on an outdated block after its last share there. */
-    private static final long SILENCE_NS = TimeUnit.MINUTES.toNanos(30);
+    private static final long LAG_EXPIRY_NS = TimeUnit.MINUTES.toNanos(30);
 
     /** Only one block in 22,000 remains the tip for this many average block intervals. */
     private static final int IMPROBABLE_INTERVALS = 10;
@@ -38,7 +38,7 @@ final class TipCheck {
     /** An upstream that claims a greater lead is taken to be mining another chain. */
     private static final int MAX_CLAIMED_LEAD = 1_000;
 
-    private static final int REMEMBERED_TIPS = 64;
+    private static final int MAX_RECENT_TIPS = 64;
 
     private final CheckedCoin coin;
     private final ActiveWorkers workers;
@@ -47,7 +47,7 @@ final class TipCheck {
     /** Oldest first. Only the first may be older than the grace period. */
     private final Deque<Observation> observations = new ArrayDeque<>();
 
-    private final Map<Hash256, Long> firstMinedNs = RecentMap.byUse(REMEMBERED_TIPS);
+    private final Map<Hash256, Long> firstMinedNs = RecentMap.byUse(MAX_RECENT_TIPS);
     private final Map<ActiveWorker, Lag> lagging = new HashMap<>();
 
     private record Observation(long atNs, View view) {}
@@ -83,16 +83,16 @@ final class TipCheck {
                 lateBlocks.put(period.tip, isLate);
             }
             if (isLate) {
-                Lag before = lagging.get(worker);
-                double work = period.work + (before == null ? 0 : before.work());
+                Lag previous = lagging.get(worker);
+                double work = period.work + (previous == null ? 0 : previous.work());
                 lagging.put(worker, new Lag(new ChainTip(period.tip, period.tipHeight), work));
             } else {
                 lagging.remove(worker);
             }
         }
         lagging.entrySet()
-                .removeIf(lag -> lag.getKey().idleNs(nowNs) > SILENCE_NS
-                        || leader(lag.getValue().tip(), now) == null);
+                .removeIf(lag -> lag.getKey().idleNs(nowNs) > LAG_EXPIRY_NS
+                        || witnessAhead(lag.getValue().tip(), now) == null);
         return lagging.isEmpty() ? List.of() : List.of(finding(now));
     }
 
@@ -117,12 +117,12 @@ final class TipCheck {
         return settled != null
                 && settled.view().rollbacks()
                         == now.view().rollbacks() // After a rollback, the earlier best tip may be invalid.
-                && leader(tip, settled) != null
-                && leader(tip, now) != null;
+                && witnessAhead(tip, settled) != null
+                && witnessAhead(tip, now) != null;
     }
 
     /** Returns a witness of a better tip, or null if there is none. */
-    private @Nullable Witness leader(ChainTip mined, Observation observation) {
+    private @Nullable Witness witnessAhead(ChainTip mined, Observation observation) {
         View view = observation.view();
         Witness best = view.best();
         int height = view.heights().getOrDefault(mined.block(), mined.height());
@@ -160,10 +160,10 @@ final class TipCheck {
                 .map(Lag::tip)
                 .min(Comparator.comparingInt(ChainTip::height))
                 .orElseThrow();
-        Witness leader = Objects.requireNonNull(leader(oldest, now));
-        String detail = lagging.size() + " worker(s) build on block " + oldest.block() + ", while " + leader.name()
-                + " is at block " + leader.tip().block() + " of height "
-                + leader.tip().height()
+        Witness ahead = Objects.requireNonNull(witnessAhead(oldest, now));
+        String detail = lagging.size() + " worker(s) build on block " + oldest.block() + ", while " + ahead.name()
+                + " is at block " + ahead.tip().block() + " of height "
+                + ahead.tip().height()
                 + "; the wasted work is worth about " + coin.format(atStake) + " so far";
         double recentWork =
                 lagging.keySet().stream().mapToDouble(ActiveWorker::recentWork).sum();

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * merely claims its tip, so {@link TipCheck} requires further evidence before relying on it.
  */
 public final class TipWitnesses {
-    private static final int REMEMBERED_BLOCKS = 1_024;
+    private static final int MAX_RECENT_BLOCKS = 1_024;
 
     private final Supplier<List<ComponentHealth>> components;
-    private final Map<Hash256, Integer> templateTips = RecentMap.byAge(REMEMBERED_BLOCKS);
+    private final Map<Hash256, Integer> templateTips = RecentMap.byAge(MAX_RECENT_BLOCKS);
     private @Nullable ChainTip templateTip;
     private long rollbacks;
 

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class UpstreamCredit {
     /** Stratum V2 acknowledges in batches, so this many shares may lack a response without being lost. */
-    private static final int IN_FLIGHT = 32;
+    private static final int MAX_IN_FLIGHT = 32;
 
     /** The two hypotheses of the Poisson test, as fractions of the expected shares. */
     private static final double ORDINARY_YIELD = 0.97;
@@ -45,7 +45,7 @@ final class UpstreamCredit {
         long acceptedNow = verdicts.getOrDefault(UpstreamVerdict.ACCEPTED, 0L);
         long unconfirmedNow = verdicts.getOrDefault(UpstreamVerdict.UNCONFIRMED, 0L);
         long failedNow = Finding.total(verdicts) - acceptedNow - unconfirmedNow;
-        long newlyAccepted = withTheirBatch(acceptedNow - accepted, unconfirmedNow - unconfirmed);
+        long newlyAccepted = acceptedIncludingBatch(acceptedNow - accepted, unconfirmedNow - unconfirmed);
         compareResponses(nowNs, period, newlyAccepted, failedNow - failed);
         compareYield(nowNs, period);
         accepted = acceptedNow;
@@ -57,8 +57,8 @@ final class UpstreamCredit {
      * Returns the newly accepted shares, including the earlier shares of their batch: an acknowledgement also covers
      * those, although the client has timed out on them.
      */
-    private long withTheirBatch(long newlyAccepted, long newlyUnconfirmed) {
-        inOpenBatch = Math.min(IN_FLIGHT, inOpenBatch + newlyUnconfirmed);
+    private long acceptedIncludingBatch(long newlyAccepted, long newlyUnconfirmed) {
+        inOpenBatch = Math.min(MAX_IN_FLIGHT, inOpenBatch + newlyUnconfirmed);
         long covered = newlyAccepted > 0 ? inOpenBatch : 0;
         inOpenBatch -= covered;
         return newlyAccepted + covered;
@@ -69,8 +69,8 @@ final class UpstreamCredit {
      * stale blocks, and their rejection is not a loss.
      */
     private void compareResponses(long nowNs, UpstreamTally.Period period, long newlyAccepted, long newlyFailed) {
-        outstanding = Math.max(-IN_FLIGHT, outstanding + period.due() - newlyAccepted);
-        long lost = Math.max(Math.min(newlyFailed, Math.max(0, outstanding)), outstanding - IN_FLIGHT);
+        outstanding = Math.max(-MAX_IN_FLIGHT, outstanding + period.due() - newlyAccepted);
+        long lost = Math.max(Math.min(newlyFailed, Math.max(0, outstanding)), outstanding - MAX_IN_FLIGHT);
         outstanding -= lost;
         long shares = newlyAccepted + lost;
         responses.add(
@@ -83,12 +83,13 @@ final class UpstreamCredit {
     private void compareYield(long nowNs, UpstreamTally.Period period) {
         double step = period.due() * Math.log(FAULTY_YIELD / ORDINARY_YIELD)
                 + period.expected() * (ORDINARY_YIELD - FAULTY_YIELD);
-        yieldEvidence = Math.min(yieldEvidence + step, GapTest.EVIDENCE);
-        isYieldLow |= yieldEvidence >= GapTest.EVIDENCE;
+        yieldEvidence = Math.min(yieldEvidence + step, GapTest.EVIDENCE_THRESHOLD);
+        isYieldLow |= yieldEvidence >= GapTest.EVIDENCE_THRESHOLD;
         expectedWork += period.expected() * period.shareWork();
         missingWork += (period.expected() - period.due()) * period.shareWork();
         lastWorkNs = period.expected() > 0 ? nowNs : lastWorkNs;
-        if (yieldEvidence <= (isYieldLow ? GapTest.EVIDENCE / 2 : 0) || nowNs - lastWorkNs >= GapTest.QUIET_NS) {
+        if (yieldEvidence <= (isYieldLow ? GapTest.EVIDENCE_THRESHOLD / 2 : 0)
+                || nowNs - lastWorkNs >= GapTest.QUIET_NS) {
             yieldEvidence = 0;
             isYieldLow = false;
             expectedWork = 0;

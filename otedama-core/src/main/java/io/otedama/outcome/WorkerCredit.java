@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkerCredit {
     /** A hash above this fraction of its target shows that the miner has no significant difficulty floor. */
-    private static final double NO_FLOOR = 0.8;
+    private static final double NO_FLOOR_FRACTION = 0.8;
 
     /** Keeps a few lucky hashes from being mistaken for a difficulty floor. */
     private static final int MIN_FLOOR_SHARES = 8;
 
     /** A shortfall below this fraction of the accepted work is a rounding error. */
-    private static final double ROUNDING = 1e-9;
+    private static final double ROUNDING_TOLERANCE = 1e-9;
 
     private final GapTest gap = new GapTest();
     private Map<Problem, Double> losses = Map.of();
@@ -56,21 +56,22 @@ final class WorkerCredit {
 
     private void addLoss(Problem problem, double work) {
         if (work > 0) {
-            Map<Problem, Double> more = new EnumMap<>(Problem.class);
-            more.putAll(losses);
-            more.put(problem, work);
-            losses = more;
+            Map<Problem, Double> updated = new EnumMap<>(Problem.class);
+            updated.putAll(losses);
+            updated.put(problem, work);
+            losses = updated;
         }
     }
 
     private double workBelowFloor(Period period) {
         floorShares += period.acceptedShares;
         weakestHash = Math.max(weakestHash, period.weakestHash);
-        if (weakestHash > NO_FLOOR) {
+        if (weakestHash > NO_FLOOR_FRACTION) {
             floorShares = 0;
             weakestHash = 0;
         }
-        boolean isProven = floorShares >= MIN_FLOOR_SHARES && floorShares * -Math.log(weakestHash) >= GapTest.EVIDENCE;
+        boolean isProven =
+                floorShares >= MIN_FLOOR_SHARES && floorShares * -Math.log(weakestHash) >= GapTest.EVIDENCE_THRESHOLD;
         return isProven ? period.accepted * (1 / weakestHash - 1) : 0;
     }
 
@@ -86,7 +87,7 @@ final class WorkerCredit {
         // The first total may include work from before the pool started, so it only serves as the baseline.
         uncredited = isCreditKnown ? uncredited - credited : 0;
         isCreditKnown = true;
-        double missing = uncredited > ROUNDING * period.accepted ? uncredited : 0;
+        double missing = uncredited > ROUNDING_TOLERANCE * period.accepted ? uncredited : 0;
         uncredited = Math.min(0, uncredited);
         return missing;
     }

@@ -5,7 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
@@ -66,7 +66,7 @@ final class PaymentLedger {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
 
     /** The timeout for a query or a write. */
-    static final long TIMEOUT_MS = Answers.WAIT_MS;
+    static final long TIMEOUT_MS = FutureResults.DEFAULT_TIMEOUT_MS;
 
     /**
      * The allowed difference between the clocks of wallet and pool, for a wallet that does not report block heights.
@@ -597,7 +597,7 @@ final class PaymentLedger {
      * @throws PoolException if the ledger does not respond
      */
     <T extends @Nullable Object> T query(Function<Accounting, T> query) {
-        return Answers.await(
+        return FutureResults.await(
                 pipeline.query(query),
                 timeoutMs,
                 "the ledger is not responding; the share pipeline is overloaded or has stopped");

@@ -59,9 +59,9 @@ public final class BlockWeights {
         byte[] packed = new byte[Math.multiplyExact(positive, width)];
         for (int i = 0; i < positive; i++) {
             byte[] bytes = weights[i].toByteArray();
-            int sign = Math.max(0, bytes.length - width);
-            int length = bytes.length - sign;
-            System.arraycopy(bytes, sign, packed, (i + 1) * width - length, length);
+            int signBytes = Math.max(0, bytes.length - width);
+            int length = bytes.length - signBytes;
+            System.arraycopy(bytes, signBytes, packed, (i + 1) * width - length, length);
         }
         return new BlockWeights(Arrays.copyOf(accounts, positive), packed, width, retained);
     }
@@ -102,17 +102,17 @@ public final class BlockWeights {
     /**
      * Returns weights equal to each account's sum of work, with one account's sum reduced.
      *
-     * @param cut the part of that account's work that does not count
+     * @param excluded the part of that account's work that does not count
      */
-    static BlockWeights of(WorkSums sums, int account, BigInteger cut, BigInteger retained) {
+    static BlockWeights of(WorkSums sums, int account, BigInteger excluded, BigInteger retained) {
         if (retained.signum() < 0) {
             throw new IllegalArgumentException("retained weight is negative: " + retained);
         }
-        BigInteger rest = sums.get(account).subtract(cut);
-        if (rest.signum() < 0) {
-            throw new IllegalArgumentException("weight of account " + account + " is negative: " + rest);
+        BigInteger remainingWork = sums.get(account).subtract(excluded);
+        if (remainingWork.signum() < 0) {
+            throw new IllegalArgumentException("weight of account " + account + " is negative: " + remainingWork);
         }
-        Work counted = Work.of(rest);
+        Work counted = Work.of(remainingWork);
         int width = (sums.total().bitLength() + Byte.SIZE - 1) / Byte.SIZE;
         int[] accounts = new int[sums.limit()];
         byte[] packed = new byte[Math.multiplyExact(accounts.length, width)];
@@ -146,8 +146,8 @@ public final class BlockWeights {
         return of(sums, retained.add(other.retained));
     }
 
-    private BigInteger weightAt(int place) {
-        return new BigInteger(1, weights, place * width, width);
+    private BigInteger weightAt(int index) {
+        return new BigInteger(1, weights, index * width, width);
     }
 
     /** Returns a copy of the weights by account number, in ascending order of accounts. All weights are positive. */
@@ -201,8 +201,8 @@ public final class BlockWeights {
     }
 
     public BigInteger weight(int account) {
-        int place = Arrays.binarySearch(accounts, account);
-        return place < 0 ? BigInteger.ZERO : weightAt(place);
+        int index = Arrays.binarySearch(accounts, account);
+        return index < 0 ? BigInteger.ZERO : weightAt(index);
     }
 
     /** Returns the weight that no miner has earned, which goes to the reserve. */

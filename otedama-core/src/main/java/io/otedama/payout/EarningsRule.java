@@ -98,8 +98,8 @@ public sealed interface EarningsRule {
     private static Map<String, String> parameters(String text) {
         Map<String, String> given = new LinkedHashMap<>();
         for (String pair : text.split(",", -1)) {
-            String[] sides = pair.split("=", 2);
-            if (!pair.isEmpty() && (sides.length < 2 || given.put(sides[0], sides[1]) != null)) {
+            String[] keyAndValue = pair.split("=", 2);
+            if (!pair.isEmpty() && (keyAndValue.length < 2 || given.put(keyAndValue[0], keyAndValue[1]) != null)) {
                 throw invalid(
                         "has an invalid or repeated parameter " + pair, "Write each parameter once, as key=value");
             }
@@ -107,13 +107,14 @@ public sealed interface EarningsRule {
         return given;
     }
 
-    private static int take(Map<String, String> given, String key, String unit, int byDefault) {
+    private static int take(Map<String, String> given, String key, String unit, int defaultValue) {
         String text = given.remove(key);
         if (text == null) {
-            return byDefault;
+            return defaultValue;
         }
         if (!text.matches("[0-9]{1,6}(" + unit + ")?")) {
-            throw invalid("has " + key + "=" + text, "Write a whole number, such as " + key + "=" + byDefault + unit);
+            throw invalid(
+                    "has " + key + "=" + text, "Write a whole number, such as " + key + "=" + defaultValue + unit);
         }
         return Integer.parseInt(text.replaceAll("[^0-9]", ""));
     }

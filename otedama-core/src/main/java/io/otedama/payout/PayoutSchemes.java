@@ -88,19 +88,19 @@ public final class PayoutSchemes {
      *     schemes
      */
     public static PayoutScheme byName(String name) {
-        return byName(name, everyone());
+        return byName(name, availableSchemes());
     }
 
-    static PayoutScheme byName(String name, List<PayoutScheme> everyone) {
+    static PayoutScheme byName(String name, List<PayoutScheme> available) {
         return Providers.named(
                 KEY,
                 name,
-                everyone,
+                available,
                 PayoutScheme::name,
-                known -> new ConfigurationException(
+                names -> new ConfigurationException(
                         KEY,
                         "there is no payout scheme \"" + name + "\"",
-                        "Give one of " + known
+                        "Give one of " + names
                                 + ". For your own scheme, including one that earlier shares in the journal"
                                 + " use, pass the object to the builder's payoutScheme, or list its class in"
                                 + " META-INF/services/" + PayoutScheme.class.getName() + " and " + Providers.REMEDY));
@@ -113,16 +113,16 @@ public final class PayoutSchemes {
      */
     public static SortedMap<String, PayoutScheme> all() {
         TreeMap<String, PayoutScheme> all = new TreeMap<>();
-        everyone().forEach(one -> all.putIfAbsent(one.name(), one));
+        availableSchemes().forEach(scheme -> all.putIfAbsent(scheme.name(), scheme));
         return all;
     }
 
     /** Returns all available schemes. A registered object takes the place of a plug-in of the same class. */
-    private static List<PayoutScheme> everyone() {
-        Map<String, PayoutScheme> objects = REGISTERED.byName();
+    private static List<PayoutScheme> availableSchemes() {
+        Map<String, PayoutScheme> registered = REGISTERED.byName();
         List<PayoutScheme> all = onClassPath();
-        all.removeIf(scheme -> objects.containsKey(Providers.nameOf(KEY, scheme, PayoutScheme::name)));
-        all.addAll(objects.values());
+        all.removeIf(scheme -> registered.containsKey(Providers.nameOf(KEY, scheme, PayoutScheme::name)));
+        all.addAll(registered.values());
         return all;
     }
 

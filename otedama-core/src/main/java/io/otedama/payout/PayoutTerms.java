@@ -45,7 +45,7 @@ public record PayoutTerms(
     private static final String DONATION_TO = "donation-to";
 
     /** The keys that every scheme accepts without having to read them itself. */
-    static final String OF_EVERY_SCHEME = String.join(", ", FEE, DONATION, DONATION_TO);
+    static final String COMMON_KEYS = String.join(", ", FEE, DONATION, DONATION_TO);
 
     public PayoutTerms {
         parameters = Map.copyOf(parameters);
@@ -82,8 +82,8 @@ public record PayoutTerms(
         }
         int fee = basisPoints(FEE, given, checks);
         int donation = basisPoints(DONATION, given, checks);
-        String to = given.containsKey(DONATION_TO) ? given.remove(DONATION_TO) : "";
-        PayoutTerms terms = new PayoutTerms(scheme, given, fee, donation, to);
+        String donationTo = given.containsKey(DONATION_TO) ? given.remove(DONATION_TO) : "";
+        PayoutTerms terms = new PayoutTerms(scheme, given, fee, donation, donationTo);
         checks.addAll(terms.problems()).throwIfAny();
         return terms;
     }
@@ -104,22 +104,22 @@ public record PayoutTerms(
     /** Returns every problem with these settings; empty if they are valid. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("payout." + scheme + ".");
-        int taken = feeBasisPoints + donationBasisPoints;
+        int totalBasisPoints = feeBasisPoints + donationBasisPoints;
         checks.require(
-                feeBasisPoints >= 0 && donationBasisPoints >= 0 && taken <= ALL_BASIS_POINTS,
+                feeBasisPoints >= 0 && donationBasisPoints >= 0 && totalBasisPoints <= ALL_BASIS_POINTS,
                 FEE,
-                "fee and donation take " + taken + " basis points",
+                "fee and donation take " + totalBasisPoints + " basis points",
                 "Lower them; together they may take at most " + ALL_BASIS_POINTS);
         if (donationBasisPoints > 0 && donationAccount.isEmpty()) {
             checks.add(DONATION_TO, "is missing", "Set the address that receives the donation");
         }
         try {
-            var unused = book();
+            var unused = openBook();
         } catch (ConfigurationException e) {
             checks.addAll(e.problems());
         } catch (RuntimeException | LinkageError e) {
-            String what = Providers.describe(PayoutSchemes.byName(scheme)) + " cannot be opened";
-            checks.addAll(Providers.broken("payout", what, e).problems());
+            String description = Providers.describe(PayoutSchemes.byName(scheme)) + " cannot be opened";
+            checks.addAll(Providers.providerFailed("payout", description, e).problems());
         }
         return checks.problems();
     }
@@ -154,22 +154,22 @@ public record PayoutTerms(
      * @throws ConfigurationException if one of the schemes is unknown or rejects its parameters
      */
     public boolean countsLike(PayoutTerms other) {
-        return scheme.equals(other.scheme) && meaning().equals(other.meaning());
+        return scheme.equals(other.scheme) && effectiveParameters().equals(other.effectiveParameters());
     }
 
     /** Whether the pool pays per share regardless of the blocks that it finds, as in PPS. */
     public boolean bearsRisk() {
-        return book().bearsRisk();
+        return openBook().bearsRisk();
     }
 
     /** Returns whether the coinbase pays miners directly, as {@code solo} and {@code tides} do by default. */
     public boolean paysInCoinbase() {
-        return book().direct() != PayoutBook.DirectPayment.NONE;
+        return openBook().direct() != PayoutBook.DirectPayment.NONE;
     }
 
     /** Whether earlier shares affect how a block reward is divided. */
     public boolean weighsShares() {
-        return book().weighsShares();
+        return openBook().weighsShares();
     }
 
     /**
@@ -177,7 +177,7 @@ public record PayoutTerms(
      * units.
      */
     public long deposit() {
-        return book().deposit();
+        return openBook().deposit();
     }
 
     /**
@@ -187,10 +187,10 @@ public record PayoutTerms(
      * @throws ConfigurationException if the scheme is unknown or rejects its parameters
      */
     public boolean paysFinderInFull() {
-        return feeBasisPoints == 0 && donationBasisPoints == 0 && book().direct() == PayoutBook.DirectPayment.OWNER;
+        return feeBasisPoints == 0 && donationBasisPoints == 0 && openBook().direct() == PayoutBook.DirectPayment.OWNER;
     }
 
-    private PayoutBook book() {
+    private PayoutBook openBook() {
         return PayoutSchemes.byName(scheme).open(new SchemeParameters(scheme, parameters), new NoContext());
     }
 
@@ -201,7 +201,7 @@ public record PayoutTerms(
      * @throws ConfigurationException if the scheme is unknown or rejects its parameters
      */
     public PayoutTerms withDefaults() {
-        return with(meaning());
+        return with(effectiveParameters());
     }
 
     /** Returns a copy with these parameters added or replaced. */
@@ -211,10 +211,10 @@ public record PayoutTerms(
         return new PayoutTerms(scheme, all, feeBasisPoints, donationBasisPoints, donationAccount);
     }
 
-    private Map<String, String> meaning() {
-        SchemeParameters read = new SchemeParameters(scheme, parameters);
-        var unused = PayoutSchemes.byName(scheme).open(read, new NoContext());
-        return read.meaning();
+    private Map<String, String> effectiveParameters() {
+        SchemeParameters schemeParameters = new SchemeParameters(scheme, parameters);
+        var unused = PayoutSchemes.byName(scheme).open(schemeParameters, new NoContext());
+        return schemeParameters.effectiveParameters();
     }
 
     /** Parses the result of {@link #parameterText()}. */

@@ -38,9 +38,9 @@ public final class PplnsScheme implements PayoutScheme {
      * reserve keeps the right fraction of a block.
      */
     public static PayoutTerms amongNamed(PayoutTerms terms) {
-        boolean keeps = terms.scheme().equals(NAME)
+        boolean keepsUnearned = terms.scheme().equals(NAME)
                 && !"scale".equals(terms.parameters().get(UNDERFULL));
-        return keeps ? terms.with(Map.of(UNDERFULL, NAMED)) : terms;
+        return keepsUnearned ? terms.with(Map.of(UNDERFULL, NAMED)) : terms;
     }
 
     /**
@@ -61,9 +61,9 @@ public final class PplnsScheme implements PayoutScheme {
     @Override
     public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
         BigDecimal factor = parameters.decimal("window", "2", "0.01", "1000");
-        boolean keeps =
+        boolean keepsUnearned =
                 !parameters.blockChoice(UNDERFULL, "keep", "scale", NAMED).equals("scale");
         parameters.finish();
-        return new WorkWindow(context, factor, new ScoreTable(), keeps, DirectPayment.NONE);
+        return new WorkWindow(context, factor, new ScoreTable(), keepsUnearned, DirectPayment.NONE);
     }
 }

@@ -13,7 +13,7 @@ final class PpsBook implements PayoutBook {
     private static final BigInteger BASIS_POINTS = BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS);
 
     private final long deposit;
-    private final BigInteger keep;
+    private final BigInteger minersBasisPoints;
 
     /** The work since the difficulty or subsidy last changed. */
     private final WorkSums work = new WorkSums();
@@ -34,7 +34,7 @@ final class PpsBook implements PayoutBook {
 
     PpsBook(long deposit, int feeBasisPoints) {
         this.deposit = deposit;
-        this.keep = BASIS_POINTS.subtract(BigInteger.valueOf(feeBasisPoints));
+        this.minersBasisPoints = BASIS_POINTS.subtract(BigInteger.valueOf(feeBasisPoints));
     }
 
     @Override
@@ -53,23 +53,23 @@ final class PpsBook implements PayoutBook {
         int account = share.account();
         work.add(account, 0, 0);
         grow();
-        BigInteger worked = new Work(share.workHi(), share.workLo()).toBigInteger();
-        BigInteger more = value(account, worked, share.bits(), share.subsidy());
+        BigInteger shareWork = new Work(share.workHi(), share.workLo()).toBigInteger();
+        BigInteger lateValue = value(account, shareWork, share.bits(), share.subsidy());
         settled[account] = Math.subtractExact(
-                settled[account], more.shiftRight(FRACTION_BITS).longValueExact());
-        fraction[account] = more.longValue();
+                settled[account], lateValue.shiftRight(FRACTION_BITS).longValueExact());
+        fraction[account] = lateValue.longValue();
     }
 
     @Override
     public void onTerms(JobTerms terms, ReserveAccount reserve) {
         settle(reserve);
         if (terms.bits() != bits || terms.subsidy() != subsidy) {
-            carry();
+            carryFractions();
             bits = terms.bits();
             subsidy = terms.subsidy();
         }
         hasTerms = true;
-        affordable = affordable(reserve.balance());
+        affordable = affordableWork(reserve.balance());
     }
 
     @Override
@@ -98,11 +98,11 @@ final class PpsBook implements PayoutBook {
     @Override
     public long unsettled() {
         grow();
-        long all = 0;
+        long total = 0;
         for (int account = 0; hasTerms && account < work.limit(); account++) {
-            all = Math.addExact(all, Math.max(0, due(account)));
+            total = Math.addExact(total, Math.max(0, due(account)));
         }
-        return all;
+        return total;
     }
 
     private BigInteger earned(int account) {
@@ -110,15 +110,16 @@ final class PpsBook implements PayoutBook {
     }
 
     /** Returns the value of some work plus the account's carried-over fraction, in 2^-64 base units. */
-    private BigInteger value(int account, BigInteger worked, int jobBits, long jobSubsidy) {
-        return worked.multiply(BigInteger.valueOf(jobSubsidy))
-                .multiply(keep)
+    private BigInteger value(int account, BigInteger shareWork, int jobBits, long jobSubsidy) {
+        return shareWork
+                .multiply(BigInteger.valueOf(jobSubsidy))
+                .multiply(minersBasisPoints)
                 .shiftLeft(FRACTION_BITS)
                 .divide(ScoreTable.networkWork(jobBits).toBigInteger().multiply(BASIS_POINTS))
                 .add(new Work(0, fraction[account]).toBigInteger());
     }
 
-    private void carry() {
+    private void carryFractions() {
         if (hasTerms) {
             for (int account = 0; account < work.limit(); account++) {
                 fraction[account] = earned(account).longValue();
@@ -128,18 +129,19 @@ final class PpsBook implements PayoutBook {
         }
     }
 
-    private Work affordable(long balance) {
+    private Work affordableWork(long balance) {
         if (balance <= 0) {
             return new Work(work.totalHi(), work.totalLo());
         }
-        BigInteger price = BigInteger.valueOf(subsidy).multiply(keep).max(BigInteger.ONE);
-        BigInteger more = ScoreTable.networkWork(bits)
+        BigInteger price =
+                BigInteger.valueOf(subsidy).multiply(minersBasisPoints).max(BigInteger.ONE);
+        BigInteger extraWork = ScoreTable.networkWork(bits)
                 .toBigInteger()
                 .multiply(BASIS_POINTS)
                 .multiply(BigInteger.valueOf(balance))
                 .divide(price);
-        BigInteger all = work.total().add(more);
-        return all.bitLength() > 128 ? new Work(-1L, -1L) : Work.of(all);
+        BigInteger total = work.total().add(extraWork);
+        return total.bitLength() > 128 ? new Work(-1L, -1L) : Work.of(total);
     }
 
     private void grow() {
@@ -175,7 +177,7 @@ final class PpsBook implements PayoutBook {
         grow();
         out.putInt(bits).putLong(subsidy).putBoolean(hasTerms).putWork(affordable);
         work.write(out);
-        int accounts = highest();
+        int accounts = usedAccounts();
         out.putInt(accounts);
         for (int account = 0; account < accounts; account++) {
             out.putLong(settled[account]).putLong(fraction[account]);
@@ -186,7 +188,7 @@ final class PpsBook implements PayoutBook {
      * Returns the highest account number with a non-zero entry, plus one. The arrays' capacity is arbitrary and must
      * not be serialised.
      */
-    private int highest() {
+    private int usedAccounts() {
         int accounts = settled.length;
         while (accounts > 0 && settled[accounts - 1] == 0 && fraction[accounts - 1] == 0) {
             accounts--;

@@ -20,8 +20,8 @@ public final class SchemeParameters {
 
     private final TreeMap<String, String> given;
     private final TreeMap<String, String> unread;
-    private final TreeMap<String, String> meant = new TreeMap<>();
-    private final List<String> known = new ArrayList<>();
+    private final TreeMap<String, String> effective = new TreeMap<>();
+    private final List<String> supportedKeys = new ArrayList<>();
     private final ConfigChecks checks;
 
     /**
@@ -37,41 +37,47 @@ public final class SchemeParameters {
     }
 
     /** Reads a decimal number from {@code min} to {@code max}. */
-    public BigDecimal decimal(String key, String byDefault, String min, String max) {
-        return number(key, byDefault, BigDecimal::new, "a number", min, max);
+    public BigDecimal decimal(String key, String defaultValue, String min, String max) {
+        return number(key, defaultValue, BigDecimal::new, "a number", min, max);
     }
 
     /** Reads an integer from {@code min} to {@code max}. */
-    public long whole(String key, long byDefault, long min, long max) {
+    public long whole(String key, long defaultValue, long min, long max) {
         Function<String, BigDecimal> parser = text -> BigDecimal.valueOf(Long.parseLong(text));
-        return number(key, Long.toString(byDefault), parser, "a whole number", Long.toString(min), Long.toString(max))
+        return number(
+                        key,
+                        Long.toString(defaultValue),
+                        parser,
+                        "a whole number",
+                        Long.toString(min),
+                        Long.toString(max))
                 .longValue();
     }
 
     private BigDecimal number(
-            String key, String byDefault, Function<String, BigDecimal> parser, String kind, String min, String max) {
-        String text = take(key, byDefault);
+            String key, String defaultValue, Function<String, BigDecimal> parser, String kind, String min, String max) {
+        String text = take(key, defaultValue);
         try {
             BigDecimal value = parser.apply(text);
             if (value.compareTo(new BigDecimal(min)) >= 0 && value.compareTo(new BigDecimal(max)) <= 0) {
-                meant.put(key, value.stripTrailingZeros().toPlainString());
+                effective.put(key, value.stripTrailingZeros().toPlainString());
                 return value;
             }
         } catch (NumberFormatException e) {
             // Reported below, like a number that is out of range.
         }
-        problem(key, text, kind + " from " + min + " to " + max);
-        return new BigDecimal(byDefault);
+        addProblem(key, text, kind + " from " + min + " to " + max);
+        return new BigDecimal(defaultValue);
     }
 
     /** Reads one of several words; the first is the default. */
     public String choice(String key, String... words) {
         String text = take(key, words[0]);
         if (List.of(words).contains(text)) {
-            meant.put(key, text);
+            effective.put(key, text);
             return text;
         }
-        problem(key, text, "one of " + String.join(", ", words));
+        addProblem(key, text, "one of " + String.join(", ", words));
         return words[0];
     }
 
@@ -81,22 +87,22 @@ public final class SchemeParameters {
      */
     public String blockChoice(String key, String... words) {
         String text = choice(key, words);
-        meant.remove(key);
+        effective.remove(key);
         return text;
     }
 
-    private String take(String key, String byDefault) {
-        known.add(key);
+    private String take(String key, String defaultValue) {
+        supportedKeys.add(key);
         String text = unread.remove(key);
         // Java's number parsers would also accept non-ASCII digits.
         if (text != null && text.chars().anyMatch(c -> c > MAX_ASCII)) {
-            problem(key, text, "plain ASCII letters and digits");
-            return byDefault;
+            addProblem(key, text, "plain ASCII letters and digits");
+            return defaultValue;
         }
-        return text == null ? byDefault : text;
+        return text == null ? defaultValue : text;
     }
 
-    private void problem(String key, String text, String expected) {
+    private void addProblem(String key, String text, String expected) {
         checks.add(key, "is \"" + text + "\"", "Give " + expected + ", or leave it out");
     }
 
@@ -107,11 +113,11 @@ public final class SchemeParameters {
      */
     public void finish() {
         for (String key : unread.keySet()) {
-            String choices = String.join(", ", known) + (known.isEmpty() ? "" : ", ");
+            String choices = String.join(", ", supportedKeys) + (supportedKeys.isEmpty() ? "" : ", ");
             checks.add(
                     key,
                     "is not a parameter of this scheme",
-                    "Remove it; the scheme accepts " + choices + PayoutTerms.OF_EVERY_SCHEME);
+                    "Remove it; the scheme accepts " + choices + PayoutTerms.COMMON_KEYS);
         }
         checks.throwIfAny();
     }
@@ -120,8 +126,8 @@ public final class SchemeParameters {
      * Returns the parameters that affect how shares count, in canonical form and with defaults filled in. Equivalent
      * settings give equal maps.
      */
-    Map<String, String> meaning() {
-        return meant;
+    Map<String, String> effectiveParameters() {
+        return effective;
     }
 
     /** Returns the parameters as the journal stores them: {@code key=value,key=value}, sorted by key. */

@@ -16,34 +16,34 @@ final class ScoreTable {
     private static final int SLOTS = 4096;
 
     /** The maximum number of cached scores. One more clears the table. */
-    static final int MAX_RESULTS = SLOTS / 4 * 3;
+    static final int MAX_ENTRIES = SLOTS / 4 * 3;
 
     private final long[] workHi = new long[SLOTS];
     private final long[] workLo = new long[SLOTS];
     private final int[] bits = new int[SLOTS]; // 0 is not a valid target, so it marks an empty slot.
     private final long[] scoreHi = new long[SLOTS];
     private final long[] scoreLo = new long[SLOTS];
-    private int results;
-    private int found;
+    private int entries;
+    private int currentSlot;
 
     /** Looks up or computes a share's score, which {@link #hi()} and {@link #lo()} then return. */
-    void look(CreditedShare share) {
+    void lookUp(CreditedShare share) {
         long mixed = (share.workLo() * 0x9E3779B97F4A7C15L + share.workHi()) * 0xBF58476D1CE4E5B9L + share.bits();
         int slot = (int) (mixed ^ mixed >>> 32) & SLOTS - 1;
         while (bits[slot] != 0) {
             if (bits[slot] == share.bits() && workLo[slot] == share.workLo() && workHi[slot] == share.workHi()) {
-                found = slot;
+                currentSlot = slot;
                 return;
             }
             slot = slot + 1 & SLOTS - 1;
         }
-        if (results == MAX_RESULTS) {
+        if (entries == MAX_ENTRIES) {
             Arrays.fill(bits, 0);
-            results = 0;
+            entries = 0;
         }
         compute(slot, share);
-        results++;
-        found = slot;
+        entries++;
+        currentSlot = slot;
     }
 
     private void compute(int slot, CreditedShare share) {
@@ -62,10 +62,10 @@ final class ScoreTable {
     }
 
     long hi() {
-        return scoreHi[found];
+        return scoreHi[currentSlot];
     }
 
     long lo() {
-        return scoreLo[found];
+        return scoreLo[currentSlot];
     }
 }

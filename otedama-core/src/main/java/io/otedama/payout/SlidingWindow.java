@@ -40,7 +40,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     long weightLo;
 
     // The oldest share, once it has been re-read from the journal.
-    private boolean tailKnown;
+    private boolean isTailLoaded;
     private int tailAccount;
     private String tailWorker = "";
     long tailMillis;
@@ -98,7 +98,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
      * {@link BlockWeights#retained()}.
      */
     public final BlockWeights weights() {
-        return weights(room().max(BigInteger.ZERO));
+        return weights(remainingCapacity().max(BigInteger.ZERO));
     }
 
     /**
@@ -110,8 +110,8 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     private BlockWeights weights(BigInteger retained) {
-        BigInteger cut = cut();
-        return BlockWeights.of(sums, tailAccount, cut, retained);
+        BigInteger excessWeight = excessWeight();
+        return BlockWeights.of(sums, tailAccount, excessWeight, retained);
     }
 
     /**
@@ -123,16 +123,17 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         if (workers == null) {
             throw new IllegalStateException("this window has no sums per worker: call perWorker() when it is made");
         }
-        BigInteger cut = cut();
+        BigInteger excessWeight = excessWeight();
         SortedMap<Worker, BigInteger> weights = workers.weights();
         weights.computeIfPresent(
-                new Worker(tailAccount, tailWorker), (oldest, sum) -> sum.equals(cut) ? null : sum.subtract(cut));
+                new Worker(tailAccount, tailWorker),
+                (oldest, sum) -> sum.equals(excessWeight) ? null : sum.subtract(excessWeight));
         return weights;
     }
 
     /** Returns the part of the oldest share's weight that lies outside the window. */
-    private BigInteger cut() {
-        BigInteger excess = room().negate().max(BigInteger.ZERO);
+    private BigInteger excessWeight() {
+        BigInteger excess = remainingCapacity().negate().max(BigInteger.ZERO);
         if (excess.signum() > 0) {
             readTail();
         }
@@ -140,21 +141,21 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     }
 
     /** Returns the weight that would still fit; negative if the oldest share fits only in part. */
-    abstract BigInteger room();
+    abstract BigInteger remainingCapacity();
 
     final void measure(CreditedShare share) {
         if (scores == null) {
             weightHi = share.workHi();
             weightLo = share.workLo();
         } else {
-            scores.look(share);
+            scores.lookUp(share);
             weightHi = scores.hi();
             weightLo = scores.lo();
         }
     }
 
     /** Adds the share that was measured last to the window. */
-    final void enter(CreditedShare share) {
+    final void addMeasured(CreditedShare share) {
         sums.add(share.account(), weightHi, weightLo);
         if (workers != null) {
             workers.add(share.account(), share.worker(), weightHi, weightLo);
@@ -164,12 +165,12 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     /** Makes the share with this sequence the oldest in the window. */
     final void moveTail(long sequence) {
         tailSequence = sequence;
-        tailKnown = false;
+        isTailLoaded = false;
         tail.seek(sequence);
     }
 
     final void readTail() {
-        if (!tailKnown) {
+        if (!isTailLoaded) {
             CreditedShare oldest = tail.next();
             measure(oldest);
             tailSequence = oldest.sequence();
@@ -178,7 +179,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
             tailMillis = oldest.epochMillis();
             tailHi = weightHi;
             tailLo = weightLo;
-            tailKnown = true;
+            isTailLoaded = true;
         }
     }
 
@@ -188,7 +189,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         if (workers != null) {
             workers.subtract(tailAccount, tailWorker, tailHi, tailLo);
         }
-        tailKnown = false;
+        isTailLoaded = false;
     }
 
     final void dropAll() {

@@ -37,13 +37,13 @@ final class TimeWindow extends SlidingWindow {
             spanMillis = 0;
         }
         measure(share);
-        enter(share);
+        addMeasured(share);
         while (spanMillis >= lengthMillis) {
             readTail();
-            long leftMillis = tailMillis;
+            long droppedMillis = tailMillis;
             dropTail();
             readTail();
-            spanMillis -= step(leftMillis, tailMillis);
+            spanMillis -= step(droppedMillis, tailMillis);
         }
     }
 
@@ -52,7 +52,7 @@ final class TimeWindow extends SlidingWindow {
     }
 
     @Override
-    BigInteger room() {
+    BigInteger remainingCapacity() {
         return BigInteger.ZERO;
     }
 

@@ -42,7 +42,7 @@ final class WindowHistory {
     private long totalLo;
 
     /** The cumulative work before the share that is passed to {@link #isInside} next. */
-    private BigInteger walked = BigInteger.ZERO;
+    private BigInteger scannedWork = BigInteger.ZERO;
 
     /** Records the window's new limit. */
     void onLimit(Work limit) {
@@ -56,8 +56,8 @@ final class WindowHistory {
         if (untilNextMark == 0) {
             marks.add(new Mark(sequence, total()));
             untilNextMark = step;
-            forget();
-            thin();
+            dropUnreachableMarks();
+            halveMarksIfFull();
         }
         untilNextMark--;
         long total = totalLo + workLo;
@@ -73,15 +73,15 @@ final class WindowHistory {
      * Returns the sequence of the last mark at or before the start of a window of this size; 0 if there are no shares.
      */
     long positionFor(Work limit) {
-        BigInteger begin = total().subtract(limit.toBigInteger());
+        BigInteger start = total().subtract(limit.toBigInteger());
         Mark best = marks.peekFirst();
         for (Mark mark : marks) {
-            if (mark.workBefore.compareTo(begin) > 0) {
+            if (mark.workBefore.compareTo(start) > 0) {
                 break;
             }
             best = mark;
         }
-        walked = best == null ? BigInteger.ZERO : best.workBefore;
+        scannedWork = best == null ? BigInteger.ZERO : best.workBefore;
         return best == null ? 0 : best.sequence;
     }
 
@@ -90,25 +90,25 @@ final class WindowHistory {
      * this size.
      */
     boolean isInside(Work limit, long workHi, long workLo) {
-        walked = walked.add(new Work(workHi, workLo).toBigInteger());
-        return walked.compareTo(total().subtract(limit.toBigInteger())) > 0;
+        scannedWork = scannedWork.add(new Work(workHi, workLo).toBigInteger());
+        return scannedWork.compareTo(total().subtract(limit.toBigInteger())) > 0;
     }
 
     /** Drops the marks that no window can reach. Drops nothing until the first limit is known. */
-    private void forget() {
+    private void dropUnreachableMarks() {
         if (limits.isEmpty()) {
             return;
         }
-        BigInteger greatest = Collections.max(limits).toBigInteger();
-        BigInteger begin = total().subtract(greatest.multiply(BigInteger.valueOf(GROWTH)));
+        BigInteger maxLimit = Collections.max(limits).toBigInteger();
+        BigInteger start = total().subtract(maxLimit.multiply(BigInteger.valueOf(GROWTH)));
         Mark first = marks.removeFirst();
-        while (!marks.isEmpty() && marks.getFirst().workBefore.compareTo(begin) <= 0) {
+        while (!marks.isEmpty() && marks.getFirst().workBefore.compareTo(start) <= 0) {
             first = marks.removeFirst();
         }
         marks.addFirst(first);
     }
 
-    private void thin() {
+    private void halveMarksIfFull() {
         if (marks.size() > MAX_MARKS) {
             for (int i = marks.size(); i > 0; i--) { // Rotate through the deque once.
                 Mark mark = marks.removeFirst();
@@ -128,7 +128,7 @@ final class WindowHistory {
     }
 
     /** Returns the number of marks. */
-    int marks() {
+    int markCount() {
         return marks.size();
     }
 

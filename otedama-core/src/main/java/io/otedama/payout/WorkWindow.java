@@ -52,9 +52,9 @@ final class WorkWindow extends SlidingWindow {
         }
     }
 
-    private Work setLimit(BigInteger ofOneBlock) {
+    private Work setLimit(BigInteger blockWeight) {
         Work limit = Work.of(
-                new BigDecimal(ofOneBlock).multiply(blocks).toBigInteger().max(BigInteger.ONE));
+                new BigDecimal(blockWeight).multiply(blocks).toBigInteger().max(BigInteger.ONE));
         limitHi = limit.hi();
         limitLo = limit.lo();
         return limit;
@@ -69,7 +69,7 @@ final class WorkWindow extends SlidingWindow {
         if (history != null) {
             history.onShare(share.sequence(), weightHi, weightLo);
         }
-        enter(share);
+        addMeasured(share);
         shrink();
     }
 
@@ -95,11 +95,11 @@ final class WorkWindow extends SlidingWindow {
             return;
         }
         bits = terms.bits();
-        Work before = new Work(limitHi, limitLo);
+        Work previousLimit = new Work(limitHi, limitLo);
         Work limit = setLimit(terms.networkWork().toBigInteger());
         history.onLimit(limit);
-        if (WorkSums.less(before.hi(), before.lo(), limitHi, limitLo)) {
-            takeBack(history, limit);
+        if (WorkSums.less(previousLimit.hi(), previousLimit.lo(), limitHi, limitLo)) {
+            extendBackwards(history, limit);
         } else {
             shrink();
         }
@@ -109,8 +109,8 @@ final class WorkWindow extends SlidingWindow {
      * Re-adds older shares after the limit has grown. The ledger's thread blocks while they are read, with the tail
      * prefetching meanwhile. This happens only when the difficulty rises.
      */
-    private void takeBack(WindowHistory known, Work limit) {
-        long from = known.positionFor(limit);
+    private void extendBackwards(WindowHistory history, Work limit) {
+        long from = history.positionFor(limit);
         if (from == 0 || from >= tailSequence) {
             return;
         }
@@ -118,9 +118,9 @@ final class WorkWindow extends SlidingWindow {
         tail.seek(from);
         for (CreditedShare share = tail.next(); share.sequence() < tailSequence; share = tail.next()) {
             measure(share);
-            if (oldest < tailSequence || known.isInside(limit, weightHi, weightLo)) {
+            if (oldest < tailSequence || history.isInside(limit, weightHi, weightLo)) {
                 oldest = Math.min(oldest, share.sequence());
-                enter(share);
+                addMeasured(share);
             }
         }
         moveTail(oldest);
@@ -138,7 +138,7 @@ final class WorkWindow extends SlidingWindow {
     }
 
     @Override
-    BigInteger room() {
+    BigInteger remainingCapacity() {
         return new Work(limitHi, limitLo).toBigInteger().subtract(sums.total());
     }
 

@@ -19,54 +19,54 @@ import org.agrona.collections.Object2IntHashMap;
  * shares in the window once there are many. Not thread-safe.
  */
 final class WorkerSums {
-    private static final int NEW = -1;
+    private static final int NO_INDEX = -1;
 
     /** The minimum number of workers that are tracked before any is evicted. */
-    private static final int LEAST_ROOM = 1_024;
+    private static final int MIN_CAPACITY = 1_024;
 
     /** The capacity per worker in the window, so that a worker that merely pauses keeps its index. */
-    private static final int ROOM_FACTOR = 4;
+    private static final int CAPACITY_FACTOR = 4;
 
     private final WorkSums sums = new WorkSums();
-    private final Int2ObjectHashMap<Object2IntHashMap<String>> numbersByAccount = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<Object2IntHashMap<String>> indexesByAccount = new Int2ObjectHashMap<>();
     private final List<Worker> workers = new ArrayList<>();
 
-    private int room = LEAST_ROOM;
+    private int capacity = MIN_CAPACITY;
 
     void add(int account, String name, long hi, long lo) {
-        sums.add(number(account, name), hi, lo);
-        if (workers.size() > room) {
-            forgetThoseOutside();
+        sums.add(indexOf(account, name), hi, lo);
+        if (workers.size() > capacity) {
+            evictInactive();
         }
     }
 
     void subtract(int account, String name, long hi, long lo) {
-        sums.subtract(number(account, name), hi, lo);
+        sums.subtract(indexOf(account, name), hi, lo);
     }
 
     void clear() {
         sums.clear();
     }
 
-    private void forgetThoseOutside() {
-        SortedMap<Worker, BigInteger> inside = weights();
+    private void evictInactive() {
+        SortedMap<Worker, BigInteger> active = weights();
         sums.clear();
-        numbersByAccount.clear();
+        indexesByAccount.clear();
         workers.clear();
-        room = Math.max(LEAST_ROOM, ROOM_FACTOR * inside.size());
-        inside.forEach((worker, sum) -> {
+        capacity = Math.max(MIN_CAPACITY, CAPACITY_FACTOR * active.size());
+        active.forEach((worker, sum) -> {
             Work work = Work.of(sum);
             add(worker.account(), worker.name(), work.hi(), work.lo());
         });
     }
 
-    private int number(int account, String name) {
-        Object2IntHashMap<String> numbers =
-                numbersByAccount.computeIfAbsent(account, a -> new Object2IntHashMap<>(NEW));
-        int number = numbers.getValue(name);
-        if (number == NEW) {
+    private int indexOf(int account, String name) {
+        Object2IntHashMap<String> indexes =
+                indexesByAccount.computeIfAbsent(account, a -> new Object2IntHashMap<>(NO_INDEX));
+        int number = indexes.getValue(name);
+        if (number == NO_INDEX) {
             number = workers.size();
-            numbers.put(name, number);
+            indexes.put(name, number);
             workers.add(new Worker(account, name));
         }
         return number;

@@ -26,28 +26,28 @@ final class AccountStage implements Stage {
 
     private final Accounting accounting;
     private final List<MergedBooks> merged;
-    private final LongConsumer retain;
-    private final Refusals refusals;
+    private final LongConsumer retentionListener;
+    private final Refusals rejections;
     private final LedgerBacklog backlog;
 
     /**
      * @param merged the ledgers of merge-mined chains; filled before the first event
-     * @param retain periodically receives the oldest journal sequence that the ledgers may need to read again
-     * @param refusals is notified of the state of the payout reserve
+     * @param retentionListener periodically receives the oldest journal sequence that the ledgers may need to read again
+     * @param rejections is notified of the state of the payout reserve
      * @param onFailure stops the pipeline when a ledger throws on the backlog's thread
      */
     AccountStage(
             Accounting accounting,
             List<MergedBooks> merged,
-            LongConsumer retain,
-            Refusals refusals,
+            LongConsumer retentionListener,
+            Refusals rejections,
             Consumer<Throwable> onFailure) {
         this.accounting = accounting;
         this.merged = merged;
-        this.retain = retain;
-        this.refusals = refusals;
+        this.retentionListener = retentionListener;
+        this.rejections = rejections;
         this.backlog = new LedgerBacklog(this::applyShare, onFailure);
-        refusals.onBooks(accounting, false);
+        rejections.onLedgerUpdate(accounting, false);
     }
 
     LedgerBacklog backlog() {
@@ -57,13 +57,13 @@ final class AccountStage implements Stage {
     @Override
     public void onEvent(ShareEvent event) {
         if (event.kind == ShareEvent.Kind.QUERY && event.query != null) {
-            run(event.query, true, event.answer);
+            run(event.query, true, event.queryResult);
             return;
         }
         for (int i = 0; i < event.preceding.size(); i++) {
             RecordView record = event.preceding.get(i);
-            boolean ofShare = record.type() == RecordType.WORKER || record.type() == RecordType.BEST_SHARE;
-            run(() -> applyPreceding(record, ofShare), !ofShare, null);
+            boolean belongsToShare = record.type() == RecordType.WORKER || record.type() == RecordType.BEST_SHARE;
+            run(() -> applyPreceding(record, belongsToShare), !belongsToShare, null);
         }
         if (event.journalSequence == 0) {
             return;
@@ -118,21 +118,21 @@ final class AccountStage implements Stage {
     }
 
     private boolean hasLargeLedger() {
-        return isLarge(accounting) || merged.stream().anyMatch(other -> isLarge(other.books()));
+        return isLarge(accounting) || merged.stream().anyMatch(mergedLedger -> isLarge(mergedLedger.books()));
     }
 
-    private static boolean isLarge(Accounting ledger) {
-        return ledger.accounts().size() >= LARGE_LEDGER_ACCOUNTS;
+    private static boolean isLarge(Accounting accounting) {
+        return accounting.accounts().size() >= LARGE_LEDGER_ACCOUNTS;
     }
 
     private void applyShare(ShareRecord share) {
         apply(share);
-        refusals.onBooks(accounting, true);
+        rejections.onLedgerUpdate(accounting, true);
     }
 
-    private void applyPreceding(RecordView record, boolean ofShare) {
+    private void applyPreceding(RecordView record, boolean belongsToShare) {
         apply(record);
-        refusals.onBooks(accounting, ofShare);
+        rejections.onLedgerUpdate(accounting, belongsToShare);
     }
 
     /**
@@ -142,13 +142,13 @@ final class AccountStage implements Stage {
      */
     private void applyRecord(RecordView record, @Nullable CompletableFuture<Long> recorded) {
         apply(record);
-        if (recorded != null && isRefused(record.sequence())) {
+        if (recorded != null && isRejected(record.sequence())) {
             recorded.completeExceptionally(new JournalException("the ledger rejected the journal record"));
         }
         if (record.type() == RecordType.JOB) {
-            retain.accept(retainFrom());
+            retentionListener.accept(retainFrom());
         }
-        refusals.onBooks(accounting, false);
+        rejections.onLedgerUpdate(accounting, false);
     }
 
     private void apply(RecordView record) {
@@ -158,14 +158,14 @@ final class AccountStage implements Stage {
         }
     }
 
-    private boolean isRefused(long sequence) {
+    private boolean isRejected(long sequence) {
         return accounting.isRefused(sequence)
-                || merged.stream().anyMatch(other -> other.books().isRefused(sequence));
+                || merged.stream().anyMatch(mergedLedger -> mergedLedger.books().isRefused(sequence));
     }
 
     private long retainFrom() {
         return merged.stream()
-                .mapToLong(other -> other.books().retainFrom())
+                .mapToLong(mergedLedger -> mergedLedger.books().retainFrom())
                 .reduce(accounting.retainFrom(), Math::min);
     }
 }

@@ -23,25 +23,25 @@ final class BestShareRecords {
      * A number of records per worker and day that honest mining never reaches, but a miner that sorts its shares does.
      * Beyond it, a share must be twice as good as the previous best, which the miner soon cannot achieve.
      */
-    static final int MAX_A_DAY = 64;
+    static final int MAX_RECORDS_PER_DAY = 64;
 
     /** The difficulty of a proof-of-work hash of 2^256. */
-    private final double unit;
+    private final double maxHashDifficulty;
 
     /**
      * The best shares appended so far, by worker id. A worker's statistics are updated only once the batch is durable.
      */
     private final Int2ObjectHashMap<Written> written = new Int2ObjectHashMap<>();
 
-    private boolean allowed;
+    private boolean enabled;
 
     private static final class Written {
         private BestShares best = BestShares.NONE;
-        private int today;
+        private int recordsToday;
     }
 
     BestShareRecords(long shareMultiplier) {
-        unit = Target.DIFFICULTY_1.toBigInteger().doubleValue() * 0x1p-256 * shareMultiplier;
+        maxHashDifficulty = Target.DIFFICULTY_1.toBigInteger().doubleValue() * 0x1p-256 * shareMultiplier;
     }
 
     /**
@@ -49,24 +49,24 @@ final class BestShareRecords {
      * journal, and its format shows whether all of them support these records.
      */
     void onBoot(RecordView boot) {
-        allowed = ((BootRecord) new BootRecord().wrap(boot)).keepsBestShares();
+        enabled = ((BootRecord) new BootRecord().wrap(boot)).keepsBestShares();
     }
 
     /** Returns a record if the share is the worker's new best of the day, or else null. */
     @Nullable
     RecordView of(Worker worker, ShareCandidate share, long nowMillis) {
-        double difficulty = unit / ProofHashes.fraction(share);
-        if (!allowed || difficulty <= worker.statistics().bestShares().today(nowMillis)) {
+        double difficulty = maxHashDifficulty / ProofHashes.fraction(share);
+        if (!enabled || difficulty <= worker.statistics().bestShares().today(nowMillis)) {
             return null;
         }
-        Written its = written.computeIfAbsent(worker.id(), (int id) -> new Written());
-        double before = its.best.today(nowMillis);
-        int count = before == 0 ? 0 : its.today;
-        if (difficulty <= (count < MAX_A_DAY ? before : 2 * before)) {
+        Written entry = written.computeIfAbsent(worker.id(), (int id) -> new Written());
+        double previousBest = entry.best.today(nowMillis);
+        int count = previousBest == 0 ? 0 : entry.recordsToday;
+        if (difficulty <= (count < MAX_RECORDS_PER_DAY ? previousBest : 2 * previousBest)) {
             return null;
         }
-        its.best = its.best.with(difficulty, nowMillis);
-        its.today = count + 1;
+        entry.best = entry.best.with(difficulty, nowMillis);
+        entry.recordsToday = count + 1;
         return new BestShareRecord()
                 .encode(
                         LittleEndian.bytes(BestShareRecord.BYTES),
@@ -76,7 +76,7 @@ final class BestShareRecords {
     }
 
     /** Discards the worker's entry after the journal failed to store one of its shares, which may be resubmitted. */
-    void takeBack(Worker worker) {
+    void rollBack(Worker worker) {
         written.remove(worker.id());
     }
 }

@@ -2,7 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
 import java.util.Locale;
@@ -26,15 +26,15 @@ public interface BooksGate {
     CompletableFuture<Long> publish(RecordView record);
 
     /** Runs a query between two records, on the ledger's thread. */
-    <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question);
+    <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query);
 
     /**
      * Like {@link #query}, but waits for the result.
      *
      * @throws io.otedama.error.PoolException if the ledger does not respond
      */
-    default <T extends @Nullable Object> T ask(Function<Accounting, T> question) {
-        return Answers.await(query(question), "the ledger did not respond; the pool is overloaded or has stopped");
+    default <T extends @Nullable Object> T ask(Function<Accounting, T> query) {
+        return FutureResults.await(query(query), "the ledger did not respond; the pool is overloaded or has stopped");
     }
 
     /**
@@ -45,7 +45,7 @@ public interface BooksGate {
      */
     default long write(RecordView record) {
         String type = record.type().name().toLowerCase(Locale.ROOT);
-        return Answers.await(publish(record), "could not write the " + type + " record to the journal");
+        return FutureResults.await(publish(record), "could not write the " + type + " record to the journal");
     }
 
     /** Returns this coin's view of the journal. */

@@ -16,18 +16,18 @@ import java.util.Objects;
 final class DedupeStage implements Stage {
     private final DuplicateFilter filter;
     private final SourceTips tips;
-    private final Refusals refusals;
+    private final Refusals rejections;
 
     /** The latest chain tip for which the duplicate filter was full. */
     private Hash256 fullTip = Hash256.ZERO;
 
     /**
-     * @param refusals holds the state of the reserve, and is notified when the duplicate filter is full
+     * @param rejections holds the state of the reserve, and is notified when the duplicate filter is full
      */
-    DedupeStage(DuplicateFilter filter, Refusals refusals) {
+    DedupeStage(DuplicateFilter filter, Refusals rejections) {
         this.filter = filter;
         this.tips = new SourceTips(filter);
-        this.refusals = refusals;
+        this.rejections = rejections;
     }
 
     @Override
@@ -39,26 +39,26 @@ final class DedupeStage implements Stage {
         if (event.kind == ShareEvent.Kind.RECORD) {
             tips.onJob(job);
             if (!job.previousBlock().equals(fullTip)) {
-                refusals.onFilter(false);
+                rejections.setFilterFull(false);
             }
-        } else if (event.verdict.isAccepted() && job.upstream() == null && refusals.isReserveSpent()) {
+        } else if (event.verdict.isAccepted() && job.upstream() == null && rejections.isReserveSpent()) {
             event.verdict = ShareVerdict.RESERVE_SPENT;
-        } else if (event.verdict.isAccepted() && tips.hasForgotten(job)) {
+        } else if (event.verdict.isAccepted() && tips.hasEvictedSharesOf(job)) {
             event.verdict = ShareVerdict.STALE;
         } else if (event.verdict.isAccepted()) {
-            ShareVerdict found = switch (filter.add(job.previousBlock(), event.candidate.headerHash)) {
+            ShareVerdict verdict = switch (filter.add(job.previousBlock(), event.candidate.headerHash)) {
                 case NEW -> ShareVerdict.ACCEPTED;
                 case DUPLICATE -> ShareVerdict.DUPLICATE;
                 case FULL -> ShareVerdict.DUPLICATE_FILTER_FULL;
                 case BLOCK_FORGOTTEN -> ShareVerdict.STALE;
             };
-            if (found != event.verdict) {
-                event.verdict = found;
+            if (verdict != event.verdict) {
+                event.verdict = verdict;
             }
-            if (found == ShareVerdict.DUPLICATE_FILTER_FULL) {
+            if (verdict == ShareVerdict.DUPLICATE_FILTER_FULL) {
                 fullTip = job.previousBlock();
-                refusals.onFilter(true);
-            } else if (found == ShareVerdict.ACCEPTED && job.upstream() != null) {
+                rejections.setFilterFull(true);
+            } else if (verdict == ShareVerdict.ACCEPTED && job.upstream() != null) {
                 forward(event, job);
             }
         }
@@ -68,9 +68,9 @@ final class DedupeStage implements Stage {
         UpstreamWork upstream = Objects.requireNonNull(job.upstream());
         ShareCandidate share = event.candidate;
         String worker = Objects.requireNonNull(event.worker).name();
-        boolean wanted =
+        boolean shouldForward =
                 upstream.onShare(worker, Objects.requireNonNull(share.target), share.proofHigh, share.proofLow);
-        if (wanted && !share.isBlock) { // A block was already forwarded when it was validated.
+        if (shouldForward && !share.isBlock) { // A block was already forwarded when it was validated.
             upstream.forward(
                     share.extranonce(), share.version(job), share.ntime, share.nonce, share.proofHigh, share.proofLow);
         }

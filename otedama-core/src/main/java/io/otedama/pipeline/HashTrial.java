@@ -25,22 +25,22 @@ public final class HashTrial {
     /** The first few hundred rounds only warm up the JIT compiler. */
     private static final int ROUNDS = 1_000;
 
-    private static final long MOST_NS = 15_000_000_000L;
+    private static final long MAX_DURATION_NS = 15_000_000_000L;
 
     /** The minimum speedup for using SIMD. At this gain it is faster even with only half of its lanes filled. */
-    private static final double LEAST_GAIN = 2;
+    private static final double MIN_SPEEDUP = 2;
 
-    private final PowHasher single;
-    private final PowHasher wide;
+    private final PowHasher scalar;
+    private final PowHasher simd;
     private final byte[][] headers;
     private final byte[][] hashes;
     private final byte[] hash = new byte[Hash256.BYTES];
 
-    private HashTrial(PowHasher single, PowHasher wide) {
-        this.single = single;
-        this.wide = wide;
-        this.headers = new byte[wide.lanes()][BlockHeader.BYTES];
-        this.hashes = new byte[wide.lanes()][Hash256.BYTES];
+    private HashTrial(PowHasher scalar, PowHasher simd) {
+        this.scalar = scalar;
+        this.simd = simd;
+        this.headers = new byte[simd.lanes()][BlockHeader.BYTES];
+        this.hashes = new byte[simd.lanes()][Hash256.BYTES];
     }
 
     /**
@@ -48,22 +48,22 @@ public final class HashTrial {
      * differ, the scalar one is used.
      */
     public static ProofOfWork quickest(ProofOfWork algorithm) {
-        Optional<ProofOfWork> wide = algorithm.wide();
-        if (wide.isEmpty()) {
+        Optional<ProofOfWork> simd = algorithm.wide();
+        if (simd.isEmpty()) {
             return algorithm;
         }
         try {
-            HashTrial trial = new HashTrial(algorithm.newHasher(), wide.get().newHasher());
-            double gain = trial.gain();
-            boolean used = gain >= LEAST_GAIN;
+            HashTrial trial = new HashTrial(algorithm.newHasher(), simd.get().newHasher());
+            double speedup = trial.speedup();
+            boolean used = speedup >= MIN_SPEEDUP;
             LOG.atLevel(used ? Level.INFO : Level.DEBUG)
                     .log(
                             "{}: hashing {} headers at once (SIMD) is {} times as fast as hashing them one by one{}",
                             algorithm.name(),
                             trial.headers.length,
-                            String.format(Locale.ROOT, "%.1f", gain),
+                            String.format(Locale.ROOT, "%.1f", speedup),
                             used ? "" : ", which is too little to enable it");
-            return used ? wide.get() : algorithm;
+            return used ? simd.get() : algorithm;
         } catch (RuntimeException | LinkageError e) {
             LOG.warn("{}: SIMD hashing failed on this host; falling back to one header at a time", algorithm.name(), e);
             return algorithm;
@@ -74,26 +74,26 @@ public final class HashTrial {
      * Returns the speedup of SIMD over scalar hashing. It compares the fastest runs, so that other load on the host
      * does not distort the result.
      */
-    private double gain() {
+    private double speedup() {
         Random random = new Random();
-        long wideNs = Long.MAX_VALUE;
-        long singleNs = Long.MAX_VALUE;
-        long begun = System.nanoTime();
-        for (int i = 0; i < ROUNDS && System.nanoTime() - begun < MOST_NS; i++) {
+        long simdNs = Long.MAX_VALUE;
+        long scalarNs = Long.MAX_VALUE;
+        long trialStartNs = System.nanoTime();
+        for (int i = 0; i < ROUNDS && System.nanoTime() - trialStartNs < MAX_DURATION_NS; i++) {
             for (byte[] header : headers) {
                 random.nextBytes(header);
             }
-            int one = i % headers.length;
+            int lane = i % headers.length;
             long start = System.nanoTime();
-            wide.hashAll(headers, hashes, headers.length);
+            simd.hashAll(headers, hashes, headers.length);
             long middle = System.nanoTime();
-            single.hash(headers[one], 0, hash, 0);
-            singleNs = Math.min(singleNs, System.nanoTime() - middle);
-            wideNs = Math.min(wideNs, middle - start);
-            if (!Arrays.equals(hash, hashes[one])) {
+            scalar.hash(headers[lane], 0, hash, 0);
+            scalarNs = Math.min(scalarNs, System.nanoTime() - middle);
+            simdNs = Math.min(simdNs, middle - start);
+            if (!Arrays.equals(hash, hashes[lane])) {
                 throw new IllegalStateException("the SIMD and scalar hashes differ");
             }
         }
-        return (double) headers.length * singleNs / wideNs;
+        return (double) headers.length * scalarNs / simdNs;
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class JournalReplay {
-    private static final int REMEMBERED_JOBS = 4096;
+    private static final int MAX_RECENT_JOBS = 4096;
 
     private final Accounting accounting;
     private final DuplicateFilter filter;
@@ -36,9 +36,9 @@ public final class JournalReplay {
     private final HashrateEstimate poolHashrate;
     private final JobRecord job = new JobRecord();
     private final ShareRecord share = new ShareRecord();
-    private final WorkerRecord introduction = new WorkerRecord();
+    private final WorkerRecord workerRecord = new WorkerRecord();
     private final Int2ObjectHashMap<Worker> byId = new Int2ObjectHashMap<>();
-    private final Map<Long, Hash256> previousBlocks = RecentMap.byAge(REMEMBERED_JOBS);
+    private final Map<Long, Hash256> previousBlocks = RecentMap.byAge(MAX_RECENT_JOBS);
     private final byte[] hash = new byte[Hash256.BYTES];
     private long lastJob = -1;
     private @Nullable Hash256 lastPrevious;
@@ -85,8 +85,8 @@ public final class JournalReplay {
                 records++;
             }
         }
-        recallCounts();
-        recallBestShares();
+        restoreCounts();
+        restoreBestShares();
         return records;
     }
 
@@ -101,7 +101,7 @@ public final class JournalReplay {
      * Restores the workers' totals from the ledger, because a replay that started at a snapshot has not seen every
      * share.
      */
-    private void recallCounts() {
+    private void restoreCounts() {
         byId.forEach((id, worker) -> {
             Work work = accounting.credits().work(id);
             worker.statistics().recall(0, accounting.credits().shares(id), 0);
@@ -110,9 +110,9 @@ public final class JournalReplay {
     }
 
     /** Restores the workers' best shares. A worker that was evicted and returned has several ids. */
-    private void recallBestShares() {
-        byId.forEach((id, known) -> {
-            Worker worker = workers.find(known.name());
+    private void restoreBestShares() {
+        byId.forEach((id, restored) -> {
+            Worker worker = workers.find(restored.name());
             if (worker != null
                     && accounting.workers().account(worker.id())
                             == accounting.workers().account(id)) {
@@ -134,8 +134,8 @@ public final class JournalReplay {
                 lastJob = -1;
             }
             case WORKER -> {
-                introduction.wrap(record);
-                byId.computeIfAbsent(introduction.workerId(), id -> workers.restore(id, introduction.workerName()));
+                workerRecord.wrap(record);
+                byId.computeIfAbsent(workerRecord.workerId(), id -> workers.restore(id, workerRecord.workerName()));
             }
             case JOB -> {
                 job.wrap(record);
@@ -155,7 +155,7 @@ public final class JournalReplay {
      * Returns a job's previous block, or null if the job was evicted. The last result is cached, because most shares
      * are for the same job as the one before.
      */
-    private @Nullable Hash256 previousOf(long jobNumber) {
+    private @Nullable Hash256 previousBlockOf(long jobNumber) {
         if (jobNumber != lastJob) {
             lastPrevious = previousBlocks.get(jobNumber);
             lastJob = jobNumber;
@@ -166,17 +166,18 @@ public final class JournalReplay {
     private void applyShare(RecordView record) {
         share.wrap(record);
         share.headerHash(hash);
-        Hash256 previous = previousOf(share.jobNumber());
+        Hash256 previous = previousBlockOf(share.jobNumber());
         if (previous != null && share.hasWholeHash()) { // A share whose hash was truncated cannot be resubmitted.
             filter.add(previous, hash);
         }
-        long at = share.epochMillis();
-        poolHashrate.add(at, share.workHi(), share.workLo());
+        long shareMillis = share.epochMillis();
+        poolHashrate.add(shareMillis, share.workHi(), share.workLo());
         workers.reserve(share.workerId()); // Reserve the id even if the record with the worker's name has been pruned.
         Worker worker = byId.get(share.workerId());
         if (worker != null) {
-            worker.statistics().accepted(at, share.workHi(), share.workLo(), share.bits(), share.meetsNetworkTarget());
-            worker.rememberDifficulty(share.difficulty(worker.lastDifficulty()), at);
+            worker.statistics()
+                    .accepted(shareMillis, share.workHi(), share.workLo(), share.bits(), share.meetsNetworkTarget());
+            worker.rememberDifficulty(share.difficulty(worker.lastDifficulty()), shareMillis);
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.Iterator;
  */
 final class JournalRetryQueue {
     /** The queue's capacity: days of blocks in the largest pool, and far more jobs than miners can still work on. */
-    static final int MAX_WAITING = 1 << 14;
+    static final int MAX_QUEUED = 1 << 14;
 
     private final ErrorHandler errors;
-    private final ArrayDeque<RecordView> waiting = new ArrayDeque<>();
+    private final ArrayDeque<RecordView> queue = new ArrayDeque<>();
 
     JournalRetryQueue(ErrorHandler errors) {
         this.errors = errors;
@@ -27,20 +27,20 @@ final class JournalRetryQueue {
 
     /** Appends all queued records ahead of the event's own record. Stops at the first that the journal rejects. */
     void appendTo(ShareJournal journal, ShareEvent event) {
-        for (RecordView record = waiting.peek(); record != null; record = waiting.peek()) {
+        for (RecordView record = queue.peek(); record != null; record = queue.peek()) {
             record.assignSequence(journal.append(record));
             event.preceding.add(record);
-            waiting.remove();
+            queue.remove();
         }
     }
 
     /** Adds a record at the end of the queue. Returns false if records of this type are not retried. */
     boolean add(RecordView record) {
-        if (!isKept(record)) {
+        if (!isRetried(record)) {
             return false;
         }
-        waiting.add(record);
-        keepWithinLimit();
+        queue.add(record);
+        enforceLimit();
         return true;
     }
 
@@ -49,44 +49,45 @@ final class JournalRetryQueue {
      * records of this type are not retried.
      */
     boolean addFirst(RecordView record) {
-        if (!isKept(record)) {
+        if (!isRetried(record)) {
             return false;
         }
-        waiting.addFirst(record);
-        keepWithinLimit();
+        queue.addFirst(record);
+        enforceLimit();
         return true;
     }
 
     int size() {
-        return waiting.size();
+        return queue.size();
     }
 
     /**
      * Whether a record is retried. The others need not be: a worker's registration is written again with its next
      * share, no job uses a rejected coinbase split, and a failed boot record aborts the startup.
      */
-    private static boolean isKept(RecordView record) {
-        return switch (plain(record).type()) {
+    private static boolean isRetried(RecordView record) {
+        return switch (unwrap(record).type()) {
             case JOB, BLOCK -> true;
             default -> false;
         };
     }
 
-    private static RecordView plain(RecordView record) {
+    private static RecordView unwrap(RecordView record) {
         return record.type() == RecordType.MERGED ? ((MergedRecord) new MergedRecord().wrap(record)).record() : record;
     }
 
     /** Reports the blocks that never reached the journal. Called when writing has stopped. */
-    void end() {
-        for (RecordView record : waiting) {
-            RecordView plain = plain(record);
-            if (plain.type() == RecordType.BLOCK) {
-                BlockRecord block = (BlockRecord) new BlockRecord().wrap(plain);
-                String kept = record.type() == RecordType.MERGED ? "merged/" : "blocks/";
+    void reportUnwritten() {
+        for (RecordView record : queue) {
+            RecordView unwrapped = unwrap(record);
+            if (unwrapped.type() == RecordType.BLOCK) {
+                BlockRecord block = (BlockRecord) new BlockRecord().wrap(unwrapped);
+                String directory = record.type() == RecordType.MERGED ? "merged/" : "blocks/";
                 errors.onError(
                         "journal",
                         new JournalException("block " + block.hash() + " at height " + block.height() + " is "
-                                + block.status() + ", but this could not be written to the journal; keep the " + kept
+                                + block.status() + ", but this could not be written to the journal; keep the "
+                                + directory
                                 + " directory, and free disk space before the next start"),
                         false);
             }
@@ -97,20 +98,20 @@ final class JournalRetryQueue {
      * Drops the oldest job, on which nobody works any more, if the queue is over its limit. A block is dropped only if
      * no job is queued, and that is reported.
      */
-    private void keepWithinLimit() {
-        if (waiting.size() <= MAX_WAITING) {
+    private void enforceLimit() {
+        if (queue.size() <= MAX_QUEUED) {
             return;
         }
-        for (Iterator<RecordView> oldest = waiting.iterator(); oldest.hasNext(); ) {
+        for (Iterator<RecordView> oldest = queue.iterator(); oldest.hasNext(); ) {
             if (oldest.next().type() == RecordType.JOB) {
                 oldest.remove();
                 return;
             }
         }
-        RecordView lost = waiting.remove(); // Later records of the same block contain everything that this one did.
+        RecordView lost = queue.remove(); // Later records of the same block contain everything that this one did.
         errors.onError(
                 "journal",
-                new JournalException("journal retry queue overflowed (" + MAX_WAITING
+                new JournalException("journal retry queue overflowed (" + MAX_QUEUED
                         + " records); dropped a record of type " + lost.type() + ", time " + lost.epochMillis()),
                 false);
     }

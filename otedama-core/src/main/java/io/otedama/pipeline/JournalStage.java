@@ -38,18 +38,18 @@ import java.util.Set;
  */
 @SuppressWarnings("removal")
 final class JournalStage implements Stage {
-    private static final int REMEMBERED_BLOCKS = 1_024;
+    private static final int MAX_RECENT_BLOCKS = 1_024;
 
     private final ShareJournal journal;
     private final DuplicateFilter filter;
     private final PoolClock clock;
     private final ErrorHandler errors;
-    private final JournalRetryQueue late;
-    private final BestShareRecords bests;
+    private final JournalRetryQueue retryQueue;
+    private final BestShareRecords bestShares;
     private final PipelineMetrics metrics;
 
     /** The merge-mined blocks already recorded. Each is recorded once, although further shares may solve it too. */
-    private final Set<Hash256> solvedAlong = RecentMap.sharedSet(REMEMBERED_BLOCKS);
+    private final Set<Hash256> recordedMergedBlocks = RecentMap.synchronizedSet(MAX_RECENT_BLOCKS);
 
     /**
      * The events of the current batch. They are ring buffer slots and are never cleared, so entries from {@code count}
@@ -59,7 +59,7 @@ final class JournalStage implements Stage {
 
     private int count;
     private long batchMillis;
-    private boolean reported;
+    private boolean failureReported;
 
     /**
      * The time by which every event of the batch had its verdict, because the previous stage had finished all of them.
@@ -77,15 +77,15 @@ final class JournalStage implements Stage {
             PoolClock clock,
             ErrorHandler errors,
             PipelineMetrics metrics,
-            BestShareRecords bests,
+            BestShareRecords bestShares,
             int maxBatch) {
-        this.bests = bests;
+        this.bestShares = bestShares;
         this.journal = journal;
         this.filter = filter;
         this.clock = clock;
         this.errors = errors;
         this.metrics = metrics;
-        this.late = new JournalRetryQueue(errors);
+        this.retryQueue = new JournalRetryQueue(errors);
         this.unflushed = new ShareEvent[maxBatch];
     }
 
@@ -97,35 +97,35 @@ final class JournalStage implements Stage {
             return;
         }
         if (count == 0) {
-            begin();
+            startBatch();
         }
         // Track the event even if it is rejected, because its preceding records may be in the journal.
         unflushed[count++] = event;
         try {
-            late.appendTo(journal, event);
+            retryQueue.appendTo(journal, event);
             if (record == null) {
                 appendShare(event);
             } else {
                 event.journalSequence = journal.append(record);
                 record.assignSequence(event.journalSequence);
                 if (record.type() == RecordType.BOOT) {
-                    bests.onBoot(record);
+                    bestShares.onBoot(record);
                 }
             }
         } catch (JournalException e) {
             report(e);
-            refuse(event, e);
+            reject(event, e);
             if (record != null) {
-                late.add(record);
+                retryQueue.add(record);
             }
         }
     }
 
     /** Starts a batch. The clock is read twice here and twice at the flush, never per share. */
-    private void begin() {
+    private void startBatch() {
         batchMillis = clock.epochMillis();
         verdictNs = clock.nanoTime();
-        metrics.commitBegins(verdictNs);
+        metrics.onCommitStart(verdictNs);
     }
 
     private void appendShare(ShareEvent event) {
@@ -137,12 +137,12 @@ final class JournalStage implements Stage {
                     "internal error: cannot journal an accepted share without worker, target or job");
         }
         if (!worker.isJournaled()) {
-            RecordView introduction = new WorkerRecord()
+            RecordView registration = new WorkerRecord()
                     .encode(LittleEndian.bytes(512), batchMillis, worker.id(), worker.name(), worker.account());
-            appendBefore(event, introduction);
+            appendBefore(event, registration);
             worker.markJournaled(true);
         }
-        RecordView best = bests.of(worker, event.candidate, batchMillis);
+        RecordView best = bestShares.of(worker, event.candidate, batchMillis);
         if (best != null) {
             appendBefore(event, best);
         }
@@ -154,7 +154,7 @@ final class JournalStage implements Stage {
             oldestNs = event.receivedNs;
         }
         if (!event.candidate.solvedAlong.isEmpty()) {
-            event.candidate.solvedAlong.forEach(block -> recordNext(block, job, worker.id()));
+            event.candidate.solvedAlong.forEach(block -> queueMergedBlock(block, job, worker.id()));
         }
     }
 
@@ -168,10 +168,10 @@ final class JournalStage implements Stage {
      * reward among the shares up to that one. The submitting thread records it too, so no other record can come in
      * between.
      */
-    private void recordNext(SolvedBlock found, Job job, int workerId) {
+    private void queueMergedBlock(SolvedBlock found, Job job, int workerId) {
         MergedWork block = found.work();
-        if (solvedAlong.add(block.hash())) {
-            late.add(MergedRecord.of(
+        if (recordedMergedBlocks.add(block.hash())) {
+            retryQueue.add(MergedRecord.of(
                     found.chain(),
                     new BlockRecord()
                             .encode(
@@ -197,29 +197,29 @@ final class JournalStage implements Stage {
         long flushNs = clock.nanoTime();
         try {
             journal.flush();
-            measure(flushNs, clock.nanoTime());
+            recordLatencies(flushNs, clock.nanoTime());
         } catch (JournalException e) {
             report(e);
-            takeBack(journal.durableSequence(), e);
+            rollBack(journal.durableSequence(), e);
         }
         if (recording != null) {
-            recording.end(count, !reported);
+            recording.end(count, !failureReported);
         }
-        metrics.commitEnds();
-        if (reported) {
+        metrics.onCommitEnd();
+        if (failureReported) {
             metrics.journalFailures.increment();
         }
         count = 0;
         hasShares = false;
-        reported = false;
+        failureReported = false;
     }
 
     @Override
     public void onEnd() {
-        late.end();
+        retryQueue.reportUnwritten();
     }
 
-    private void measure(long flushNs, long nowNs) {
+    private void recordLatencies(long flushNs, long nowNs) {
         metrics.flushLatency.record(nowNs - flushNs);
         if (hasShares) {
             metrics.verdictLatency.record(verdictNs - oldestNs);
@@ -231,21 +231,21 @@ final class JournalStage implements Stage {
     }
 
     /** Rolls back everything after {@code durable}, as if it had never been appended. */
-    private void takeBack(long durable, JournalException cause) {
+    private void rollBack(long durable, JournalException cause) {
         // Iterate backwards, so that the records enter the retry queue in their original order.
         for (int i = count - 1; i >= 0; i--) {
             ShareEvent event = unflushed[i];
             if (event.journalSequence > durable) {
-                refuse(event, cause);
+                reject(event, cause);
                 if (event.record != null) {
-                    late.addFirst(event.record);
+                    retryQueue.addFirst(event.record);
                 }
             }
             for (int p = event.preceding.size() - 1; p >= 0; p--) {
                 RecordView record = event.preceding.get(p);
                 if (record.sequence() > durable) {
                     event.preceding.remove(p);
-                    if (!late.addFirst(record) && event.worker != null && record.type() == RecordType.WORKER) {
+                    if (!retryQueue.addFirst(record) && event.worker != null && record.type() == RecordType.WORKER) {
                         event.worker.markJournaled(false);
                     }
                 }
@@ -255,18 +255,18 @@ final class JournalStage implements Stage {
 
     /** Reports a failure once per batch, so that a full disk does not cause a flood of reports. */
     private void report(JournalException e) {
-        if (!reported) {
-            reported = true;
+        if (!failureReported) {
+            failureReported = true;
             errors.onError("journal", e, false);
         }
     }
 
-    private void refuse(ShareEvent event, JournalException cause) {
+    private void reject(ShareEvent event, JournalException cause) {
         event.journalSequence = 0;
         if (event.kind == ShareEvent.Kind.SHARE) {
             event.verdict = ShareVerdict.JOURNAL_UNAVAILABLE;
             if (event.worker != null) {
-                bests.takeBack(event.worker);
+                bestShares.rollBack(event.worker);
             }
             Job job = event.candidate.job;
             // A share that was forwarded upstream stays in the filter, so that it is not forwarded again.

@@ -33,8 +33,8 @@ public final class MergedGate implements BooksGate {
     }
 
     @Override
-    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question) {
-        return pipeline.query(own -> question.apply(merged.books()));
+    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query) {
+        return pipeline.query(primary -> query.apply(merged.books()));
     }
 
     @Override

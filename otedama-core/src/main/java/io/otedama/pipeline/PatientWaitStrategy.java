@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class PatientWaitStrategy implements WaitStrategy {
     private static final int SPINS = 100;
-    private static final long NAP_NS = 20_000;
+    private static final long PARK_NS = 20_000;
 
     /** How long a batch waits for more events. The system's timer slack adds about half as much again. */
     private static final long GATHER_NS = 100_000;
@@ -29,10 +29,10 @@ final class PatientWaitStrategy implements WaitStrategy {
      * A batch waits only if the previous one had at least this many events, so that a lightly loaded pool responds at
      * once.
      */
-    private static final long BUSY_BATCH = 4;
+    private static final long BUSY_BATCH_SIZE = 4;
 
     /** A batch of this size does not wait for more events. */
-    private static final long ENOUGH = 64;
+    private static final long TARGET_BATCH_SIZE = 64;
 
     private final Object published = new Object();
     private final AtomicInteger holds = new AtomicInteger();
@@ -63,32 +63,32 @@ final class PatientWaitStrategy implements WaitStrategy {
     }
 
     @Override
-    public long waitFor(long sequence, Sequence cursor, Sequence before, SequenceBarrier barrier)
+    public long waitFor(long sequence, Sequence cursor, Sequence dependentSequence, SequenceBarrier barrier)
             throws AlertException, InterruptedException {
         if (cursor.get() < sequence) {
             sleep(sequence, cursor, barrier);
         }
-        if (gathers && before.equals(cursor)) {
+        if (gathers && dependentSequence.equals(cursor)) {
             gather(sequence, cursor);
         }
-        long available = before.get();
+        long available = dependentSequence.get();
         for (int i = 0; available < sequence; i++) {
             barrier.checkAlert();
             if (i < SPINS) {
                 Thread.onSpinWait();
             } else {
-                LockSupport.parkNanos(NAP_NS);
+                LockSupport.parkNanos(PARK_NS);
             }
-            available = before.get();
+            available = dependentSequence.get();
         }
         return available;
     }
 
     /** Waits briefly for a larger batch under load. Called by a single thread: the stage that writes to disk. */
     private void gather(long sequence, Sequence cursor) {
-        boolean busy = sequence - batchStart >= BUSY_BATCH;
+        boolean busy = sequence - batchStart >= BUSY_BATCH_SIZE;
         batchStart = sequence;
-        if (busy && cursor.get() - sequence < ENOUGH) {
+        if (busy && cursor.get() - sequence < TARGET_BATCH_SIZE) {
             LockSupport.parkNanos(GATHER_NS);
         }
     }

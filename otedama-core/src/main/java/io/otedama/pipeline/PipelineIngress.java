@@ -70,8 +70,8 @@ public final class PipelineIngress implements MinerIngress {
 
     @Override
     public Guard guard() {
-        Guard own = guard;
-        return own == null ? MinerIngress.super.guard() : own;
+        Guard current = guard;
+        return current == null ? MinerIngress.super.guard() : current;
     }
 
     /** Allows miners to submit custom jobs of their own. Call before the first front end is attached. */
@@ -96,8 +96,8 @@ public final class PipelineIngress implements MinerIngress {
 
     @Override
     public IngressLane openLane(ReplyQueue replies) {
-        PuzzleVerifier puzzles = verifier;
-        return puzzles == null ? new PipelineLane(this, replies) : new PuzzleLane(this, puzzles, replies);
+        PuzzleVerifier puzzleVerifier = verifier;
+        return puzzleVerifier == null ? new PipelineLane(this, replies) : new PuzzleLane(this, puzzleVerifier, replies);
     }
 
     /** Switches to a coin family's protocol and starts its verifier threads. Call before attaching a front end. */
@@ -113,10 +113,10 @@ public final class PipelineIngress implements MinerIngress {
 
     /** Stops a coin family's verifier threads, after waiting up to the time-out for the shares that they hold. */
     public void stopVerifying(long timeoutMs) {
-        PuzzleVerifier puzzles = verifier;
-        if (puzzles != null) {
+        PuzzleVerifier puzzleVerifier = verifier;
+        if (puzzleVerifier != null) {
             awaitUnparked(timeoutMs);
-            puzzles.close();
+            puzzleVerifier.close();
         }
     }
 
@@ -148,8 +148,8 @@ public final class PipelineIngress implements MinerIngress {
 
     /** Returns the number of shares that wait for a verifier thread or for room in the ring buffer. */
     public int parked() {
-        PuzzleVerifier puzzles = verifier;
-        return parked.get() + (puzzles == null ? 0 : puzzles.unfinished());
+        PuzzleVerifier puzzleVerifier = verifier;
+        return parked.get() + (puzzleVerifier == null ? 0 : puzzleVerifier.unfinished());
     }
 
     /** Returns the counts of open sessions by the client software that they report. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * only valid ones take a slot. Shares of expensive algorithms are queued first and validated by the pipeline's threads.
  */
 final class PipelineLane implements IngressLane {
-    private static final long WALL_READ_NS = 100_000_000;
+    private static final long WALL_CLOCK_CACHE_NS = 100_000_000;
     private static final int ALL_BITS = -1;
 
     private final SharePipeline pipeline;
@@ -78,26 +78,28 @@ final class PipelineLane implements IngressLane {
     }
 
     @Override
-    public ShareVerdict submit(MinerSession session, ShareSubmission s) {
-        ShareVerdict refusal = take(session, s);
-        if (refusal != null) {
-            return refused(s.worker, refusal);
+    public ShareVerdict submit(MinerSession session, ShareSubmission submission) {
+        ShareVerdict rejection = fillCandidate(session, submission);
+        if (rejection != null) {
+            return reject(submission.worker, rejection);
         }
         long receivedNs = clock.nanoTime();
         if (validator == null) {
-            boolean worthless = s.aboveLimit && scratch.refusal == ShareVerdict.STALE;
-            return worthless ? refused(s.worker, ShareVerdict.STALE) : enter(session, s, receivedNs);
+            boolean worthless = submission.aboveLimit && scratch.refusal == ShareVerdict.STALE;
+            return worthless ? reject(submission.worker, ShareVerdict.STALE) : enqueue(session, submission, receivedNs);
         }
         ShareVerdict verdict = validator.validate(scratch, wallSeconds(receivedNs));
-        s.isSolution = scratch.isSolution;
-        if (s.aboveLimit && verdict.isAccepted() && !s.isSolution) {
+        submission.isSolution = scratch.isSolution;
+        if (submission.aboveLimit && verdict.isAccepted() && !submission.isSolution) {
             verdict = ShareVerdict.OVERLOADED;
             session.onShareDropped(Objects.requireNonNull(scratch.target));
         }
         try {
-            return verdict.isAccepted() ? enter(session, s, receivedNs) : rejectHashed(session, s.worker, verdict);
+            return verdict.isAccepted()
+                    ? enqueue(session, submission, receivedNs)
+                    : rejectHashed(session, submission.worker, verdict);
         } finally { // Submit a block whatever else fails, but only after its share, which the ledger has to see first.
-            ValidateStage.handOver(scratch);
+            ValidateStage.submitSolution(scratch);
         }
     }
 
@@ -105,20 +107,20 @@ final class PipelineLane implements IngressLane {
         if (worker != null) {
             pipeline.shareObserver().onHashed(session, worker, scratch, ProofHashes.fraction(scratch), verdict);
         }
-        return refused(worker, verdict);
+        return reject(worker, verdict);
     }
 
-    private ShareVerdict enter(MinerSession session, ShareSubmission s, long receivedNs) {
+    private ShareVerdict enqueue(MinerSession session, ShareSubmission submission, long receivedNs) {
         if (session.isParked()) {
             // Only one share per session may be parked; the front end should have stopped reading.
             return validator == null
-                    ? refused(s.worker, ShareVerdict.OVERLOADED)
-                    : rejectHashed(session, s.worker, ShareVerdict.OVERLOADED);
+                    ? reject(submission.worker, ShareVerdict.OVERLOADED)
+                    : rejectHashed(session, submission.worker, ShareVerdict.OVERLOADED);
         }
-        if (!publish(session, s.worker, scratch, s.token, receivedNs)) {
-            ShareCandidate kept = new ShareCandidate();
-            kept.copyFrom(scratch);
-            parked.put(session, new ParkedShare(kept, s.worker, s.token, receivedNs));
+        if (!publish(session, submission.worker, scratch, submission.token, receivedNs)) {
+            ShareCandidate copy = new ShareCandidate();
+            copy.copyFrom(scratch);
+            parked.put(session, new ParkedShare(copy, submission.worker, submission.token, receivedNs));
             session.setParked(true);
             ingress.parked.incrementAndGet();
             pipeline.metrics.parked.increment();
@@ -128,22 +130,23 @@ final class PipelineLane implements IngressLane {
     }
 
     @Override
-    public void tryAsBlock(MinerSession session, ShareSubmission s) {
+    public void tryAsBlock(MinerSession session, ShareSubmission submission) {
         if (validator != null) {
-            s.worker = null;
-            submit(session, s);
+            submission.worker = null;
+            submit(session, submission);
         }
     }
 
     /** Fills the scratch candidate. Returns a rejection if no header can be built at all, or else null. */
-    private @Nullable ShareVerdict take(MinerSession session, ShareSubmission s) {
-        Job custom = s.customJob;
+    private @Nullable ShareVerdict fillCandidate(MinerSession session, ShareSubmission submission) {
+        Job custom = submission.customJob;
         int size = custom == null ? session.extranonce2Size() : CustomJobs.EXTRANONCE2_BYTES;
-        boolean wide = s.extranonce2Size > size && s.extranonce2Size == WideCoinbase.EXTRANONCE2_BYTES;
-        if (s.extranonce2Size != size && !wide) {
+        boolean wide =
+                submission.extranonce2Size > size && submission.extranonce2Size == WideCoinbase.EXTRANONCE2_BYTES;
+        if (submission.extranonce2Size != size && !wide) {
             return ShareVerdict.BAD_EXTRANONCE2;
         }
-        Job job = custom == null ? jobs.find(s.jobNumber) : custom;
+        Job job = custom == null ? jobs.find(submission.jobNumber) : custom;
         if (job == null) {
             return ShareVerdict.JOB_NOT_FOUND;
         }
@@ -151,21 +154,21 @@ final class PipelineLane implements IngressLane {
         if (wide && (job.upstream() != null || !WideCoinbase.hasRoom(variant, size))) {
             return ShareVerdict.BAD_EXTRANONCE2;
         }
-        ShareCandidate c = scratch;
-        c.use(job, wide ? WideCoinbase.of(variant, size) : variant, session.targetFor(job.number()));
-        c.workerId = s.worker == null ? 0 : s.worker.id();
-        c.extranonce1 = session.extranonce1();
-        c.extranonce1Size = session.extranonce1Size();
-        c.extranonce2 = s.extranonce2;
-        c.extranonce2High = s.extranonce2High;
-        c.extranonce2Size = s.extranonce2Size;
-        c.fixedRoot = s.fixedRoot;
-        c.ntime = s.ntime;
-        c.nonce = s.nonce;
-        c.hasVersionBits = s.hasVersionBits;
-        c.versionBits = s.versionBits;
-        c.versionMask = versionMask(session, s);
-        c.refusal = refusal(session, s, job);
+        ShareCandidate candidate = scratch;
+        candidate.use(job, wide ? WideCoinbase.of(variant, size) : variant, session.targetFor(job.number()));
+        candidate.workerId = submission.worker == null ? 0 : submission.worker.id();
+        candidate.extranonce1 = session.extranonce1();
+        candidate.extranonce1Size = session.extranonce1Size();
+        candidate.extranonce2 = submission.extranonce2;
+        candidate.extranonce2High = submission.extranonce2High;
+        candidate.extranonce2Size = submission.extranonce2Size;
+        candidate.fixedRoot = submission.fixedRoot;
+        candidate.ntime = submission.ntime;
+        candidate.nonce = submission.nonce;
+        candidate.hasVersionBits = submission.hasVersionBits;
+        candidate.versionBits = submission.versionBits;
+        candidate.versionMask = versionMask(session, submission);
+        candidate.refusal = findRejection(session, submission, job);
         return null;
     }
 
@@ -173,25 +176,25 @@ final class PipelineLane implements IngressLane {
      * Returns the mask for the submitted version bits. A full version goes into the header unchanged, because it may
      * solve a block even if its bits violate the mask.
      */
-    private static int versionMask(MinerSession session, ShareSubmission s) {
-        if (s.isWholeVersion) {
+    private static int versionMask(MinerSession session, ShareSubmission submission) {
+        if (submission.isWholeVersion) {
             return ALL_BITS;
         }
-        return s.hasVersionBits ? session.maskFor(s.versionBits) : 0;
+        return submission.hasVersionBits ? session.maskFor(submission.versionBits) : 0;
     }
 
-    private @Nullable ShareVerdict refusal(MinerSession session, ShareSubmission s, Job job) {
-        if (s.worker == null) {
+    private @Nullable ShareVerdict findRejection(MinerSession session, ShareSubmission submission, Job job) {
+        if (submission.worker == null) {
             return ShareVerdict.UNAUTHORIZED;
         }
         if (!jobs.isCurrent(job)) {
             Job newest = jobs.newest();
             return newest == null || jobs.isCurrent(newest) ? ShareVerdict.STALE : ShareVerdict.NO_WORK;
         }
-        if (s.isWholeVersion && ((s.versionBits ^ job.version()) & ~session.versionMask()) != 0) {
+        if (submission.isWholeVersion && ((submission.versionBits ^ job.version()) & ~session.versionMask()) != 0) {
             return ShareVerdict.BAD_VERSION_BITS;
         }
-        if (Integer.compareUnsigned(s.ntime, s.minTime) < 0) {
+        if (Integer.compareUnsigned(submission.ntime, submission.minTime) < 0) {
             return ShareVerdict.TIME_TOO_OLD;
         }
         return ingress.stopping ? ShareVerdict.STOPPING : null;
@@ -201,14 +204,14 @@ final class PipelineLane implements IngressLane {
      * Returns the cached wall-clock time. With two hours of tolerance for ntime, it need not be read for every share.
      */
     private long wallSeconds(long nowNs) {
-        if (wallSeconds == 0 || nowNs - wallReadNs >= WALL_READ_NS) {
+        if (wallSeconds == 0 || nowNs - wallReadNs >= WALL_CLOCK_CACHE_NS) {
             wallReadNs = nowNs;
             wallSeconds = clock.epochMillis() / 1000;
         }
         return wallSeconds;
     }
 
-    ShareVerdict refused(@Nullable Worker worker, ShareVerdict verdict) {
+    ShareVerdict reject(@Nullable Worker worker, ShareVerdict verdict) {
         pipeline.metrics.count(verdict);
         if (worker != null) {
             worker.statistics().rejected(verdict.reason());
@@ -236,19 +239,19 @@ final class PipelineLane implements IngressLane {
 
     @Override
     public void beginTurn() {
-        PatientWaitStrategy sleepers = pipeline.patient;
-        if (!inTurn && sleepers != null) {
+        PatientWaitStrategy waitStrategy = pipeline.blockingStrategy;
+        if (!inTurn && waitStrategy != null) {
             inTurn = true;
-            sleepers.hold();
+            waitStrategy.hold();
         }
     }
 
     @Override
     public void endTurn() {
-        PatientWaitStrategy sleepers = pipeline.patient;
-        if (inTurn && sleepers != null) {
+        PatientWaitStrategy waitStrategy = pipeline.blockingStrategy;
+        if (inTurn && waitStrategy != null) {
             inTurn = false;
-            sleepers.release();
+            waitStrategy.release();
         }
     }
 
@@ -279,7 +282,7 @@ final class PipelineLane implements IngressLane {
         ingress.parked.decrementAndGet();
         if (validator == null) {
             new ShareValidator(ingress.algorithm).validate(share.candidate, clock.epochMillis() / 1000);
-            ValidateStage.handOver(share.candidate);
+            ValidateStage.submitSolution(share.candidate);
         }
     }
 

@@ -66,11 +66,11 @@ final class PipelineMetrics {
     }
 
     /** Marks the start of a batch's journal write. */
-    void commitBegins(long nowNs) {
+    void onCommitStart(long nowNs) {
         commitSinceNs = nowNs == 0 ? 1 : nowNs;
     }
 
-    void commitEnds() {
+    void onCommitEnd() {
         commitSinceNs = 0;
     }
 

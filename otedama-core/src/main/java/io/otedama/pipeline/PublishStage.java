@@ -60,19 +60,20 @@ final class PublishStage implements Stage {
             observer.get().onHashed(event.session, worker, event.candidate, hash, event.verdict);
         }
         worker.release();
-        publishBest(event, worker.statistics());
+        publishBestShares(event, worker.statistics());
         Job job = event.candidate.job;
         if (event.verdict.isAccepted() && target != null && job != null) {
             Work work = job.credit(target).work();
-            long at = event.shareRecord.epochMillis();
-            worker.statistics().accepted(at, work.hi(), work.lo(), event.shareRecord.bits(), event.candidate.isBlock);
-            metrics.poolHashrate.add(at, work.hi(), work.lo());
+            long shareMillis = event.shareRecord.epochMillis();
+            worker.statistics()
+                    .accepted(shareMillis, work.hi(), work.lo(), event.shareRecord.bits(), event.candidate.isBlock);
+            metrics.poolHashrate.add(shareMillis, work.hi(), work.lo());
         } else {
             worker.statistics().rejected(event.verdict.reason());
         }
     }
 
-    private static void publishBest(ShareEvent event, WorkerStatistics statistics) {
+    private static void publishBestShares(ShareEvent event, WorkerStatistics statistics) {
         for (int i = 0; i < event.preceding.size(); i++) {
             if (event.preceding.get(i) instanceof BestShareRecord best) {
                 statistics.bestShare(best.difficulty(), best.epochMillis());

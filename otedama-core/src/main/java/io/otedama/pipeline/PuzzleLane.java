@@ -28,17 +28,17 @@ final class PuzzleLane implements IngressLane {
      * The number of recent attempts that are kept per session. An older repeat costs one hash and is then rejected by
      * the duplicate filter.
      */
-    private static final int REMEMBERED_ATTEMPTS = 16;
+    private static final int MAX_RECENT_ATTEMPTS = 16;
 
     private final PipelineIngress ingress;
     private final PuzzleVerifier verifier;
     private final ReplyQueue replies;
-    private final PipelineLane sessions;
+    private final PipelineLane delegate;
     private final Map<MinerSession, Sender> senders = new HashMap<>();
 
     /** The verification state of one session's shares. */
     private static final class Sender {
-        final Set<Hash256> recent = RecentMap.set(REMEMBERED_ATTEMPTS);
+        final Set<Hash256> recent = RecentMap.set(MAX_RECENT_ATTEMPTS);
         final AtomicBoolean proven = new AtomicBoolean();
     }
 
@@ -46,24 +46,24 @@ final class PuzzleLane implements IngressLane {
         this.ingress = ingress;
         this.verifier = verifier;
         this.replies = replies;
-        this.sessions = new PipelineLane(ingress, replies);
+        this.delegate = new PipelineLane(ingress, replies);
     }
 
     @Override
     public @Nullable MinerSession connect(MinerConnection connection, PortDifficulty port) {
-        return sessions.connect(connection, port);
+        return delegate.connect(connection, port);
     }
 
     @Override
     public void disconnect(MinerSession session) {
         senders.remove(session);
-        sessions.disconnect(session);
+        delegate.disconnect(session);
     }
 
     @Override
     public ShareVerdict submit(MinerSession session, ShareSubmission submission) {
         ShareVerdict verdict = admit(session, submission);
-        return verdict == ShareVerdict.PENDING ? verdict : sessions.refused(submission.worker, verdict);
+        return verdict == ShareVerdict.PENDING ? verdict : delegate.reject(submission.worker, verdict);
     }
 
     private ShareVerdict admit(MinerSession session, ShareSubmission submission) {
@@ -81,22 +81,22 @@ final class PuzzleLane implements IngressLane {
         if (attempt == null) {
             return ShareVerdict.WRONG_RESULT;
         }
-        ShareVerdict ifValid = verdictIfValid(job, puzzle, target, attempt);
+        ShareVerdict verdictIfValid = verdictIfValid(job, puzzle, target, attempt);
         boolean claimsBlock = job.networkTarget().isMetBy(attempt.claimedProof());
-        if (!ifValid.isAccepted() && !claimsBlock) {
+        if (!verdictIfValid.isAccepted() && !claimsBlock) {
             // The job was withdrawn without a successor.
-            if (ifValid == ShareVerdict.STALE && ingress.jobs.isCurrent(job)) {
-                reportUnverified(session, worker, target, ifValid);
+            if (verdictIfValid == ShareVerdict.STALE && ingress.jobs.isCurrent(job)) {
+                reportUnverified(session, worker, target, verdictIfValid);
             }
-            return ifValid;
+            return verdictIfValid;
         }
-        Sender sender = senders.computeIfAbsent(session, first -> new Sender());
+        Sender sender = senders.computeIfAbsent(session, key -> new Sender());
         if (sender.recent.contains(attempt.id())) {
             return ShareVerdict.DUPLICATE;
         }
         PuzzleShare.Origin origin = new PuzzleShare.Origin(session, worker, sender.proven, replies, submission.token);
         long receivedNs = ingress.terms.clock().nanoTime();
-        if (!verifier.offer(new PuzzleShare(origin, job, target, attempt, ifValid, claimsBlock, receivedNs))) {
+        if (!verifier.offer(new PuzzleShare(origin, job, target, attempt, verdictIfValid, claimsBlock, receivedNs))) {
             session.onShareDropped(target);
             reportUnverified(session, worker, target, ShareVerdict.OVERLOADED);
             return ShareVerdict.OVERLOADED;
@@ -117,9 +117,9 @@ final class PuzzleLane implements IngressLane {
         }
     }
 
-    private static Puzzle.@Nullable Attempt decode(Puzzle puzzle, MinerSession session, byte @Nullable [] answer) {
+    private static Puzzle.@Nullable Attempt decode(Puzzle puzzle, MinerSession session, byte @Nullable [] solution) {
         try {
-            return answer == null ? null : puzzle.attempt(session.extranonce1(), answer);
+            return solution == null ? null : puzzle.attempt(session.extranonce1(), solution);
         } catch (IllegalArgumentException malformed) {
             return null;
         }
@@ -147,6 +147,6 @@ final class PuzzleLane implements IngressLane {
     @Override
     public void close() {
         senders.clear();
-        sessions.close();
+        delegate.close();
     }
 }

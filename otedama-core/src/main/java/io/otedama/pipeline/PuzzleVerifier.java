@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class PuzzleVerifier implements AutoCloseable {
     private static final long FULL_RING_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     private final SharePipeline pipeline;
     private final VerifierLoad load;
@@ -53,7 +53,7 @@ final class PuzzleVerifier implements AutoCloseable {
         unfinished.incrementAndGet();
         boolean proven = origin.proven().get();
         boolean queued = queue.offer(share, proven, share.claimsBlock());
-        if (proven && queue.isFilling()) {
+        if (proven && queue.isHalfFull()) {
             load.onOverload(share.receivedNs());
         }
         if (!queued) {
@@ -158,6 +158,6 @@ final class PuzzleVerifier implements AutoCloseable {
     @Override
     public void close() {
         queue.close();
-        Threads.joinAll(threads, JOIN_MS);
+        Threads.joinAll(threads, JOIN_TIMEOUT_MS);
     }
 }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String RESERVE = "reserve";
-    private static final String SPENT =
+    private static final String EXHAUSTED_MESSAGE =
             "the payout reserve is exhausted: all shares of the pool's own jobs are rejected until it finds a block. "
                     + "To resume now, raise reserve= in payout and restart";
 
@@ -26,7 +26,7 @@ public final class Refusals {
      * Warn below a tenth of the deposit: if the risk of losing all of it is 1 in 1,000, that of losing the last tenth
      * is 1 in 2.
      */
-    private static final int LITTLE = 10;
+    private static final int LOW_RESERVE_DIVISOR = 10;
 
     private volatile boolean reserveIgnored;
     private volatile boolean reserveSpent;
@@ -38,32 +38,32 @@ public final class Refusals {
     /**
      * Updates the state after the ledger has applied a record.
      *
-     * @param byShare whether the record was a share, which changes no balance
+     * @param isShare whether the record was a share, which changes no balance
      */
-    void onBooks(Accounting books, boolean byShare) {
+    void onLedgerUpdate(Accounting accounting, boolean isShare) {
         if (reserveIgnored) {
             return;
         }
-        boolean before = reserveSpent;
-        boolean spent = books.isReserveSpent();
-        if (!byShare || spent != before) {
+        boolean wasSpent = reserveSpent;
+        boolean spent = accounting.isReserveSpent();
+        if (!isShare || spent != wasSpent) {
             reserveSpent = spent;
-            reserve = reserveOf(books, spent);
+            reserve = reserveHealth(accounting, spent);
         }
-        if (spent && !before) {
-            LOG.warn(SPENT);
+        if (spent && !wasSpent) {
+            LOG.warn(EXHAUSTED_MESSAGE);
         }
     }
 
-    private static @Nullable ComponentHealth reserveOf(Accounting books, boolean spent) {
-        PayoutBook book = books.book();
+    private static @Nullable ComponentHealth reserveHealth(Accounting accounting, boolean spent) {
+        PayoutBook book = accounting.book();
         if (book == null || !book.bearsRisk()) {
             return null;
         }
-        long balance = books.ledger().balance(AccountTable.RESERVE, Bucket.PAYABLE)
-                + books.ledger().balance(AccountTable.RESERVE, Bucket.IMMATURE);
+        long balance = accounting.ledger().balance(AccountTable.RESERVE, Bucket.PAYABLE)
+                + accounting.ledger().balance(AccountTable.RESERVE, Bucket.IMMATURE);
         if (spent) {
-            return ComponentHealth.down(RESERVE, SPENT)
+            return ComponentHealth.down(RESERVE, EXHAUSTED_MESSAGE)
                     .because(
                             "the payout reserve is exhausted, so all shares are rejected",
                             "Raise reserve= in payout and restart, or wait for a block.")
@@ -72,9 +72,9 @@ public final class Refusals {
                             Math.min(
                                     balance,
                                     0)); // Shares are debited from the reserve later, so the ledger may still show a
-                                         // positive balance.
+            // positive balance.
         }
-        ComponentHealth health = balance < book.deposit() / LITTLE
+        ComponentHealth health = balance < book.deposit() / LOW_RESERVE_DIVISOR
                 ? ComponentHealth.degraded(
                                 RESERVE,
                                 "less than 10% of the payout reserve is left; once it is exhausted, all shares are "
@@ -84,7 +84,7 @@ public final class Refusals {
         return health.with("balance", balance);
     }
 
-    void onFilter(boolean full) {
+    void setFilterFull(boolean full) {
         filterFull = full;
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
  * The pipeline stage that queues share responses and completes record futures. It wakes each event loop once per batch.
  */
 final class ReplyStage implements Stage {
-    private final List<ReplyQueue> touched = new ArrayList<>();
+    private final List<ReplyQueue> queuesToWake = new ArrayList<>();
 
     private final PipelineMetrics metrics;
     private final PoolClock clock;
@@ -44,17 +44,17 @@ final class ReplyStage implements Stage {
             oldestJournaledNs = event.journaledNs;
         }
         replies.offer(session, event.token, event.verdict, target, ProofHashes.fraction(event.candidate));
-        if (!touched.contains(replies)) {
-            touched.add(replies);
+        if (!queuesToWake.contains(replies)) {
+            queuesToWake.add(replies);
         }
     }
 
     @Override
     public void onBatchEnd() {
-        for (int i = 0; i < touched.size(); i++) {
-            touched.get(i).endOfBatch();
+        for (int i = 0; i < queuesToWake.size(); i++) {
+            queuesToWake.get(i).endOfBatch();
         }
-        touched.clear();
+        queuesToWake.clear();
         if (oldestJournaledNs != 0) {
             metrics.replyLatency.record(clock.nanoTime() - oldestJournaledNs);
             oldestJournaledNs = 0;

@@ -84,7 +84,7 @@ final class ShareEvent {
     Runnable query;
 
     @Nullable
-    CompletableFuture<?> answer;
+    CompletableFuture<?> queryResult;
 
     /** The journal sequence of the event's record; 0 if none was written. */
     long journalSequence;
@@ -93,36 +93,36 @@ final class ShareEvent {
      * Fills the slot with a share's references. Unchanged references are not written again, because each write to an
      * old-generation object adds work for the garbage collector.
      */
-    void fill(MinerSession from, @Nullable Worker claimant, ReplyQueue back, boolean validate) {
-        ShareVerdict first = validate ? ShareVerdict.PENDING : ShareVerdict.ACCEPTED;
+    void fill(MinerSession session, @Nullable Worker worker, ReplyQueue replies, boolean validate) {
+        ShareVerdict initialVerdict = validate ? ShareVerdict.PENDING : ShareVerdict.ACCEPTED;
         if (kind != Kind.SHARE) {
             kind = Kind.SHARE;
         }
-        if (verdict != first) {
-            verdict = first;
+        if (verdict != initialVerdict) {
+            verdict = initialVerdict;
         }
-        if (replies != back) {
-            replies = back;
+        if (this.replies != replies) {
+            this.replies = replies;
         }
-        session = from;
-        worker = claimant;
+        this.session = session;
+        this.worker = worker;
         needsValidation = validate;
     }
 
     /** Encodes the share record, except for its sequence. */
-    void encodeShare(long epochMillis, Job solved, Worker creditedWorker, ShareTarget target) {
-        UpstreamWork upstream = solved.upstream();
+    void encodeShare(long epochMillis, Job solvedJob, Worker creditedWorker, ShareTarget target) {
+        UpstreamWork upstream = solvedJob.upstream();
         int ownFlags = candidate.isBlock ? ShareRecord.FLAG_BLOCK : 0;
         int flags = upstream == null ? ownFlags : ShareRecord.upstreamFlags(upstream.earningsSlot(), candidate.isBlock);
         shareRecord.encode(
                 shareBytes,
                 epochMillis,
-                solved.number(),
+                solvedJob.number(),
                 creditedWorker.id(),
                 flags,
                 candidate.headerHash,
-                solved.credit(target),
-                solved.bits());
+                solvedJob.credit(target),
+                solvedJob.bits());
     }
 
     /** Fails the futures of a slot that will never be processed. */
@@ -130,8 +130,8 @@ final class ShareEvent {
         if (recorded != null) {
             recorded.completeExceptionally(cause);
         }
-        if (answer != null) {
-            answer.completeExceptionally(cause);
+        if (queryResult != null) {
+            queryResult.completeExceptionally(cause);
         }
     }
 
@@ -148,7 +148,7 @@ final class ShareEvent {
         job = null;
         recorded = null;
         query = null;
-        answer = null;
+        queryResult = null;
         journalSequence = 0;
         journaledNs = 0;
     }

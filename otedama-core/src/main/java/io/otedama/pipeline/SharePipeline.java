@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class SharePipeline implements BooksGate, AutoCloseable {
     private static final long WAIT_STEP_NS = 100_000;
-    private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     /** A batch write that takes longer than this indicates a hung disk. */
     private static final long MAX_COMMIT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -61,22 +61,22 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * One slot in this many is reserved, so that jobs, blocks and payments still get a slot while shares wait for the
      * disk.
      */
-    private static final int RESERVED_PART = 16;
+    private static final int RESERVED_SLOT_DIVISOR = 16;
 
     final RingBuffer<ShareEvent> ring;
     private final int maxBatch;
 
     /** The number of slots that ordinary shares must leave free. */
-    private final int reserved;
+    private final int reservedSlots;
 
     /**
      * The number of reserved slots that only records may use. The rest are also open to queries and to shares that
      * solve a block.
      */
-    private final int forRecords;
+    private final int recordOnlySlots;
 
     /** The blocking wait strategy; null if the stages use one that needs no wake-up. */
-    final @Nullable PatientWaitStrategy patient;
+    final @Nullable PatientWaitStrategy blockingStrategy;
 
     final PipelineMetrics metrics;
     final ErrorHandler errors;
@@ -90,10 +90,10 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final Refusals refusals = new Refusals();
     private final LedgerBacklog backlog;
     private final JournalSource journal;
-    private final Sequence last;
+    private final Sequence lastStageSequence;
 
     /** Null when shares are validated on the lanes. */
-    private final ValidateStage.@Nullable Quickest quickest;
+    private final ValidateStage.@Nullable FastestHasher fastestHasher;
 
     private final PoolClock clock;
     private volatile ShareObserver shareObserver = ShareObserver.NONE;
@@ -126,36 +126,37 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             MetricsSink sink,
             ErrorHandler errors,
             LongConsumer retain) {
-        WaitStrategy waiting = config.waitMode().newStrategy();
-        this.patient = waiting instanceof PatientWaitStrategy strategy ? strategy : null;
+        WaitStrategy waitStrategy = config.waitMode().newStrategy();
+        this.blockingStrategy = waitStrategy instanceof PatientWaitStrategy strategy ? strategy : null;
         this.maxBatch = Math.min(config.maxBatch(), config.ringSize());
-        this.ring = RingBuffer.create(ProducerType.MULTI, ShareEvent::new, config.ringSize(), waiting);
-        this.reserved = config.ringSize() / RESERVED_PART;
-        this.forRecords = reserved * 3 / 4;
+        this.ring = RingBuffer.create(ProducerType.MULTI, ShareEvent::new, config.ringSize(), waitStrategy);
+        this.reservedSlots = config.ringSize() / RESERVED_SLOT_DIVISOR;
+        this.recordOnlySlots = reservedSlots * 3 / 4;
         this.metrics = new PipelineMetrics(sink);
         this.errors = errors;
         this.accounting = accounting;
         this.journal = journal;
         this.clock = clock;
         this.verifierLoad = new VerifierLoad(config.validators(), sessions::get, clock.nanoTime());
-        this.quickest =
-                algorithm.costClass() == ProofOfWork.CostClass.EXPENSIVE ? new ValidateStage.Quickest(algorithm) : null;
-        BestShareRecords bests = new BestShareRecords(algorithm.shareMultiplier());
+        this.fastestHasher = algorithm.costClass() == ProofOfWork.CostClass.EXPENSIVE
+                ? new ValidateStage.FastestHasher(algorithm)
+                : null;
+        BestShareRecords bestShares = new BestShareRecords(algorithm.shareMultiplier());
         SequenceBarrier barrier = addValidators(config.validators());
         AccountStage account = new AccountStage(accounting, merged, retain, refusals, error -> fail("ledger", error));
         this.backlog = account.backlog();
         List<List<Stage>> groups = List.of(
                 List.of(
                         new DedupeStage(filter, refusals),
-                        new JournalStage(journal, filter, clock, errors, metrics, bests, maxBatch)),
+                        new JournalStage(journal, filter, clock, errors, metrics, bestShares, maxBatch)),
                 List.of(account, new ReplyStage(metrics, clock)),
                 List.of(new PublishStage(metrics, clock, this::shareObserver)));
-        List<Stage> all = groups.stream().flatMap(List::stream).toList();
-        for (List<Stage> group : config.stageThreads() == 1 ? List.of(all) : groups) {
+        List<Stage> allStages = groups.stream().flatMap(List::stream).toList();
+        for (List<Stage> group : config.stageThreads() == 1 ? List.of(allStages) : groups) {
             barrier = ring.newBarrier(add(barrier, new StageGroup(group)));
         }
-        this.last = processors.get(processors.size() - 1).getSequence();
-        ring.addGatingSequences(last);
+        this.lastStageSequence = processors.get(processors.size() - 1).getSequence();
+        ring.addGatingSequences(lastStageSequence);
     }
 
     /** Returns the wait strategy that such a pipeline uses, so that benchmarks can configure a baseline alike. */
@@ -166,13 +167,13 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /** Adds the validator stages, and returns the barrier on which the following stages wait. */
     private SequenceBarrier addValidators(int count) {
         SequenceBarrier entry = ring.newBarrier();
-        if (quickest == null) {
-            Optional.ofNullable(patient).ifPresent(PatientWaitStrategy::gatherBatches);
+        if (fastestHasher == null) {
+            Optional.ofNullable(blockingStrategy).ifPresent(PatientWaitStrategy::gatherBatches);
             return entry;
         }
         Sequence[] validated = new Sequence[count];
         for (int i = 0; i < count; i++) {
-            validated[i] = add(entry, new ValidateStage(quickest, verifierLoad, clock, i, count));
+            validated[i] = add(entry, new ValidateStage(fastestHasher, verifierLoad, clock, i, count));
         }
         return ring.newBarrier(validated);
     }
@@ -201,7 +202,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     public void start() {
         accounting.startReadingAhead(Threads.named("otedama-tail"));
-        merged.forEach(other -> other.books().startReadingAhead(Threads.named("otedama-tail-merged")));
+        merged.forEach(mergedLedger -> mergedLedger.books().startReadingAhead(Threads.named("otedama-tail-merged")));
         ThreadFactory factory = Threads.named("otedama-pipeline");
         processors.forEach(processor -> threads.add(factory.newThread(processor)));
         threads.forEach(Thread::start);
@@ -237,7 +238,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     /** Returns whether shares have to wait for a free slot. Thread-safe. */
     public boolean isFull() {
-        return ring.remainingCapacity() <= reserved;
+        return ring.remainingCapacity() <= reservedSlots;
     }
 
     /** Returns a degraded health check of this name while share verification is overloaded. Thread-safe. */
@@ -247,12 +248,12 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     /** Returns whether shares are validated by the pipeline's threads rather than on the lanes. */
     public boolean validatesInRing() {
-        return quickest != null;
+        return fastestHasher != null;
     }
 
     /** Returns how many shares are hashed at once (SIMD) when enough are queued. */
     public int hashedTogether() {
-        return quickest == null ? 1 : quickest.lanes;
+        return fastestHasher == null ? 1 : fastestHasher.lanes;
     }
 
     /** Returns the conditions under which valid shares are currently rejected. */
@@ -279,7 +280,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      */
     public CompletableFuture<Long> publish(RecordView record, @Nullable Job job) {
         CompletableFuture<Long> recorded = new CompletableFuture<>();
-        if (!claimed(0, () -> false, event -> {
+        if (!claimAndPublish(0, () -> false, event -> {
             event.kind = ShareEvent.Kind.RECORD;
             event.record = record;
             event.job = job;
@@ -296,42 +297,42 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     @Override
-    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        if (!claimed(forRecords, this::isStuck, event -> {
+    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> query) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        if (!claimAndPublish(recordOnlySlots, this::isStuck, event -> {
             event.kind = ShareEvent.Kind.QUERY;
             event.query = () -> {
                 try {
-                    answer.complete(question.apply(accounting));
+                    result.complete(query.apply(accounting));
                 } catch (Throwable e) { // A failed query is reported to its caller and never stops the pipeline.
-                    answer.completeExceptionally(e);
+                    result.completeExceptionally(e);
                 }
             };
-            event.answer = answer;
+            event.queryResult = result;
         })) {
-            answer.completeExceptionally(new IllegalStateException(
+            result.completeExceptionally(new IllegalStateException(
                     isStopped() ? "the pipeline is closed" : "journal disk writes are stalled"));
         }
-        return answer;
+        return result;
     }
 
     /**
      * Claims a slot, fills it and publishes it, waiting while none is free. Returns false if the pipeline has stopped
      * or the wait was abandoned.
      *
-     * @param leave the number of slots that must stay free
-     * @param givesUp polled while no slot is free; true abandons the wait
+     * @param keepFree the number of slots that must stay free
+     * @param shouldAbort polled while no slot is free; true abandons the wait
      */
-    private boolean claimed(int leave, BooleanSupplier givesUp, Consumer<ShareEvent> fill) {
+    private boolean claimAndPublish(int keepFree, BooleanSupplier shouldAbort, Consumer<ShareEvent> fill) {
         while (!isStopped()) {
-            long sequence = tryNext(leave);
+            long sequence = tryNext(keepFree);
             if (sequence >= 0) {
                 fill.accept(ring.get(sequence));
                 ring.publish(sequence);
                 wake(); // A found block's record must not wait for the end of an event loop's iteration.
                 return !closed; // close() may already have passed this slot while failing the pending events.
             }
-            if (givesUp.getAsBoolean()) {
+            if (shouldAbort.getAsBoolean()) {
                 return false;
             }
             LockSupport.parkNanos(WAIT_STEP_NS);
@@ -341,7 +342,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     /** Wakes the stages, regardless of holds. */
     private void wake() {
-        Optional.ofNullable(patient).ifPresent(PatientWaitStrategy::wake);
+        Optional.ofNullable(blockingStrategy).ifPresent(PatientWaitStrategy::wake);
     }
 
     private void fail(String where, Throwable error) {
@@ -363,16 +364,16 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      *     record
      */
     long tryNextForShare(boolean isBlock) {
-        return tryNext(isBlock ? forRecords : reserved);
+        return tryNext(isBlock ? recordOnlySlots : reservedSlots);
     }
 
     /**
      * Claims a slot if more than {@code keepFree} are free, or returns -1. Concurrent callers may each take one slot
      * too many.
      */
-    private long tryNext(int leave) {
+    private long tryNext(int keepFree) {
         try {
-            return ring.hasAvailableCapacity(leave + 1) ? ring.tryNext() : -1;
+            return ring.hasAvailableCapacity(keepFree + 1) ? ring.tryNext() : -1;
         } catch (InsufficientCapacityException e) {
             return -1;
         }
@@ -385,7 +386,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      */
     public boolean drain(long timeoutMs) {
         long cursor = ring.getCursor();
-        return await(() -> (last.get() >= cursor && backlog.isEmpty()) || failed.get(), timeoutMs) && !failed.get();
+        return await(() -> (lastStageSequence.get() >= cursor && backlog.isEmpty()) || failed.get(), timeoutMs)
+                && !failed.get();
     }
 
     /** Polls until a condition holds. Returns false on timeout. */
@@ -405,11 +407,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     public void close() {
         closed = true;
         halt();
-        Threads.joinAll(threads, JOIN_MS);
-        backlog.close(JOIN_MS);
+        Threads.joinAll(threads, JOIN_TIMEOUT_MS);
+        backlog.close(JOIN_TIMEOUT_MS);
         accounting.stopReadingAhead();
-        merged.forEach(other -> other.books().stopReadingAhead());
-        for (long s = last.get() + 1; s <= ring.getCursor(); s++) {
+        merged.forEach(mergedLedger -> mergedLedger.books().stopReadingAhead());
+        for (long s = lastStageSequence.get() + 1; s <= ring.getCursor(); s++) {
             ring.get(s).abandon(new IllegalStateException("the pipeline is closed"));
         }
     }

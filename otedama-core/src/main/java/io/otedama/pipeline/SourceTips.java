@@ -62,7 +62,7 @@ final class SourceTips {
      * Returns whether the filter has lost shares of this job, so that it could not detect their replay. That happens if
      * its tip was dropped and has returned, as when the sources are on more tips than the filter keeps. Allocates nothing.
      */
-    boolean hasForgotten(Job job) {
+    boolean hasEvictedSharesOf(Job job) {
         Long first = job.number() >= latestFirstJob ? null : firstJobs.get(job.previousBlock());
         return first != null && job.number() < first;
     }

@@ -19,83 +19,83 @@ import io.otedama.spi.PoolClock;
 @SuppressWarnings("removal")
 final class ValidateStage implements EventHandler<ShareEvent> {
     /** The maximum number of SIMD lanes of any CPU. */
-    private static final int MOST = 16;
+    private static final int MAX_LANES = 16;
 
     /**
      * The SIMD benchmark runs only after this many shares: a pool with fewer needs no speedup, and it should not
      * compete with startup.
      */
-    private static final int SHARES_BEFORE_TRIAL = 1_000;
+    private static final int SHARES_BEFORE_BENCHMARK = 1_000;
 
-    private final Quickest quickest;
+    private final FastestHasher fastestHasher;
     private final VerifierLoad load;
     private final PoolClock clock;
     private final int index;
-    private final int count;
-    private final ShareEvent[] events = new ShareEvent[MOST];
-    private final ShareCandidate[] candidates = new ShareCandidate[MOST];
-    private final ShareVerdict[] verdicts = new ShareVerdict[MOST];
+    private final int validatorCount;
+    private final ShareEvent[] events = new ShareEvent[MAX_LANES];
+    private final ShareCandidate[] candidates = new ShareCandidate[MAX_LANES];
+    private final ShareVerdict[] verdicts = new ShareVerdict[MAX_LANES];
     private ProofOfWork algorithm;
     private ShareValidator validator;
-    private int held;
+    private int pending;
     private int validated;
 
     /** The hash implementation shared by all validators. The first validator replaces it if the SIMD benchmark wins. */
-    static final class Quickest {
+    static final class FastestHasher {
         private volatile ProofOfWork algorithm;
 
         /** The number of headers that are hashed at once when enough are queued. */
         volatile int lanes = 1;
 
-        Quickest(ProofOfWork algorithm) {
+        FastestHasher(ProofOfWork algorithm) {
             this.algorithm = algorithm;
         }
 
-        private void find() {
+        private void runBenchmark() {
             algorithm = HashTrial.quickest(algorithm);
             lanes = algorithm.newHasher().lanes();
         }
     }
 
-    ValidateStage(Quickest quickest, VerifierLoad load, PoolClock clock, int index, int count) {
-        this.quickest = quickest;
-        this.algorithm = quickest.algorithm;
+    ValidateStage(FastestHasher fastestHasher, VerifierLoad load, PoolClock clock, int index, int validatorCount) {
+        this.fastestHasher = fastestHasher;
+        this.algorithm = fastestHasher.algorithm;
         this.validator = new ShareValidator(algorithm);
         this.load = load;
         this.clock = clock;
         this.index = index;
-        this.count = count;
+        this.validatorCount = validatorCount;
     }
 
     @Override
     public void onEvent(ShareEvent event, long sequence, boolean endOfBatch) {
-        if (sequence % count == index && event.kind == ShareEvent.Kind.SHARE && event.needsValidation) {
-            events[held] = event;
-            candidates[held++] = event.candidate;
+        if (sequence % validatorCount == index && event.kind == ShareEvent.Kind.SHARE && event.needsValidation) {
+            events[pending] = event;
+            candidates[pending++] = event.candidate;
         }
-        if (held > 0 && (endOfBatch || held >= Math.min(MOST, validator.lanes()))) {
+        if (pending > 0 && (endOfBatch || pending >= Math.min(MAX_LANES, validator.lanes()))) {
             validate();
         }
     }
 
     private void validate() {
-        int shares = held;
-        held = 0;
+        int shares = pending;
+        pending = 0;
         long startNs = clock.nanoTime();
         validator.validate(candidates, verdicts, shares, clock.epochMillis() / 1000);
         long endNs = clock.nanoTime();
         for (int i = 0; i < shares; i++) {
             events[i].verdict = verdicts[i];
-            handOver(candidates[i]);
+            submitSolution(candidates[i]);
         }
         load.onVerified(shares, startNs, endNs);
-        if (index == 0 && validated < SHARES_BEFORE_TRIAL) {
+        if (index == 0 && validated < SHARES_BEFORE_BENCHMARK) {
             validated += shares;
-            if (validated >= SHARES_BEFORE_TRIAL) {
-                Threads.of("otedama-hash-trial", quickest::find).start();
+            if (validated >= SHARES_BEFORE_BENCHMARK) {
+                Threads.of("otedama-hash-trial", fastestHasher::runBenchmark).start();
             }
-        } else if (!algorithm.equals(quickest.algorithm)) {
-            algorithm = quickest.algorithm;
+        } else if (!algorithm.equals(fastestHasher.algorithm)) {
+            algorithm = fastestHasher.algorithm;
             validator = new ShareValidator(algorithm);
         }
     }
@@ -104,7 +104,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
      * Passes a solved candidate to its job's sinks. Called right after validation, here or on a lane, and before any
      * other rule is applied.
      */
-    static void handOver(ShareCandidate candidate) {
+    static void submitSolution(ShareCandidate candidate) {
         Job job = candidate.job;
         if (!candidate.isSolution || job == null) {
             return;

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param <T> a waiting share
  */
 final class VerificationQueue<T> {
-    static final int ROOM_FOR_BLOCKS = 16;
+    static final int BLOCK_CAPACITY = 16;
     static final int MIN_CAPACITY = 8;
     static final int MAX_CAPACITY = 16_384;
 
     private static final long PROVEN_BACKLOG_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long NEWCOMER_BACKLOG_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int NEWCOMERS_TURN = 4;
+    private static final int NEWCOMER_TURN_PERIOD = 4;
 
-    private final Line proven = new Line(PROVEN_BACKLOG_NS);
-    private final Line newcomers = new Line(NEWCOMER_BACKLOG_NS);
+    private final SubQueue proven = new SubQueue(PROVEN_BACKLOG_NS);
+    private final SubQueue newcomers = new SubQueue(NEWCOMER_BACKLOG_NS);
     private final int threads;
 
     /** A moving average of the time per hash. */
@@ -34,17 +34,17 @@ final class VerificationQueue<T> {
     private long turn;
     private boolean closed;
 
-    private final class Line {
+    private final class SubQueue {
         private final Deque<T> blocks = new ArrayDeque<>();
         private final Deque<T> shares = new ArrayDeque<>();
         private final long backlogNs;
 
-        Line(long backlogNs) {
+        SubQueue(long backlogNs) {
             this.backlogNs = backlogNs;
         }
 
         boolean offer(T share, boolean claimsBlock) {
-            if (claimsBlock && blocks.size() < ROOM_FOR_BLOCKS) {
+            if (claimsBlock && blocks.size() < BLOCK_CAPACITY) {
                 return blocks.add(share);
             }
             return shares.size() < capacity() && shares.add(share);
@@ -77,7 +77,7 @@ final class VerificationQueue<T> {
     }
 
     /** Returns whether the shares of proven sessions take up half of their capacity. */
-    synchronized boolean isFilling() {
+    synchronized boolean isHalfFull() {
         return proven.shares.size() >= proven.capacity() / 2;
     }
 
@@ -89,7 +89,7 @@ final class VerificationQueue<T> {
         if (closed) {
             return null;
         }
-        boolean newcomersNext = proven.isEmpty() || (!newcomers.isEmpty() && ++turn % NEWCOMERS_TURN == 0);
+        boolean newcomersNext = proven.isEmpty() || (!newcomers.isEmpty() && ++turn % NEWCOMER_TURN_PERIOD == 0);
         return (newcomersNext ? newcomers : proven).remove();
     }
 

@@ -90,10 +90,10 @@ final class VerifierLoad {
 
     /** Records that one thread has verified this many shares between the two times. */
     void onVerified(int shares, long startNs, long nowNs) {
-        long eachNs = Math.min(MAX_HASH_NS, Math.max(0, nowNs - startNs) / shares);
+        long perShareNs = Math.min(MAX_HASH_NS, Math.max(0, nowNs - startNs) / shares);
         long average = hashNs;
-        hashNs = average == 0 ? eachNs : average + (eachNs - average) / HASH_TIME_SMOOTHING;
-        demandNs.addAndGet(eachNs * shares);
+        hashNs = average == 0 ? perShareNs : average + (perShareNs - average) / HASH_TIME_SMOOTHING;
+        demandNs.addAndGet(perShareNs * shares);
         advance(nowNs);
     }
 
@@ -112,12 +112,12 @@ final class VerifierLoad {
 
     /** Imposes the limit, or renews it. Call it when a queue fills before the utilization shows the overload. */
     synchronized void onOverload(long nowNs) {
-        double equalPartNs = (double) sessions.getAsInt() * hashNs / threads / TARGET_UTILIZATION;
-        long before = minIntervalNs;
-        minIntervalNs = Math.max(before, Math.min((long) equalPartNs, MAX_INTERVAL_NS));
+        double fairShareIntervalNs = (double) sessions.getAsInt() * hashNs / threads / TARGET_UTILIZATION;
+        long previousIntervalNs = minIntervalNs;
+        minIntervalNs = Math.max(previousIntervalNs, Math.min((long) fairShareIntervalNs, MAX_INTERVAL_NS));
         overloadedUntilNs = nowNs + 2 * WINDOW_NS;
         relaxation.restart(nowNs);
-        if (before == 0 && minIntervalNs > 0) {
+        if (previousIntervalNs == 0 && minIntervalNs > 0) {
             LOG.warn("Share verification is overloaded: {}. {}", describeLimit(), REMEDY);
         }
     }

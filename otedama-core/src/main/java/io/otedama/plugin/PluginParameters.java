@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  */
 public final class PluginParameters {
     /** Matches the password in a URL, which a library may log without the rest of the URL. */
-    private static final Pattern IN_URL =
+    private static final Pattern SECRET_IN_URL =
             Pattern.compile("(?i)://[^/@:]*:([^/]+)@|(?:password|secret|token|key)=([^&;]+)");
 
     private final String setting;
     private final Map<String, String> given = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> supportedKeys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final List<ConfigProblem> problems = new ArrayList<>();
 
     /** Maps each secret value to its key, longest value first, because it may contain a shorter one. */
@@ -53,27 +53,30 @@ public final class PluginParameters {
     }
 
     /** Returns an optional text parameter, or the default. */
-    public String text(String key, String byDefault) {
+    public String text(String key, String defaultValue) {
         String text = take(key, "");
         if (text.isEmpty()) {
-            return byDefault;
+            return defaultValue;
         }
         secrets.put(text, key);
-        IN_URL.matcher(text).results().forEach(part -> secrets.put(part.group(part.group(1) == null ? 2 : 1), key));
+        SECRET_IN_URL
+                .matcher(text)
+                .results()
+                .forEach(part -> secrets.put(part.group(part.group(1) == null ? 2 : 1), key));
         return text;
     }
 
     /** Returns an integer parameter between {@code min} and {@code max}, or the default. */
-    public long whole(String key, long byDefault, long min, long max) {
-        String text = take(key, Long.toString(byDefault));
+    public long whole(String key, long defaultValue, long min, long max) {
+        String text = take(key, Long.toString(defaultValue));
         if (text.matches("[+-]?[0-9]{1,18}") && Long.parseLong(text) >= min && Long.parseLong(text) <= max) {
             return Long.parseLong(text);
         }
         wrong(
                 key,
                 "is not a whole number from " + min + " to " + max,
-                "Use a number in that range, or omit it for the default " + byDefault);
-        return byDefault;
+                "Use a number in that range, or omit it for the default " + defaultValue);
+        return defaultValue;
     }
 
     /** Returns a parameter that must be one of the given lower-case words. The first is the default. */
@@ -89,9 +92,9 @@ public final class PluginParameters {
         return words[0];
     }
 
-    private String take(String key, String byDefault) {
-        known.add(key);
-        return given.getOrDefault(key, byDefault);
+    private String take(String key, String defaultValue) {
+        supportedKeys.add(key);
+        return given.getOrDefault(key, defaultValue);
     }
 
     /** Records an error found by the plug-in's own validation. */
@@ -116,10 +119,10 @@ public final class PluginParameters {
     /** Returns all errors, including unknown keys. Call it after reading every supported key. */
     public List<ConfigProblem> problems() {
         List<ConfigProblem> all = new ArrayList<>(problems);
-        String remedy = "It takes " + (known.isEmpty() ? "none" : String.join(", ", known))
+        String remedy = "It takes " + (supportedKeys.isEmpty() ? "none" : String.join(", ", supportedKeys))
                 + ": remove this one, or put quotes around a value that contains a comma";
         given.keySet().stream()
-                .filter(key -> !known.contains(key))
+                .filter(key -> !supportedKeys.contains(key))
                 .forEach(key ->
                         all.add(new ConfigProblem(setting + "." + key, "is not a parameter of this plug-in", remedy)));
         return all;

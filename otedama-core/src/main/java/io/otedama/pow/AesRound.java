@@ -6,28 +6,28 @@ package io.otedama.pow;
  */
 final class AesRound {
     /** The S-box. */
-    static final int[] BOX = box();
+    static final int[] S_BOX = createSBox();
 
     /** The T-tables: a byte's contribution to its output column, for each row. */
-    private static final int[] ROW_0 = row(0);
+    private static final int[] ROW_0 = createTable(0);
 
-    private static final int[] ROW_1 = row(1);
-    private static final int[] ROW_2 = row(2);
-    private static final int[] ROW_3 = row(3);
+    private static final int[] ROW_1 = createTable(1);
+    private static final int[] ROW_2 = createTable(2);
+    private static final int[] ROW_3 = createTable(3);
 
     private AesRound() {}
 
     /** Multiplies a byte by 2 in the AES field GF(2^8). */
-    static int twice(int value) {
+    static int xtime(int value) {
         return (value << 1 ^ (value >>> 7) * 0x11b) & 0xff;
     }
 
-    private static int[] box() {
+    private static int[] createSBox() {
         int[] box = new int[256];
         int power = 1;
         int inverse = 1;
         do {
-            power ^= twice(power); // Multiply by 3, which generates the field's multiplicative group.
+            power ^= xtime(power); // Multiply by 3, which generates the field's multiplicative group.
             inverse ^= inverse << 1; // Divide by 3.
             inverse ^= inverse << 2;
             inverse ^= inverse << 4;
@@ -39,11 +39,11 @@ final class AesRound {
         return box;
     }
 
-    private static int[] row(int number) {
+    private static int[] createTable(int number) {
         int[] row = new int[256];
         for (int i = 0; i < row.length; i++) {
-            int value = BOX[i];
-            int doubled = twice(value);
+            int value = S_BOX[i];
+            int doubled = xtime(value);
             row[i] = Integer.rotateLeft(doubled | value << 8 | value << 16 | (doubled ^ value) << 24, 8 * number);
         }
         return row;

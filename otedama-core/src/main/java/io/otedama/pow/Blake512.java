@@ -13,13 +13,13 @@ final class Blake512 extends PaddedHash {
     };
 
     /** The initialisation vector, which is that of SHA-512. */
-    private static final long[] START = {
+    private static final long[] IV = {
         0x6A09E667F3BCC908L, 0xBB67AE8584CAA73BL, 0x3C6EF372FE94F82BL, 0xA54FF53A5F1D36F1L,
         0x510E527FADE682D1L, 0x9B05688C2B3E6C1FL, 0x1F83D9ABFB41BD6BL, 0x5BE0CD19137E2179L
     };
 
     /** The permutation of the message words in each round. */
-    private static final int[][] ORDER = {
+    private static final int[][] SIGMA = {
         {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15},
         {14, 10, 4, 8, 9, 15, 13, 6, 1, 12, 0, 2, 11, 7, 5, 3},
         {11, 8, 12, 0, 5, 2, 15, 13, 10, 14, 3, 6, 7, 1, 9, 4},
@@ -41,8 +41,8 @@ final class Blake512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
-        System.arraycopy(START, 0, chain, 0, START.length);
+    void reset() {
+        System.arraycopy(IV, 0, chain, 0, IV.length);
     }
 
     @Override
@@ -55,7 +55,7 @@ final class Blake512 extends PaddedHash {
         v[12] ^= bits;
         v[13] ^= bits;
         for (int round = 0; round < ROUNDS; round++) {
-            int[] order = ORDER[round % ORDER.length];
+            int[] order = SIGMA[round % SIGMA.length];
             for (int i = 0; i < 4; i++) {
                 mix(i, 4 + i, 8 + i, 12 + i, order[2 * i], order[2 * i + 1]);
             }

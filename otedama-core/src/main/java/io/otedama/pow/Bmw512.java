@@ -8,7 +8,7 @@ final class Bmw512 extends PaddedHash {
      * The base of the constant chaining value of the final compression, which takes the previous chaining value as its
      * message.
      */
-    private static final long LAST = 0xaaaaaaaaaaaaaaa0L;
+    private static final long FINAL_CHAIN_BASE = 0xaaaaaaaaaaaaaaa0L;
 
     /** The word indexes in each of the first sums. A negative index subtracts the word, and -16 stands for word 0. */
     private static final int[][] SUMS = {
@@ -32,7 +32,7 @@ final class Bmw512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
+    void reset() {
         for (int i = 0; i < WORDS; i++) {
             chain[i] = 0x8081828384858687L + i * 0x0808080808080808L;
         }
@@ -54,28 +54,28 @@ final class Bmw512 extends PaddedHash {
                 long value = m[word] ^ chain[word];
                 sum += term < 0 ? -value : value;
             }
-            q[i] = (i % 5 == 4 ? sum >>> 1 ^ sum : mixed(i % 5, sum)) + chain[(i + 1) % WORDS];
+            q[i] = (i % 5 == 4 ? sum >>> 1 ^ sum : sFunction(i % 5, sum)) + chain[(i + 1) % WORDS];
         }
         for (int i = WORDS; i < 2 * WORDS; i++) {
-            q[i] = (i < 18 ? earlier(i) : later(i)) + added(i - WORDS);
+            q[i] = (i < 18 ? expand1(i) : expand2(i)) + addElement(i - WORDS);
         }
         fold();
     }
 
-    private static long mixed(int function, long x) {
-        int[] by = SHIFTS[function];
-        return x >>> by[0] ^ x << by[1] ^ Long.rotateLeft(x, by[2]) ^ Long.rotateLeft(x, by[3]);
+    private static long sFunction(int function, long x) {
+        int[] shifts = SHIFTS[function];
+        return x >>> shifts[0] ^ x << shifts[1] ^ Long.rotateLeft(x, shifts[2]) ^ Long.rotateLeft(x, shifts[3]);
     }
 
-    private long earlier(int i) {
+    private long expand1(int i) {
         long sum = 0;
         for (int j = 0; j < WORDS; j++) {
-            sum += mixed((j + 1) % 4, q[i - WORDS + j]);
+            sum += sFunction((j + 1) % 4, q[i - WORDS + j]);
         }
         return sum;
     }
 
-    private long later(int i) {
+    private long expand2(int i) {
         long last = q[i - 1];
         long lastButOne = q[i - 2];
         long sum = (lastButOne >>> 1 ^ lastButOne) + (last >>> 2 ^ last);
@@ -85,12 +85,15 @@ final class Bmw512 extends PaddedHash {
         return sum;
     }
 
-    private long added(int i) {
-        long sum = turned(i) + turned(i + 3) - turned(i + 10) + (i + WORDS) * 0x0555555555555555L;
+    private long addElement(int i) {
+        long sum = rotatedMessageWord(i)
+                + rotatedMessageWord(i + 3)
+                - rotatedMessageWord(i + 10)
+                + (i + WORDS) * 0x0555555555555555L;
         return sum ^ chain[(i + 7) % WORDS];
     }
 
-    private long turned(int i) {
+    private long rotatedMessageWord(int i) {
         return Long.rotateLeft(m[i % WORDS], i % WORDS + 1);
     }
 
@@ -127,7 +130,7 @@ final class Bmw512 extends PaddedHash {
         compress(last, bits);
         System.arraycopy(chain, 0, m, 0, WORDS);
         for (int i = 0; i < WORDS; i++) {
-            chain[i] = LAST + i;
+            chain[i] = FINAL_CHAIN_BASE + i;
         }
         compress();
         for (int i = 0; i < 8; i++) {

@@ -5,7 +5,7 @@ final class CubeHash512 extends PaddedHash {
     private static final int ROUNDS = 16;
     private static final int BLOCK = 32;
     private static final int HALF = 16;
-    private static final int[] START = start();
+    private static final int[] IV = computeIv();
 
     private final int[] x = new int[2 * HALF];
 
@@ -13,7 +13,7 @@ final class CubeHash512 extends PaddedHash {
         super(BLOCK, 0x80, 0);
     }
 
-    private static int[] start() {
+    private static int[] computeIv() {
         CubeHash512 hash = new CubeHash512();
         hash.x[0] = BYTES;
         hash.x[1] = BLOCK;
@@ -23,8 +23,8 @@ final class CubeHash512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
-        System.arraycopy(START, 0, x, 0, START.length);
+    void reset() {
+        System.arraycopy(IV, 0, x, 0, IV.length);
     }
 
     @Override
@@ -42,10 +42,10 @@ final class CubeHash512 extends PaddedHash {
      */
     private void rounds(int count) {
         for (int round = 0; round < count; round += 2) {
-            half(7, 8, 0);
-            half(11, 4, 2);
-            half(7, 8, 3);
-            half(11, 4, 1);
+            halfRound(7, 8, 0);
+            halfRound(11, 4, 2);
+            halfRound(7, 8, 3);
+            halfRound(11, 4, 1);
         }
     }
 
@@ -53,28 +53,28 @@ final class CubeHash512 extends PaddedHash {
      * Applies half a round. It is unrolled because the loop overhead would exceed the work.
      *
      * @param distance the distance between the words of the first half that are swapped
-     * @param moved the XOR offset by which the words of the second half are currently displaced
+     * @param displacement the XOR offset by which the words of the second half are currently displaced
      */
-    private void half(int rotation, int distance, int moved) {
+    private void halfRound(int rotation, int distance, int displacement) {
         int other = 12 - distance;
-        pair(0, distance, rotation, moved);
-        pair(1, distance, rotation, moved);
-        pair(2, distance, rotation, moved);
-        pair(3, distance, rotation, moved);
-        pair(other, distance, rotation, moved);
-        pair(other + 1, distance, rotation, moved);
-        pair(other + 2, distance, rotation, moved);
-        pair(other + 3, distance, rotation, moved);
+        mixPair(0, distance, rotation, displacement);
+        mixPair(1, distance, rotation, displacement);
+        mixPair(2, distance, rotation, displacement);
+        mixPair(3, distance, rotation, displacement);
+        mixPair(other, distance, rotation, displacement);
+        mixPair(other + 1, distance, rotation, displacement);
+        mixPair(other + 2, distance, rotation, displacement);
+        mixPair(other + 3, distance, rotation, displacement);
     }
 
-    private void pair(int word, int distance, int rotation, int moved) {
+    private void mixPair(int word, int distance, int rotation, int displacement) {
         int partner = word + distance;
         int first = x[word];
         int second = x[partner];
-        int firstSum = x[HALF + (word ^ moved)] + first;
-        int secondSum = x[HALF + (partner ^ moved)] + second;
-        x[HALF + (word ^ moved)] = firstSum;
-        x[HALF + (partner ^ moved)] = secondSum;
+        int firstSum = x[HALF + (word ^ displacement)] + first;
+        int secondSum = x[HALF + (partner ^ displacement)] + second;
+        x[HALF + (word ^ displacement)] = firstSum;
+        x[HALF + (partner ^ displacement)] = secondSum;
         x[word] = Integer.rotateLeft(second, rotation) ^ firstSum;
         x[partner] = Integer.rotateLeft(first, rotation) ^ secondSum;
     }

@@ -16,7 +16,7 @@ final class Echo512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
+    void reset() {
         for (int i = 0; i < HALF; i++) {
             chain[i] = i % 4 == 0 ? 8 * BYTES : 0;
         }
@@ -50,33 +50,33 @@ final class Echo512 extends PaddedHash {
      * next state.
      */
     private void encrypt(int word, long key) {
-        int at = 4 * word;
-        int a = AesRound.column(w[at], w[at + 1], w[at + 2], w[at + 3]) ^ (int) key;
-        int b = AesRound.column(w[at + 1], w[at + 2], w[at + 3], w[at]) ^ (int) (key >>> 32);
-        int c = AesRound.column(w[at + 2], w[at + 3], w[at], w[at + 1]);
-        int d = AesRound.column(w[at + 3], w[at], w[at + 1], w[at + 2]);
-        int to = 4 * (word - 4 * (word % 4) & 15);
-        next[to] = AesRound.column(a, b, c, d);
-        next[to + 1] = AesRound.column(b, c, d, a);
-        next[to + 2] = AesRound.column(c, d, a, b);
-        next[to + 3] = AesRound.column(d, a, b, c);
+        int offset = 4 * word;
+        int a = AesRound.column(w[offset], w[offset + 1], w[offset + 2], w[offset + 3]) ^ (int) key;
+        int b = AesRound.column(w[offset + 1], w[offset + 2], w[offset + 3], w[offset]) ^ (int) (key >>> 32);
+        int c = AesRound.column(w[offset + 2], w[offset + 3], w[offset], w[offset + 1]);
+        int d = AesRound.column(w[offset + 3], w[offset], w[offset + 1], w[offset + 2]);
+        int targetOffset = 4 * (word - 4 * (word % 4) & 15);
+        next[targetOffset] = AesRound.column(a, b, c, d);
+        next[targetOffset + 1] = AesRound.column(b, c, d, a);
+        next[targetOffset + 2] = AesRound.column(c, d, a, b);
+        next[targetOffset + 3] = AesRound.column(d, a, b, c);
     }
 
     /** Applies MixColumns to four bytes of each of a column's words at once. */
     private void mix(int column, int part) {
-        int at = 4 * column + part;
-        int a = next[at];
-        int b = next[at + 4];
-        int c = next[at + 8];
-        int d = next[at + 12];
+        int offset = 4 * column + part;
+        int a = next[offset];
+        int b = next[offset + 4];
+        int c = next[offset + 8];
+        int d = next[offset + 12];
         int all = a ^ b ^ c ^ d;
-        w[at] = a ^ all ^ twice(a ^ b);
-        w[at + 4] = b ^ all ^ twice(b ^ c);
-        w[at + 8] = c ^ all ^ twice(c ^ d);
-        w[at + 12] = d ^ all ^ twice(d ^ a);
+        w[offset] = a ^ all ^ xtime(a ^ b);
+        w[offset + 4] = b ^ all ^ xtime(b ^ c);
+        w[offset + 8] = c ^ all ^ xtime(c ^ d);
+        w[offset + 12] = d ^ all ^ xtime(d ^ a);
     }
 
-    private static int twice(int bytes) {
+    private static int xtime(int bytes) {
         return (bytes & 0x7f7f7f7f) << 1 ^ (bytes >>> 7 & 0x01010101) * 0x1b;
     }
 

@@ -13,7 +13,7 @@ final class Groestl512 extends PaddedHash {
     private static final int[] SHIFTS_Q = {1, 3, 5, 11, 0, 2, 4, 6};
 
     /** The lookup table for the first row: a byte's contribution to its column after SubBytes and MixBytes. */
-    private static final long[] FIRST_ROW = firstRow();
+    private static final long[] FIRST_ROW = createFirstRowTable();
 
     private final long[] chain = new long[COLUMNS];
     private final long[] p = new long[COLUMNS];
@@ -24,12 +24,12 @@ final class Groestl512 extends PaddedHash {
         super(128, 0x80, 8);
     }
 
-    private static long[] firstRow() {
+    private static long[] createFirstRowTable() {
         long[] row = new long[256];
         for (int i = 0; i < row.length; i++) {
-            long one = AesRound.BOX[i];
-            long two = AesRound.twice((int) one);
-            long four = AesRound.twice((int) two);
+            long one = AesRound.S_BOX[i];
+            long two = AesRound.xtime((int) one);
+            long four = AesRound.xtime((int) two);
             long[] factors = {two, one ^ two ^ four, one ^ four, one ^ two, one ^ four, four, one ^ two, two};
             for (long factor : factors) {
                 row[i] = row[i] << 8 | factor;
@@ -39,7 +39,7 @@ final class Groestl512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
+    void reset() {
         Arrays.fill(chain, 0);
         chain[COLUMNS - 1] = 8L * BYTES;
     }
@@ -78,20 +78,20 @@ final class Groestl512 extends PaddedHash {
      */
     private void substitute(long[] state, int[] shifts) {
         for (int i = 0; i < COLUMNS; i++) {
-            next[i] = added(state[i + shifts[0] & 15], 0)
-                    ^ added(state[i + shifts[1] & 15], 8)
-                    ^ added(state[i + shifts[2] & 15], 16)
-                    ^ added(state[i + shifts[3] & 15], 24)
-                    ^ added(state[i + shifts[4] & 15], 32)
-                    ^ added(state[i + shifts[5] & 15], 40)
-                    ^ added(state[i + shifts[6] & 15], 48)
-                    ^ added(state[i + shifts[7] & 15], 56);
+            next[i] = contribution(state[i + shifts[0] & 15], 0)
+                    ^ contribution(state[i + shifts[1] & 15], 8)
+                    ^ contribution(state[i + shifts[2] & 15], 16)
+                    ^ contribution(state[i + shifts[3] & 15], 24)
+                    ^ contribution(state[i + shifts[4] & 15], 32)
+                    ^ contribution(state[i + shifts[5] & 15], 40)
+                    ^ contribution(state[i + shifts[6] & 15], 48)
+                    ^ contribution(state[i + shifts[7] & 15], 56);
         }
         System.arraycopy(next, 0, state, 0, COLUMNS);
     }
 
-    private static long added(long column, int bitsAbove) {
-        return Long.rotateRight(FIRST_ROW[(int) (column >>> (56 - bitsAbove)) & 0xff], bitsAbove);
+    private static long contribution(long column, int rowShift) {
+        return Long.rotateRight(FIRST_ROW[(int) (column >>> (56 - rowShift)) & 0xff], rowShift);
     }
 
     @Override

@@ -13,15 +13,15 @@ final class Jh512 extends PaddedHash {
     private static final int WORDS = 8;
 
     /** The first round constant: the fractional part of the square root of 2, in hex. */
-    private static final String ROOT = "6a09e667f3bcc908b2fb1366ea957d3e3adec17512775099da2f590b0667322a";
+    private static final String SQRT_2_FRACTION = "6a09e667f3bcc908b2fb1366ea957d3e3adec17512775099da2f590b0667322a";
 
-    private static final int[] BOX = {9, 0, 4, 11, 13, 12, 3, 15, 1, 10, 2, 6, 7, 5, 8, 14};
+    private static final int[] S_BOX = {9, 0, 4, 11, 13, 12, 3, 15, 1, 10, 2, 6, 7, 5, 8, 14};
 
     /** The round constants, which select one of the two S-boxes for each element; four longs per round. */
-    private static final long[] CHOICES = choices();
+    private static final long[] ROUND_CONSTANTS = computeRoundConstants();
 
     /** Masks that select the lower of each two adjacent bit groups, indexed by the log2 of the group size. */
-    private static final long[] LOW = {
+    private static final long[] LOW_MASKS = {
         0x5555555555555555L,
         0x3333333333333333L,
         0x0f0f0f0f0f0f0f0fL,
@@ -30,7 +30,7 @@ final class Jh512 extends PaddedHash {
         0x00000000ffffffffL
     };
 
-    private static final long[] START = start();
+    private static final long[] IV = computeIv();
 
     private final long[] chain = new long[2 * WORDS];
 
@@ -38,49 +38,50 @@ final class Jh512 extends PaddedHash {
         super(64, 0x80, 63);
     }
 
-    private static long[] choices() {
-        int[] constant = ROOT.chars().map(c -> Character.digit(c, 16)).toArray();
+    private static long[] computeRoundConstants() {
+        int[] constant =
+                SQRT_2_FRACTION.chars().map(c -> Character.digit(c, 16)).toArray();
         int[] elements = new int[256]; // The element at each position.
-        Arrays.setAll(elements, place -> place < 128 ? 2 * place : 2 * place - 255);
+        Arrays.setAll(elements, position -> position < 128 ? 2 * position : 2 * position - 255);
         long[] choices = new long[4 * ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             int[] moved = new int[elements.length];
-            for (int place = 0; place < elements.length; place++) {
-                int element = elements[place];
+            for (int position = 0; position < elements.length; position++) {
+                int element = elements[position];
                 int bit = (constant[element / 4] >>> (3 - element % 4)) & 1;
-                choices[4 * round + place / 64] |= (long) bit << (63 - place % 64);
-                moved[place < 128 ? place : place ^ 1 << round % 7] = permuted(element, 128);
+                choices[4 * round + position / 64] |= (long) bit << (63 - position % 64);
+                moved[position < 128 ? position : position ^ 1 << round % 7] = permuted(element, 128);
             }
             elements = moved;
-            constant = next(constant);
+            constant = nextConstant(constant);
         }
         return choices;
     }
 
     /** Computes the next round constant by applying a round of a smaller cipher, always with the first S-box. */
-    private static int[] next(int[] constant) {
+    private static int[] nextConstant(int[] constant) {
         int[] next = new int[constant.length];
         for (int i = 0; i < constant.length; i += 2) {
-            int even = BOX[constant[i]];
-            int odd = BOX[constant[i + 1]] ^ twice(even);
-            next[permuted(i, 32)] = even ^ twice(odd);
+            int even = S_BOX[constant[i]];
+            int odd = S_BOX[constant[i + 1]] ^ xtime(even);
+            next[permuted(i, 32)] = even ^ xtime(odd);
             next[permuted(i + 1, 32)] = odd;
         }
         return next;
     }
 
-    private static int twice(int element) {
+    private static int xtime(int element) {
         return (element << 1 ^ (element >>> 3) * 0x13) & 0xf;
     }
 
     /** Returns the position to which the permutation moves an element. */
     private static int permuted(int from, int half) {
         int swapped = from ^ ((from >>> 1) & 1);
-        int parted = swapped / 2 + swapped % 2 * half;
-        return parted < half ? parted : parted ^ 1;
+        int deinterleaved = swapped / 2 + swapped % 2 * half;
+        return deinterleaved < half ? deinterleaved : deinterleaved ^ 1;
     }
 
-    private static long[] start() {
+    private static long[] computeIv() {
         Jh512 hash = new Jh512();
         hash.chain[0] = (8L * BYTES) << 48;
         hash.compress(new byte[BYTES], 0);
@@ -88,8 +89,8 @@ final class Jh512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
-        System.arraycopy(START, 0, chain, 0, START.length);
+    void reset() {
+        System.arraycopy(IV, 0, chain, 0, IV.length);
     }
 
     @Override
@@ -99,8 +100,8 @@ final class Jh512 extends PaddedHash {
         }
         for (int round = 0; round < ROUNDS; round++) {
             for (int half = 0; half < 2; half++) {
-                substitute(half, CHOICES[4 * round + half]);
-                substitute(2 + half, CHOICES[4 * round + 2 + half]);
+                substitute(half, ROUND_CONSTANTS[4 * round + half]);
+                substitute(2 + half, ROUND_CONSTANTS[4 * round + 2 + half]);
                 mix(half);
             }
             swap(round % 7);
@@ -111,11 +112,11 @@ final class Jh512 extends PaddedHash {
     }
 
     /** Applies both S-boxes at once, bitsliced. */
-    private void substitute(int at, long choice) {
-        long a = chain[at];
-        long b = chain[at + 4];
-        long c = chain[at + 8];
-        long d = ~chain[at + 12];
+    private void substitute(int offset, long choice) {
+        long a = chain[offset];
+        long b = chain[offset + 4];
+        long c = chain[offset + 8];
+        long d = ~chain[offset + 12];
         a ^= choice & ~c;
         long t = choice ^ (a & b);
         a ^= c & d;
@@ -125,47 +126,47 @@ final class Jh512 extends PaddedHash {
         a ^= b | d;
         d ^= b & c;
         b ^= t & a;
-        chain[at] = a;
-        chain[at + 4] = b;
-        chain[at + 8] = c ^ t;
-        chain[at + 12] = d;
+        chain[offset] = a;
+        chain[offset + 4] = b;
+        chain[offset + 8] = c ^ t;
+        chain[offset + 12] = d;
     }
 
     /** Applies the linear transformation (an MDS code) to each even element and the odd one that follows it. */
-    private void mix(int at) {
-        long b0 = chain[at + 2] ^ chain[at + 4];
-        long b1 = chain[at + 6] ^ chain[at + 8];
-        long b2 = chain[at + 10] ^ chain[at + 12] ^ chain[at];
-        long b3 = chain[at + 14] ^ chain[at];
-        chain[at + 2] = b0;
-        chain[at + 6] = b1;
-        chain[at + 10] = b2;
-        chain[at + 14] = b3;
-        chain[at] ^= b1;
-        chain[at + 4] ^= b2;
-        chain[at + 8] ^= b3 ^ b0;
-        chain[at + 12] ^= b0;
+    private void mix(int offset) {
+        long b0 = chain[offset + 2] ^ chain[offset + 4];
+        long b1 = chain[offset + 6] ^ chain[offset + 8];
+        long b2 = chain[offset + 10] ^ chain[offset + 12] ^ chain[offset];
+        long b3 = chain[offset + 14] ^ chain[offset];
+        chain[offset + 2] = b0;
+        chain[offset + 6] = b1;
+        chain[offset + 10] = b2;
+        chain[offset + 14] = b3;
+        chain[offset] ^= b1;
+        chain[offset + 4] ^= b2;
+        chain[offset + 8] ^= b3 ^ b0;
+        chain[offset + 12] ^= b0;
     }
 
     /** Swaps each odd element with the one that is 2 to the power of {@code distance} positions away. */
     private void swap(int distance) {
-        for (int at = 2; at < 2 * WORDS; at += 4) {
-            long first = chain[at];
-            long second = chain[at + 1];
+        for (int offset = 2; offset < 2 * WORDS; offset += 4) {
+            long first = chain[offset];
+            long second = chain[offset + 1];
             if (distance == 6) {
-                chain[at] = second;
-                chain[at + 1] = first;
+                chain[offset] = second;
+                chain[offset + 1] = first;
             } else {
-                chain[at] = swapped(first, distance);
-                chain[at + 1] = swapped(second, distance);
+                chain[offset] = swapped(first, distance);
+                chain[offset + 1] = swapped(second, distance);
             }
         }
     }
 
     private static long swapped(long word, int distance) {
-        int by = 1 << distance;
-        long low = LOW[distance];
-        return ((word & low) << by) | ((word >>> by) & low);
+        int shift = 1 << distance;
+        long low = LOW_MASKS[distance];
+        return ((word & low) << shift) | ((word >>> shift) & low);
     }
 
     @Override

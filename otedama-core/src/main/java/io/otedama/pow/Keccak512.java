@@ -10,10 +10,10 @@ final class Keccak512 extends PaddedHash {
     /**
      * The lane positions of the pi step, in cycle order starting from lane 1, and the rotation of each in the rho step.
      */
-    private static final int[] PLACES = new int[LANES - 1];
+    private static final int[] PI_LANES = new int[LANES - 1];
 
     private static final int[] ROTATIONS = new int[LANES - 1];
-    private static final long[] CONSTANTS = new long[ROUNDS];
+    private static final long[] ROUND_CONSTANTS = new long[ROUNDS];
 
     private final long[] a = new long[LANES];
     private final long[] parity = new long[5];
@@ -21,17 +21,17 @@ final class Keccak512 extends PaddedHash {
     static {
         int x = 1;
         int y = 0;
-        for (int i = 0; i < PLACES.length; i++) {
+        for (int i = 0; i < PI_LANES.length; i++) {
             int row = (2 * x + 3 * y) % 5;
             x = y;
             y = row;
-            PLACES[i] = x + 5 * y;
+            PI_LANES[i] = x + 5 * y;
             ROTATIONS[i] = (i + 1) * (i + 2) / 2 % Long.SIZE;
         }
         int register = 1;
         for (int round = 0; round < ROUNDS; round++) {
             for (int bit = 1; bit <= Long.SIZE; bit *= 2) {
-                CONSTANTS[round] |= (long) (register & 1) << (bit - 1);
+                ROUND_CONSTANTS[round] |= (long) (register & 1) << (bit - 1);
                 register = register << 1 ^ (register >>> 7) * 0x171;
             }
         }
@@ -42,7 +42,7 @@ final class Keccak512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
+    void reset() {
         Arrays.fill(a, 0);
     }
 
@@ -52,11 +52,11 @@ final class Keccak512 extends PaddedHash {
             a[i] ^= (long) LONGS.get(block, Long.BYTES * i);
         }
         for (int round = 0; round < ROUNDS; round++) {
-            addParities();
+            theta();
             long moving = a[1];
-            for (int i = 0; i < PLACES.length; i++) {
-                long next = a[PLACES[i]];
-                a[PLACES[i]] = Long.rotateLeft(moving, ROTATIONS[i]);
+            for (int i = 0; i < PI_LANES.length; i++) {
+                long next = a[PI_LANES[i]];
+                a[PI_LANES[i]] = Long.rotateLeft(moving, ROTATIONS[i]);
                 moving = next;
             }
             for (int row = 0; row < LANES; row += 5) {
@@ -68,18 +68,18 @@ final class Keccak512 extends PaddedHash {
                 a[row + 3] ^= ~a[row + 4] & first;
                 a[row + 4] ^= ~first & second;
             }
-            a[0] ^= CONSTANTS[round];
+            a[0] ^= ROUND_CONSTANTS[round];
         }
     }
 
-    private void addParities() {
+    private void theta() {
         for (int x = 0; x < 5; x++) {
             parity[x] = a[x] ^ a[x + 5] ^ a[x + 10] ^ a[x + 15] ^ a[x + 20];
         }
         for (int x = 0; x < 5; x++) {
-            long both = parity[(x + 4) % 5] ^ Long.rotateLeft(parity[(x + 1) % 5], 1);
+            long columnEffect = parity[(x + 4) % 5] ^ Long.rotateLeft(parity[(x + 1) % 5], 1);
             for (int row = 0; row < LANES; row += 5) {
-                a[row + x] ^= both;
+                a[row + x] ^= columnEffect;
             }
         }
     }

@@ -8,7 +8,7 @@ final class Luffa512 extends PaddedHash {
     private static final int WORDS = 8;
     private static final int STEPS = 8;
 
-    private static final int[] START = {
+    private static final int[] IV = {
         0x6d251e69, 0x44b051e0, 0x4eaa6fb4, 0xdbf78465, 0x6e292011, 0x90152df4, 0xee058139, 0xdef610bb,
         0xc3b44b95, 0xd9d2f256, 0x70eee9a0, 0xde099fa3, 0x5d9b0557, 0x8fc944b3, 0xcf1ccf0e, 0x746cd581,
         0xf7efc89d, 0x5dba5781, 0x04016ce5, 0xad659c05, 0x0306194f, 0x666d1836, 0x24aa230a, 0x8b264ae7,
@@ -17,7 +17,7 @@ final class Luffa512 extends PaddedHash {
     };
 
     /** The constants that each step XORs into word 0, by sub-state. */
-    private static final int[] TO_FIRST = {
+    private static final int[] WORD_0_CONSTANTS = {
         0x303994a6, 0xc0e65299, 0x6cc33a12, 0xdc56983e, 0x1e00108f, 0x7800423d, 0x8f5b7882, 0x96e1db12,
         0xb6de10ed, 0x70f47aae, 0x0707a3d4, 0x1c1e8f51, 0x707a3d45, 0xaeb28562, 0xbaca1589, 0x40a46f3e,
         0xfc20d9d2, 0x34552e25, 0x7ad8818f, 0x8438764a, 0xbb6de032, 0xedb780c8, 0xd9847356, 0xa2c78434,
@@ -26,7 +26,7 @@ final class Luffa512 extends PaddedHash {
     };
 
     /** The constants that each step XORs into word 4, by sub-state. */
-    private static final int[] TO_FIFTH = {
+    private static final int[] WORD_4_CONSTANTS = {
         0xe0337818, 0x441ba90d, 0x7f34d442, 0x9389217f, 0xe5a8bce6, 0x5274baf4, 0x26889ba7, 0x9a226e9d,
         0x01685f3d, 0x05a17cf4, 0xbd09caca, 0xf4272b28, 0x144ae5cc, 0xfaa7ae2b, 0x2e48f1c1, 0xb923c704,
         0xe25e72c1, 0xe623bb72, 0x5c58a4a4, 0x1e38e2e7, 0x78e38b9d, 0x27586719, 0x36eda57f, 0x703aace7,
@@ -43,8 +43,8 @@ final class Luffa512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
-        System.arraycopy(START, 0, v, 0, START.length);
+    void reset() {
+        System.arraycopy(IV, 0, v, 0, IV.length);
     }
 
     @Override
@@ -62,23 +62,23 @@ final class Luffa512 extends PaddedHash {
         for (int i = 0; i < WORDS; i++) {
             first[i] = v[i] ^ v[8 + i] ^ v[16 + i] ^ v[24 + i] ^ v[32 + i];
         }
-        twice(first, 0);
+        xtime(first, 0);
         for (int i = 0; i < v.length; i++) {
             v[i] ^= first[i % WORDS];
         }
         System.arraycopy(v, 0, first, 0, WORDS);
         for (int state = 0; state < STATES; state++) {
-            twice(v, WORDS * state);
+            xtime(v, WORDS * state);
             add(state, state == STATES - 1 ? first : v, (state + 1) % STATES * WORDS);
         }
         System.arraycopy(v, (STATES - 1) * WORDS, first, 0, WORDS);
         for (int state = STATES - 1; state >= 0; state--) {
-            twice(v, WORDS * state);
+            xtime(v, WORDS * state);
             add(state, state == 0 ? first : v, state == 0 ? 0 : (state - 1) * WORDS);
         }
         for (int state = 0; state < STATES; state++) {
             add(state, message, 0);
-            twice(message, 0);
+            xtime(message, 0);
         }
     }
 
@@ -89,24 +89,24 @@ final class Luffa512 extends PaddedHash {
     }
 
     /** Multiplies by 2 in GF(2^8). The bits at one position of the eight words form one field element. */
-    private static void twice(int[] words, int at) {
-        int last = words[at + 7];
-        System.arraycopy(words, at, words, at + 1, WORDS - 1);
-        words[at] = last;
-        words[at + 1] ^= last;
-        words[at + 3] ^= last;
-        words[at + 4] ^= last;
+    private static void xtime(int[] words, int offset) {
+        int last = words[offset + 7];
+        System.arraycopy(words, offset, words, offset + 1, WORDS - 1);
+        words[offset] = last;
+        words[offset + 1] ^= last;
+        words[offset + 3] ^= last;
+        words[offset + 4] ^= last;
     }
 
     private void permute(int state) {
-        int at = WORDS * state;
+        int offset = WORDS * state;
         for (int i = 4; i < WORDS; i++) {
-            v[at + i] = Integer.rotateLeft(v[at + i], state);
+            v[offset + i] = Integer.rotateLeft(v[offset + i], state);
         }
         for (int step = 0; step < STEPS; step++) {
-            substitute(at, at + 1, at + 2, at + 3);
-            substitute(at + 5, at + 6, at + 7, at + 4);
-            for (int i = at; i < at + 4; i++) {
+            substitute(offset, offset + 1, offset + 2, offset + 3);
+            substitute(offset + 5, offset + 6, offset + 7, offset + 4);
+            for (int i = offset; i < offset + 4; i++) {
                 int left = v[i];
                 int right = v[i + 4] ^ left;
                 left = Integer.rotateLeft(left, 2) ^ right;
@@ -115,8 +115,8 @@ final class Luffa512 extends PaddedHash {
                 v[i] = left;
                 v[i + 4] = Integer.rotateLeft(right, 1);
             }
-            v[at] ^= TO_FIRST[at + step];
-            v[at + 4] ^= TO_FIFTH[at + step];
+            v[offset] ^= WORD_0_CONSTANTS[offset + step];
+            v[offset + 4] ^= WORD_4_CONSTANTS[offset + step];
         }
     }
 

@@ -35,7 +35,7 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
 
     private static final class Hasher implements PowHasher {
         private final long[] words = new long[OdoCipher.WORDS];
-        private final long[] spare = new long[OdoCipher.WORDS];
+        private final long[] scratch = new long[OdoCipher.WORDS];
         private final int[] lanes = new int[LANES];
         private final int[] columns = new int[5];
         // Two ciphers are cached, because around a key change headers arrive for both keys.
@@ -49,7 +49,7 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
             for (int i = 0; i < OdoCipher.WORDS; i++) {
                 words[i] = (long) LittleEndian.LONGS.get(header, headerOffset + Long.BYTES * i);
             }
-            cipher(time - time % KEY_SECONDS).encrypt(words, spare);
+            cipher(time - time % KEY_SECONDS).encrypt(words, scratch);
             for (int i = 0; i < OdoCipher.WORDS; i++) {
                 lanes[2 * i] = (int) words[i];
                 lanes[2 * i + 1] = (int) (words[i] >>> 32);
@@ -65,12 +65,12 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
         }
 
         private OdoCipher cipher(long key) {
-            int at = (int) (key / KEY_SECONDS % 2);
-            OdoCipher cipher = ciphers[at];
-            if (cipher == null || keys[at] != key) {
+            int slot = (int) (key / KEY_SECONDS % 2);
+            OdoCipher cipher = ciphers[slot];
+            if (cipher == null || keys[slot] != key) {
                 cipher = new OdoCipher((int) key);
-                ciphers[at] = cipher;
-                keys[at] = key;
+                ciphers[slot] = cipher;
+                keys[slot] = key;
             }
             return cipher;
         }
@@ -86,9 +86,9 @@ public final class OdoProofOfWork extends BuiltInProofOfWork {
             int y = 0;
             int lane = lanes[1];
             for (int step = 1; step < LANES; step++) {
-                int below = (2 * x + 3 * y) % 5;
+                int nextY = (2 * x + 3 * y) % 5;
                 x = y;
-                y = below;
+                y = nextY;
                 int moved = Integer.rotateLeft(lane, step * (step + 1) / 2);
                 lane = lanes[x + 5 * y];
                 lanes[x + 5 * y] = moved;

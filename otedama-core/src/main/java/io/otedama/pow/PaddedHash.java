@@ -17,33 +17,33 @@ abstract class PaddedHash implements Hash512 {
     static final VarHandle BIG_LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] block;
-    private final byte mark;
-    private final int end;
+    private final byte paddingMarker;
+    private final int trailerBytes;
 
     /**
-     * @param mark the first padding byte after the message
-     * @param end the number of bytes that must remain free after it in the last block
+     * @param paddingMarker the first padding byte after the message
+     * @param trailerBytes the number of bytes that must remain free after it in the last block
      */
-    PaddedHash(int blockBytes, int mark, int end) {
+    PaddedHash(int blockBytes, int paddingMarker, int trailerBytes) {
         this.block = new byte[blockBytes];
-        this.mark = (byte) mark;
-        this.end = end;
+        this.paddingMarker = (byte) paddingMarker;
+        this.trailerBytes = trailerBytes;
     }
 
     @Override
     public final void hash(byte[] in, int offset, int length, byte[] out) {
-        begin();
+        reset();
         int done = 0;
         for (; length - done >= block.length; done += block.length) {
             System.arraycopy(in, offset + done, block, 0, block.length);
             compress(block, 8L * (done + block.length));
         }
-        int rest = length - done;
+        int remaining = length - done;
         Arrays.fill(block, (byte) 0);
-        System.arraycopy(in, offset + done, block, 0, rest);
-        block[rest] = mark;
-        long bits = rest == 0 ? 0 : 8L * length;
-        if (rest + 1 + end > block.length) {
+        System.arraycopy(in, offset + done, block, 0, remaining);
+        block[remaining] = paddingMarker;
+        long bits = remaining == 0 ? 0 : 8L * length;
+        if (remaining + 1 + trailerBytes > block.length) {
             compress(block, bits);
             Arrays.fill(block, (byte) 0);
             bits = 0;
@@ -52,7 +52,7 @@ abstract class PaddedHash implements Hash512 {
     }
 
     /** Resets the state for a new message. */
-    abstract void begin();
+    abstract void reset();
 
     /**
      * Compresses one block.

@@ -36,9 +36,9 @@ public final class ProofOfWorks {
     private final SortedMap<String, ProofOfWork> byName = new TreeMap<>();
 
     /** Creates a registry of the built-in algorithms and the given ones. */
-    ProofOfWorks(Iterable<ProofOfWork> offered) {
+    ProofOfWorks(Iterable<ProofOfWork> plugins) {
         BUILT_IN.forEach(this::add);
-        offered.forEach(this::add);
+        plugins.forEach(this::add);
     }
 
     /**
@@ -48,17 +48,17 @@ public final class ProofOfWorks {
      */
     public static ProofOfWorks load() {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        List<ProofOfWork> offered = new ArrayList<>(Providers.load(ProofOfWork.class, loader, KEY));
+        List<ProofOfWork> plugins = new ArrayList<>(Providers.load(ProofOfWork.class, loader, KEY));
         for (ProofOfWorkSource source : Providers.load(ProofOfWorkSource.class, loader, KEY)) {
             try {
-                offered.addAll(source.algorithms());
+                plugins.addAll(source.algorithms());
             } catch (PoolException e) {
                 throw e; // Its message already describes the problem.
             } catch (RuntimeException | LinkageError e) {
-                throw Providers.broken(KEY, Providers.describe(source) + " failed to list its algorithms", e);
+                throw Providers.providerFailed(KEY, Providers.describe(source) + " failed to list its algorithms", e);
             }
         }
-        return new ProofOfWorks(offered);
+        return new ProofOfWorks(plugins);
     }
 
     /**
@@ -85,10 +85,11 @@ public final class ProofOfWorks {
 
     /** Returns the algorithm combined with the chain's block hash function. */
     public static ProofOfWork on(Network chain, ProofOfWork algorithm) {
-        String names = chain.rules().blockNames();
-        return names.equals(algorithm.blockNames().name())
+        String blockHashName = chain.rules().blockNames();
+        return blockHashName.equals(algorithm.blockNames().name())
                 ? algorithm
-                : new NamingProofOfWork(algorithm, names.equals(algorithm.name()) ? algorithm : byName(names));
+                : new BlockHashProofOfWork(
+                        algorithm, blockHashName.equals(algorithm.name()) ? algorithm : byName(blockHashName));
     }
 
     /**
@@ -103,10 +104,10 @@ public final class ProofOfWorks {
                 name.strip().toLowerCase(Locale.ROOT),
                 byName.values(),
                 ProofOfWork::name,
-                known -> new ConfigurationException(
+                available -> new ConfigurationException(
                         KEY,
                         "unknown proof-of-work algorithm '" + name + "'",
-                        "Available are " + known + "; if it is a plug-in, " + Providers.REMEDY));
+                        "Available are " + available + "; if it is a plug-in, " + Providers.REMEDY));
     }
 
     /** Names of all algorithms, in alphabetical order. */
@@ -124,12 +125,12 @@ public final class ProofOfWorks {
         }
         ProofOfWork other = byName.putIfAbsent(name, algorithm);
         if (other != null) {
-            throw Providers.calledAlike(KEY, name, other, algorithm);
+            throw Providers.duplicateName(KEY, name, other, algorithm);
         }
     }
 
     /** A proof of work combined with a chain-specific block hash function. */
-    private record NamingProofOfWork(ProofOfWork work, ProofOfWork blockNames) implements ProofOfWork {
+    private record BlockHashProofOfWork(ProofOfWork work, ProofOfWork blockNames) implements ProofOfWork {
         @Override
         public String name() {
             return work.name();
@@ -152,7 +153,7 @@ public final class ProofOfWorks {
 
         @Override
         public Optional<ProofOfWork> wide() {
-            return work.wide().map(wide -> new NamingProofOfWork(wide, blockNames));
+            return work.wide().map(wide -> new BlockHashProofOfWork(wide, blockNames));
         }
     }
 }

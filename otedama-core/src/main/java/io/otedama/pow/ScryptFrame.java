@@ -30,13 +30,13 @@ final class ScryptFrame {
 
     private final MessageDigest sha = Sha256.digest();
     private final byte[] inner = new byte[PAD_BYTES + BlockHeader.BYTES + 4];
-    private final byte[] last = new byte[PAD_BYTES + MIXED_BYTES + 4];
+    private final byte[] finalInner = new byte[PAD_BYTES + MIXED_BYTES + 4];
     private final byte[] outer = new byte[PAD_BYTES + HASH_BYTES];
     private final byte[] key = new byte[HASH_BYTES];
     private final byte[] expanded = new byte[MIXED_BYTES];
 
     ScryptFrame() {
-        last[last.length - 1] = 1;
+        finalInner[finalInner.length - 1] = 1;
     }
 
     /** Expands a header into the mixer's input and writes that to one lane of {@code words}. */
@@ -55,9 +55,9 @@ final class ScryptFrame {
     /** Computes the hash of the most recently expanded header from its mixed lane. */
     void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
         for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
-            LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
+            LittleEndian.INTS.set(finalInner, PAD_BYTES + 4 * i, words[i * lanes + lane]);
         }
-        hmac(last, out, outOffset);
+        hmac(finalInner, out, outOffset);
     }
 
     private void prepareKey(byte[] header, int headerOffset) {
@@ -65,7 +65,7 @@ final class ScryptFrame {
         for (int i = 0; i < PAD_BYTES; i++) {
             int keyByte = i < HASH_BYTES ? key[i] : 0;
             inner[i] = (byte) (keyByte ^ 0x36);
-            last[i] = inner[i];
+            finalInner[i] = inner[i];
             outer[i] = (byte) (keyByte ^ 0x5c);
         }
     }

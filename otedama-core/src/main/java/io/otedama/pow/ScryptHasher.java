@@ -8,14 +8,14 @@ import java.util.Arrays;
  * in its constructor. Not thread-safe.
  */
 final class ScryptHasher implements PowHasher {
-    private final ScryptMixer single;
-    private final int[] singleWords = new int[ScryptMixer.BLOCK_WORDS];
+    private final ScryptMixer scalarMixer;
+    private final int[] scalarWords = new int[ScryptMixer.BLOCK_WORDS];
     private final ScryptMixer mixer;
     private final ScryptFrame[] frames;
     private final int[] words;
 
     ScryptHasher(ScryptMixer mixer) {
-        this.single = mixer.lanes() == 1 ? mixer : new ScryptMix();
+        this.scalarMixer = mixer.lanes() == 1 ? mixer : new ScryptMix();
         this.mixer = mixer;
         this.frames = new ScryptFrame[mixer.lanes()];
         this.words = new int[ScryptMixer.BLOCK_WORDS * frames.length];
@@ -26,9 +26,9 @@ final class ScryptHasher implements PowHasher {
     public void hash(byte[] header, int headerOffset, byte[] out, int outOffset) {
         // Check the ranges first: a partly updated digest would corrupt the next hash.
         PowHasher.requireRanges(header, headerOffset, out, outOffset);
-        frames[0].expand(header, headerOffset, singleWords, 0, 1);
-        single.mix(singleWords);
-        frames[0].reduce(singleWords, 0, 1, out, outOffset);
+        frames[0].expand(header, headerOffset, scalarWords, 0, 1);
+        scalarMixer.mix(scalarWords);
+        frames[0].reduce(scalarWords, 0, 1, out, outOffset);
     }
 
     @Override
@@ -40,9 +40,9 @@ final class ScryptHasher implements PowHasher {
     public void hashAll(byte[][] headers, byte[][] out, int count) {
         int done = 0;
         while (2 * (count - done) >= frames.length) {
-            int together = Math.min(frames.length, count - done);
-            mixTogether(headers, out, done, together);
-            done += together;
+            int batchSize = Math.min(frames.length, count - done);
+            hashBatch(headers, out, done, batchSize);
+            done += batchSize;
         }
         for (; done < count; done++) {
             hash(headers[done], 0, out[done], 0);
@@ -50,7 +50,7 @@ final class ScryptHasher implements PowHasher {
     }
 
     /** Hashes up to one header per lane. Unused lanes mix their previous contents. */
-    private void mixTogether(byte[][] headers, byte[][] out, int from, int count) {
+    private void hashBatch(byte[][] headers, byte[][] out, int from, int count) {
         int lanes = frames.length;
         for (int i = 0; i < count; i++) {
             PowHasher.requireRanges(headers[from + i], 0, out[from + i], 0);

@@ -18,8 +18,8 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
      */
     public static final long SHARE_MULTIPLIER = 65_536;
 
-    private static final String MODULE = "jdk.incubator.vector";
-    private static final String VECTORS = "io.otedama.pow.VectorScryptMix";
+    private static final String VECTOR_MODULE = "jdk.incubator.vector";
+    private static final String VECTOR_MIXER_CLASS = "io.otedama.pow.VectorScryptMix";
 
     private final Supplier<ScryptMixer> mixers;
 
@@ -49,21 +49,21 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
      */
     private static Optional<Supplier<ScryptMixer>> vectorMixers() {
         try {
-            Module vectors = ModuleLayer.boot().findModule(MODULE).orElse(null);
+            Module vectors = ModuleLayer.boot().findModule(VECTOR_MODULE).orElse(null);
             if (vectors == null) {
                 vectors = (Module) Class.forName("jdk.internal.module.Modules")
                         .getMethod("loadModule", String.class)
-                        .invoke(null, MODULE);
+                        .invoke(null, VECTOR_MODULE);
             }
             ScryptProofOfWork.class.getModule().addReads(vectors);
-            Constructor<?> constructor = Class.forName(VECTORS).getDeclaredConstructor();
-            return make(constructor).lanes() > 1 ? Optional.of(() -> make(constructor)) : Optional.empty();
+            Constructor<?> constructor = Class.forName(VECTOR_MIXER_CLASS).getDeclaredConstructor();
+            return newMixer(constructor).lanes() > 1 ? Optional.of(() -> newMixer(constructor)) : Optional.empty();
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             return Optional.empty();
         }
     }
 
-    private static ScryptMixer make(Constructor<?> constructor) {
+    private static ScryptMixer newMixer(Constructor<?> constructor) {
         try {
             return (ScryptMixer) constructor.newInstance();
         } catch (ReflectiveOperationException e) {

@@ -5,7 +5,7 @@ final class Shavite512 extends PaddedHash {
     private static final int ROUNDS = 14;
     private static final int KEYS = 32 * ROUNDS;
 
-    private static final int[] START = {
+    private static final int[] IV = {
         0x72FCCDD8, 0x79CA4727, 0x128A077B, 0x40D55AEC, 0xD1901A06, 0x430AE307, 0xB29F5CD1, 0xDF07FBFC,
         0x8E45D73D, 0x681AB538, 0xBDE86578, 0xDD577E47, 0xE275EADE, 0x502D9FCD, 0xB9357178, 0x022A4B9A
     };
@@ -19,8 +19,8 @@ final class Shavite512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
-        System.arraycopy(START, 0, chain, 0, START.length);
+    void reset() {
+        System.arraycopy(IV, 0, chain, 0, IV.length);
     }
 
     @Override
@@ -47,36 +47,36 @@ final class Shavite512 extends PaddedHash {
         for (int i = 0; i < 32; i++) {
             keys[i] = (int) INTS.get(block, Integer.BYTES * i);
         }
-        for (int at = 32; at < KEYS; at += 4) {
-            if (at / 32 % 2 == 0) {
-                for (int i = at; i < at + 4; i++) {
+        for (int offset = 32; offset < KEYS; offset += 4) {
+            if (offset / 32 % 2 == 0) {
+                for (int i = offset; i < offset + 4; i++) {
                     keys[i] = keys[i - 32] ^ keys[i - 7];
                 }
                 continue;
             }
-            int a = keys[at - 31];
-            int b = keys[at - 30];
-            int c = keys[at - 29];
-            int d = keys[at - 32];
-            keys[at] = keys[at - 4] ^ AesRound.column(a, b, c, d);
-            keys[at + 1] = keys[at - 3] ^ AesRound.column(b, c, d, a);
-            keys[at + 2] = keys[at - 2] ^ AesRound.column(c, d, a, b);
-            keys[at + 3] = keys[at - 1] ^ AesRound.column(d, a, b, c);
-            switch (at) {
-                case 32 -> count(at, low, high, 0, 0);
-                case 164 -> count(at, 0, 0, high, low);
-                case 316 -> count(at, 0, 0, low, high);
-                case 440 -> count(at, high, low, 0, 0);
+            int a = keys[offset - 31];
+            int b = keys[offset - 30];
+            int c = keys[offset - 29];
+            int d = keys[offset - 32];
+            keys[offset] = keys[offset - 4] ^ AesRound.column(a, b, c, d);
+            keys[offset + 1] = keys[offset - 3] ^ AesRound.column(b, c, d, a);
+            keys[offset + 2] = keys[offset - 2] ^ AesRound.column(c, d, a, b);
+            keys[offset + 3] = keys[offset - 1] ^ AesRound.column(d, a, b, c);
+            switch (offset) {
+                case 32 -> mixCounter(offset, low, high, 0, 0);
+                case 164 -> mixCounter(offset, 0, 0, high, low);
+                case 316 -> mixCounter(offset, 0, 0, low, high);
+                case 440 -> mixCounter(offset, high, low, 0, 0);
                 default -> {}
             }
         }
     }
 
-    private void count(int at, int first, int second, int third, int fourth) {
-        keys[at] ^= first;
-        keys[at + 1] ^= second;
-        keys[at + 2] ^= third;
-        keys[at + 3] ^= ~fourth;
+    private void mixCounter(int offset, int first, int second, int third, int fourth) {
+        keys[offset] ^= first;
+        keys[offset + 1] ^= second;
+        keys[offset + 2] ^= third;
+        keys[offset + 3] ^= ~fourth;
     }
 
     private void encrypt(int to, int from, int key) {
@@ -84,11 +84,11 @@ final class Shavite512 extends PaddedHash {
         int b = p[from + 1];
         int c = p[from + 2];
         int d = p[from + 3];
-        for (int at = key; at < key + 16; at += 4) {
-            int ka = a ^ keys[at];
-            int kb = b ^ keys[at + 1];
-            int kc = c ^ keys[at + 2];
-            int kd = d ^ keys[at + 3];
+        for (int offset = key; offset < key + 16; offset += 4) {
+            int ka = a ^ keys[offset];
+            int kb = b ^ keys[offset + 1];
+            int kc = c ^ keys[offset + 2];
+            int kd = d ^ keys[offset + 3];
             a = AesRound.column(ka, kb, kc, kd);
             b = AesRound.column(kb, kc, kd, ka);
             c = AesRound.column(kc, kd, ka, kb);

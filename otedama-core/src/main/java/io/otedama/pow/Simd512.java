@@ -6,7 +6,7 @@ final class Simd512 extends PaddedHash {
     private static final int POINTS = 256;
     private static final int STEPS = 32;
 
-    private static final int[] START = {
+    private static final int[] IV = {
         0x0BA16B95, 0x72F999AD, 0x9FECC2AE, 0xBA3264FC, 0x5E894929, 0x8E9F30E5, 0x2F1DAA37, 0xF0F2C558,
         0xAC506643, 0xA90635A5, 0xE25B878B, 0xAAB7878F, 0x88817F7A, 0x0A02892B, 0x559A7550, 0x598F657E,
         0x7EEF60A1, 0x6B70E3E8, 0x9C1714D1, 0xB958E2A8, 0xAB02675E, 0xED1C014F, 0xCD8D65BB, 0xFDB7A257,
@@ -27,8 +27,8 @@ final class Simd512 extends PaddedHash {
     /** The powers of 41, which generates the multiplicative group modulo 257. */
     private static final int[] POWERS = new int[POINTS];
 
-    private static final int[] USUAL = new int[POINTS];
-    private static final int[] LAST = new int[POINTS];
+    private static final int[] TWEAK = new int[POINTS];
+    private static final int[] FINAL_TWEAK = new int[POINTS];
 
     private final int[] chain = new int[STEPS];
     private final int[][] state = new int[4][8];
@@ -42,8 +42,8 @@ final class Simd512 extends PaddedHash {
             power = power * 41 % MODULUS;
         }
         for (int i = 0; i < POINTS; i++) {
-            USUAL[i] = POWERS[-i & 255];
-            LAST[i] = USUAL[i] + POWERS[-3 * i & 255];
+            TWEAK[i] = POWERS[-i & 255];
+            FINAL_TWEAK[i] = TWEAK[i] + POWERS[-3 * i & 255];
         }
     }
 
@@ -52,19 +52,19 @@ final class Simd512 extends PaddedHash {
     }
 
     @Override
-    void begin() {
-        System.arraycopy(START, 0, chain, 0, START.length);
+    void reset() {
+        System.arraycopy(IV, 0, chain, 0, IV.length);
     }
 
     @Override
     void compress(byte[] block, long bits) {
-        compress(block, USUAL);
+        compress(block, TWEAK);
     }
 
-    private void compress(byte[] block, int[] added) {
+    private void compress(byte[] block, int[] tweak) {
         transform(block);
         for (int i = 0; i < POINTS; i++) {
-            int value = (y[i] + added[i]) % MODULUS;
+            int value = (y[i] + tweak[i]) % MODULUS;
             y[i] = value > 128 ? value - MODULUS : value;
         }
         for (int i = 0; i < chain.length; i++) {
@@ -87,29 +87,29 @@ final class Simd512 extends PaddedHash {
     private void transform(byte[] block) {
         for (int i = 0; i < POINTS / 2; i++) {
             int value = block[i] & 0xff;
-            int place = Integer.reverse(i) >>> 24;
-            y[place] = value;
-            y[place + 1] = value; // The other input of the first butterfly is zero.
+            int index = Integer.reverse(i) >>> 24;
+            y[index] = value;
+            y[index + 1] = value; // The other input of the first butterfly is zero.
         }
         for (int level = 1; level < 8; level++) {
             int half = 1 << level;
             for (int i = 0; i < POINTS / 2; i++) {
                 int power = i & half - 1;
-                int at = 2 * i - power;
-                int first = y[at];
-                int second = y[at + half] * POWERS[power << (7 - level)] % MODULUS;
-                y[at] = first + second;
-                y[at + half] = first + MODULUS - second;
+                int offset = 2 * i - power;
+                int first = y[offset];
+                int second = y[offset + half] * POWERS[power << (7 - level)] % MODULUS;
+                y[offset] = first + second;
+                y[offset + half] = first + MODULUS - second;
             }
         }
     }
 
     private void expand(int words) {
-        int at = words < 16 ? 16 * words : words < 24 ? 16 * words - 256 : 16 * words - 383;
+        int offset = words < 16 ? 16 * words : words < 24 ? 16 * words - 256 : 16 * words - 383;
         int partner = words < 16 ? 1 : 128;
         int factor = words < 16 ? 185 : 233;
         for (int i = 0; i < w.length; i++) {
-            w[i] = (y[at + 2 * i] * factor & 0xffff) | ((y[at + 2 * i + partner] * factor) << 16);
+            w[i] = (y[offset + 2 * i] * factor & 0xffff) | ((y[offset + 2 * i + partner] * factor) << 16);
         }
     }
 
@@ -118,16 +118,17 @@ final class Simd512 extends PaddedHash {
         int[] b = state[1];
         int[] c = state[2];
         int[] d = state[3];
-        int turn = rotations[number % 4];
-        int turnBack = rotations[(number + 1) % 4];
+        int rotation = rotations[number % 4];
+        int nextRotation = rotations[(number + 1) % 4];
         boolean choice = number >= STEPS || number % 8 < 4;
         int neighbour = NEIGHBOURS[number % NEIGHBOURS.length];
         for (int i = 0; i < w.length; i++) {
             int chosen = choice ? ((b[i] ^ c[i]) & a[i]) ^ c[i] : (a[i] & b[i]) | ((a[i] | b[i]) & c[i]);
-            d[i] = Integer.rotateLeft(d[i] + w[i] + chosen, turnBack) + Integer.rotateLeft(a[i ^ neighbour], turn);
+            d[i] = Integer.rotateLeft(d[i] + w[i] + chosen, nextRotation)
+                    + Integer.rotateLeft(a[i ^ neighbour], rotation);
         }
         for (int i = 0; i < w.length; i++) {
-            a[i] = Integer.rotateLeft(a[i], turn);
+            a[i] = Integer.rotateLeft(a[i], rotation);
         }
         state[0] = d;
         state[1] = a;
@@ -138,7 +139,7 @@ final class Simd512 extends PaddedHash {
     @Override
     void finish(byte[] last, long bits, long length, byte[] out) {
         LONGS.set(last, 0, length);
-        compress(last, LAST);
+        compress(last, FINAL_TWEAK);
         for (int i = 0; i < BYTES / Integer.BYTES; i++) {
             INTS.set(out, Integer.BYTES * i, chain[i]);
         }

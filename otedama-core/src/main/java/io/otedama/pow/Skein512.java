@@ -20,7 +20,7 @@ final class Skein512 implements Hash512 {
         {39, 30, 34, 24}, {13, 50, 10, 17}, {25, 29, 39, 43}, {8, 35, 56, 22}
     };
 
-    private final long[] start = new long[WORDS];
+    private final long[] iv = new long[WORDS];
     private final long[] chain = new long[WORDS + 1]; // The extra word holds the parity of the others.
     private final long[] tweak = new long[3];
     private final long[] block = new long[WORDS];
@@ -30,16 +30,16 @@ final class Skein512 implements Hash512 {
         block[0] = 0x133414853L; // The schema identifier "SHA3", version 1.
         block[1] = 8L * BYTES;
         process(32, CONFIGURATION | FIRST | LAST);
-        System.arraycopy(chain, 0, start, 0, WORDS);
+        System.arraycopy(chain, 0, iv, 0, WORDS);
     }
 
     @Override
     public void hash(byte[] in, int offset, int length, byte[] out) {
-        System.arraycopy(start, 0, chain, 0, WORDS);
+        System.arraycopy(iv, 0, chain, 0, WORDS);
         for (int done = 0; done < length; done += BYTES) {
             int count = Math.min(BYTES, length - done);
             for (int i = 0; i < WORDS; i++) {
-                block[i] = word(in, offset + done + Long.BYTES * i, count - Long.BYTES * i);
+                block[i] = readWord(in, offset + done + Long.BYTES * i, count - Long.BYTES * i);
             }
             process(done + count, MESSAGE | (done == 0 ? FIRST : 0) | (done + count == length ? LAST : 0));
         }
@@ -51,13 +51,13 @@ final class Skein512 implements Hash512 {
     }
 
     /** Reads a little-endian word, treating missing bytes as zeros. */
-    private static long word(byte[] in, int at, int left) {
-        if (left >= Long.BYTES) {
-            return (long) LittleEndian.LONGS.get(in, at);
+    private static long readWord(byte[] in, int offset, int remaining) {
+        if (remaining >= Long.BYTES) {
+            return (long) LittleEndian.LONGS.get(in, offset);
         }
         long word = 0;
-        for (int i = 0; i < left; i++) {
-            word |= (in[at + i] & 0xffL) << (8 * i);
+        for (int i = 0; i < remaining; i++) {
+            word |= (in[offset + i] & 0xffL) << (8 * i);
         }
         return word;
     }
@@ -73,17 +73,17 @@ final class Skein512 implements Hash512 {
         }
         for (int round = 0; round < ROUNDS; round++) {
             if (round % 4 == 0) {
-                addKey(round / 4);
+                injectSubkey(round / 4);
             }
             mix(ROTATIONS[round % 8]);
         }
-        addKey(ROUNDS / 4);
+        injectSubkey(ROUNDS / 4);
         for (int i = 0; i < WORDS; i++) {
             chain[i] = v[i] ^ block[i];
         }
     }
 
-    private void addKey(int number) {
+    private void injectSubkey(int number) {
         for (int i = 0; i < WORDS; i++) {
             v[i] += chain[(number + i) % (WORDS + 1)];
         }

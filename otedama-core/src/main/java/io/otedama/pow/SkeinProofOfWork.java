@@ -18,11 +18,11 @@ public final class SkeinProofOfWork extends BuiltInProofOfWork {
     public PowHasher newHasher() {
         MessageDigest sha = Sha256.digest();
         Skein512 skein = new Skein512();
-        byte[] middle = new byte[Hash512.BYTES];
+        byte[] skeinHash = new byte[Hash512.BYTES];
         return (header, headerOffset, out, outOffset) -> {
             PowHasher.requireRanges(header, headerOffset, out, outOffset);
-            skein.hash(header, headerOffset, BlockHeader.BYTES, middle);
-            sha.update(middle);
+            skein.hash(header, headerOffset, BlockHeader.BYTES, skeinHash);
+            sha.update(skeinHash);
             Sha256.finish(sha, out, outOffset);
         };
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * script has one account. The password is ignored. Thread-safe.
  */
 public final class AddressAuthenticator implements MinerAuthenticator {
-    private static final String FORM = "user name must be ADDRESS or ADDRESS.WORKER";
+    private static final String FORMAT_HINT = "user name must be ADDRESS or ADDRESS.WORKER";
 
     /** Matches the address at the start of a user name. The colon allows Bitcoin Cash's network prefix. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9:]+");
@@ -32,23 +32,23 @@ public final class AddressAuthenticator implements MinerAuthenticator {
 
     @Override
     public Admission admit(String user, String password) {
-        String name =
-                WorkerNames.dotted(user.strip()); // A miner's web form keeps spaces that were pasted with the address.
-        Matcher begin = ADDRESS.matcher(name);
-        String text = begin.lookingAt() ? begin.group() : "";
-        if (text.isEmpty()) {
-            return Admission.refused(FORM + "; the address is missing");
+        String name = WorkerNames.withDotSeparator(
+                user.strip()); // A miner's web form keeps spaces that were pasted with the address.
+        Matcher addressMatcher = ADDRESS.matcher(name);
+        String addressText = addressMatcher.lookingAt() ? addressMatcher.group() : "";
+        if (addressText.isEmpty()) {
+            return Admission.refused(FORMAT_HINT + "; the address is missing");
         }
         try {
-            Address address = Address.parse(text, network);
-            if (name.length() > text.length() && name.charAt(text.length()) != '.') {
-                return Admission.refused("unexpected '" + name.substring(text.length()) + "' after the address; " + FORM
-                        + "; options go into the password: " + family.passwordExample());
+            Address address = Address.parse(addressText, network);
+            if (name.length() > addressText.length() && name.charAt(addressText.length()) != '.') {
+                return Admission.refused("unexpected '" + name.substring(addressText.length()) + "' after the address; "
+                        + FORMAT_HINT + "; options go into the password: " + family.passwordExample());
             }
             String account = address.canonical();
-            return Admission.admitted(ownerOf(account, address), account + name.substring(text.length()));
+            return Admission.admitted(ownerOf(account, address), account + name.substring(addressText.length()));
         } catch (AddressException e) {
-            return Admission.refused(e.getMessage() + "; " + FORM);
+            return Admission.refused(e.getMessage() + "; " + FORMAT_HINT);
         }
     }
 

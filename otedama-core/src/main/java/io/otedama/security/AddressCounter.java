@@ -83,8 +83,8 @@ public final class AddressCounter {
     }
 
     /** Returns whether two addresses share a limit: they are the same IPv4 address, or in the same IPv6 /64. */
-    public static boolean isSame(InetAddress one, InetAddress other) {
-        return Source.of(one.getAddress()).equals(Source.of(other.getAddress()));
+    public static boolean isSame(InetAddress first, InetAddress second) {
+        return Source.of(first.getAddress()).equals(Source.of(second.getAddress()));
     }
 
     /** Returns the number of open connections. */

@@ -16,34 +16,34 @@ import org.jspecify.annotations.Nullable;
  * GuardConfig#workQuiet}, to let its miners reconnect.
  */
 final class AddressEntry implements BoundedTable.Ranked {
-    private static final long OPEN = 1L << 32;
+    private static final long OPEN_CONNECTION_PRIORITY = 1L << 32;
 
     final Source source;
     final Rates rates;
     private final GuardConfig config;
-    private final RecentWorkers sending;
-    private final RecentWorkers bad;
-    private @Nullable BehaviourScore strangers;
-    private @Nullable BehaviourScore crowd;
-    private int open;
-    private int workers;
-    private long sparedUntilMillis;
+    private final RecentWorkers submittingWorkers;
+    private final RecentWorkers badWorkers;
+    private @Nullable BehaviourScore anonymousScore;
+    private @Nullable BehaviourScore combinedWorkerScore;
+    private int openConnections;
+    private int trackedWorkers;
+    private long graceUntilMillis;
 
     AddressEntry(Source source, GuardConfig config, long nowNs) {
         this.source = source;
         this.config = config;
         this.rates = new Rates(config.address(), nowNs);
-        this.sending = new RecentWorkers(config.workQuiet().toMillis());
-        this.bad = new RecentWorkers(config.workQuiet().toMillis());
+        this.submittingWorkers = new RecentWorkers(config.workQuiet().toMillis());
+        this.badWorkers = new RecentWorkers(config.workQuiet().toMillis());
     }
 
     /** Adds {@code delta}, which may be negative, to the number of open connections. */
-    synchronized void connections(int change) {
-        open += change;
+    synchronized void addConnections(int delta) {
+        openConnections += delta;
     }
 
-    synchronized void workerKnown() {
-        workers++;
+    synchronized void onWorkerAdded() {
+        trackedWorkers++;
     }
 
     /**
@@ -52,43 +52,43 @@ final class AddressEntry implements BoundedTable.Ranked {
      *
      * @param last the value that this method last returned for the worker
      */
-    synchronized long workerSends(long last, long nowMillis) {
-        return sending.seen(last, nowMillis);
+    synchronized long onWorkerSubmitted(long last, long nowMillis) {
+        return submittingWorkers.markSeen(last, nowMillis);
     }
 
-    /** Records that a worker is misbehaving. The parameters and result are as for {@link #workerSends}. */
-    synchronized long workerIsBad(long last, long nowMillis) {
-        return bad.seen(last, nowMillis);
+    /** Records that a worker is misbehaving. The parameters and result are as for {@link #onWorkerSubmitted}. */
+    synchronized long markWorkerBad(long last, long nowMillis) {
+        return badWorkers.markSeen(last, nowMillis);
     }
 
-    synchronized void workerIsNotBad(long last) {
-        bad.gone(last);
+    synchronized void unmarkWorkerBad(long last) {
+        badWorkers.remove(last);
     }
 
-    synchronized void workerForgotten(long lastSending, long lastBad) {
-        workers--;
-        sending.gone(lastSending);
-        bad.gone(lastBad);
+    synchronized void onWorkerEvicted(long lastSubmitted, long lastBad) {
+        trackedWorkers--;
+        submittingWorkers.remove(lastSubmitted);
+        badWorkers.remove(lastBad);
     }
 
     /** Returns the score for misbehaviour that is not attributable to a worker. */
-    synchronized BehaviourScore strangers(long nowMillis) {
-        if (strangers == null) {
-            strangers = new BehaviourScore(config, nowMillis);
+    synchronized BehaviourScore anonymousScore(long nowMillis) {
+        if (anonymousScore == null) {
+            anonymousScore = new BehaviourScore(config, nowMillis);
         }
-        return strangers;
+        return anonymousScore;
     }
 
-    private BehaviourScore crowd(long nowMillis) {
-        if (crowd == null) {
-            crowd = new BehaviourScore(config, nowMillis);
+    private BehaviourScore combinedWorkerScore(long nowMillis) {
+        if (combinedWorkerScore == null) {
+            combinedWorkerScore = new BehaviourScore(config, nowMillis);
         }
-        return crowd;
+        return combinedWorkerScore;
     }
 
     /** Credits the address with the accepted shares of one of its workers. */
-    synchronized void praise(long shares, long nowMillis) {
-        crowd(nowMillis).praise(shares, nowMillis);
+    synchronized void creditShares(long shares, long nowMillis) {
+        combinedWorkerScore(nowMillis).creditShares(shares, nowMillis);
     }
 
     /**
@@ -96,18 +96,18 @@ final class AddressEntry implements BoundedTable.Ranked {
      * disconnect; it applies again once they stop, if the score still warrants it. Returning a ban resets the score, so
      * the caller must enforce it.
      *
-     * @param allowed whether the address is on the allow list and thus never banned
+     * @param allowListed whether the address is on the allow list and thus never banned
      */
-    synchronized GuardStep blameStranger(Misbehaviour kind, long nowMillis, boolean allowed) {
-        BehaviourScore conduct = strangers(nowMillis);
-        GuardStep news = conduct.blame(kind, nowMillis);
-        if (allowed || somebodyWorks(nowMillis)) {
-            return news.atMost(GuardStep.DROP);
+    synchronized GuardStep penalizeAnonymous(Misbehaviour kind, long nowMillis, boolean allowListed) {
+        BehaviourScore score = anonymousScore(nowMillis);
+        GuardStep newStep = score.penalize(kind, nowMillis);
+        if (allowListed || hasActiveMiner(nowMillis)) {
+            return newStep.atMost(GuardStep.DROP);
         }
-        if (conduct.step(nowMillis) != GuardStep.BAN) {
-            return news;
+        if (score.step(nowMillis) != GuardStep.BAN) {
+            return newStep;
         }
-        forgive(nowMillis);
+        resetPenalties(nowMillis);
         return GuardStep.BAN;
     }
 
@@ -115,8 +115,8 @@ final class AddressEntry implements BoundedTable.Ranked {
      * Notes a failed login without penalising the address: a miner with a mistyped name retries forever, and must be
      * admitted once the name is fixed. Name guessing is reported by attack detection instead.
      */
-    synchronized void loginFailed(long nowMillis) {
-        strangers(nowMillis).note(Misbehaviour.FAILED_LOGIN, nowMillis);
+    synchronized void onLoginFailed(long nowMillis) {
+        anonymousScore(nowMillis).tally(Misbehaviour.FAILED_LOGIN, nowMillis);
     }
 
     /**
@@ -124,9 +124,9 @@ final class AddressEntry implements BoundedTable.Ranked {
      * repeatedly and must be admitted once that is fixed, so it causes no ban. While the address has no accepted
      * shares, the points are charged against its handshake rate limit, which bounds the CPU cost.
      */
-    synchronized void handshakeAbandoned(long nowNs, long nowMillis) {
-        strangers(nowMillis).note(Misbehaviour.ABANDONED_HANDSHAKE, nowMillis);
-        if (!somebodyWorks(nowMillis)) {
+    synchronized void onHandshakeAbandoned(long nowNs, long nowMillis) {
+        anonymousScore(nowMillis).tally(Misbehaviour.ABANDONED_HANDSHAKE, nowMillis);
+        if (!hasActiveMiner(nowMillis)) {
             rates.charge(GuardedAction.HANDSHAKE, config.pointsOf(Misbehaviour.ABANDONED_HANDSHAKE), nowNs);
         }
     }
@@ -138,102 +138,107 @@ final class AddressEntry implements BoundedTable.Ranked {
      * @return true if the address must be banned: the combined score of its workers has reached the ban threshold, most
      *     of the workers that submit shares misbehave, and none has recently accepted shares
      */
-    synchronized boolean blameWorker(Misbehaviour kind, long nowMillis) {
-        BehaviourScore all = crowd(nowMillis);
-        all.blame(kind, nowMillis);
-        int manyBad = bad.count(nowMillis);
-        boolean banned = all.step(nowMillis) == GuardStep.BAN
-                && manyBad >= Guard.MIN_BAD_WORKERS
-                && manyBad * 2 > sending.count(nowMillis)
-                && !somebodyWorks(nowMillis);
+    synchronized boolean penalizeWorker(Misbehaviour kind, long nowMillis) {
+        BehaviourScore combined = combinedWorkerScore(nowMillis);
+        combined.penalize(kind, nowMillis);
+        int badWorkerCount = badWorkers.count(nowMillis);
+        boolean banned = combined.step(nowMillis) == GuardStep.BAN
+                && badWorkerCount >= Guard.MIN_BAD_WORKERS
+                && badWorkerCount * 2 > submittingWorkers.count(nowMillis)
+                && !hasActiveMiner(nowMillis);
         if (banned) {
-            forgive(nowMillis);
+            resetPenalties(nowMillis);
         }
         return banned;
     }
 
-    private boolean somebodyWorks(long nowMillis) {
-        return isSpared(nowMillis) || workedSince(nowMillis - config.workQuiet().toMillis());
+    private boolean hasActiveMiner(long nowMillis) {
+        return isInGracePeriod(nowMillis)
+                || hasAcceptedSince(nowMillis - config.workQuiet().toMillis());
     }
 
     /** Returns whether a share from this address has been accepted since the given time. */
-    synchronized boolean workedSince(long millis) {
-        return crowd != null && crowd.hasAcceptedSince(millis);
+    synchronized boolean hasAcceptedSince(long millis) {
+        return combinedWorkerScore != null && combinedWorkerScore.hasAcceptedSince(millis);
     }
 
     /**
      * Records that nobody can mine from this address until the given time. If it ever had accepted shares, its miners
      * get a grace period after that to reconnect.
      */
-    synchronized void keptOutUntil(long millis) {
-        if (workedSince(Long.MIN_VALUE)) {
-            sparedUntilMillis =
-                    Math.max(sparedUntilMillis, millis + config.workQuiet().toMillis());
+    synchronized void recordLockout(long millis) {
+        if (hasAcceptedSince(Long.MIN_VALUE)) {
+            graceUntilMillis =
+                    Math.max(graceUntilMillis, millis + config.workQuiet().toMillis());
         }
     }
 
     /** Returns whether the address's miners are still in their grace period for reconnecting. */
-    synchronized boolean isSpared(long nowMillis) {
-        return nowMillis < sparedUntilMillis;
+    synchronized boolean isInGracePeriod(long nowMillis) {
+        return nowMillis < graceUntilMillis;
     }
 
-    synchronized void forgive(long nowMillis) {
-        strangers(nowMillis).forgive(nowMillis);
-        crowd(nowMillis).forgive(nowMillis);
+    synchronized void resetPenalties(long nowMillis) {
+        anonymousScore(nowMillis).resetPenalties(nowMillis);
+        combinedWorkerScore(nowMillis).resetPenalties(nowMillis);
     }
 
     /**
      * Returns the record shown to the operator: the anonymous score or, if there is none, the combined score of the
      * workers.
      */
-    synchronized GuardRecord told(long nowMillis) {
-        BehaviourScore conduct = strangers == null && crowd != null ? crowd : strangers(nowMillis);
-        return conduct.record(source.subject(null).toString(), conduct.events(), nowMillis);
+    synchronized GuardRecord displayRecord(long nowMillis) {
+        BehaviourScore score =
+                anonymousScore == null && combinedWorkerScore != null ? combinedWorkerScore : anonymousScore(nowMillis);
+        return score.toRecord(source.subject(null).toString(), score.events(), nowMillis);
     }
 
     /**
      * Returns the record to persist across a restart: the anonymous score and the time of the last accepted share. Each
      * worker's score is persisted with that worker.
      */
-    synchronized GuardRecord record(long nowMillis) {
+    synchronized GuardRecord toRecord(long nowMillis) {
         String subject = source.subject(null).toString();
-        List<StandingEvent> events = new ArrayList<>(strangers == null ? List.of() : strangers.events());
-        StandingEvent work = crowd == null ? null : crowd.work();
-        if (work != null) {
-            events.add(work);
+        List<StandingEvent> events = new ArrayList<>(anonymousScore == null ? List.of() : anonymousScore.events());
+        StandingEvent acceptedEvent = combinedWorkerScore == null ? null : combinedWorkerScore.acceptedEvent();
+        if (acceptedEvent != null) {
+            events.add(acceptedEvent);
             events.sort(Comparator.comparingLong(StandingEvent::epochMillis).reversed());
         }
-        return strangers == null
+        return anonymousScore == null
                 ? new GuardRecord(subject, 0, 0, GuardStep.NONE.name(), nowMillis, events, null)
-                : strangers.record(subject, events, nowMillis);
+                : anonymousScore.toRecord(subject, events, nowMillis);
     }
 
-    /** Restores the state from a {@link #record}, which must contain no time in the future. */
-    synchronized void restore(GuardRecord kept, long nowMillis) {
-        List<StandingEvent> others = new ArrayList<>();
-        for (StandingEvent event : kept.events()) {
+    /** Restores the state from a {@link #toRecord}, which must contain no time in the future. */
+    synchronized void restore(GuardRecord saved, long nowMillis) {
+        List<StandingEvent> otherEvents = new ArrayList<>();
+        for (StandingEvent event : saved.events()) {
             if (event.kind().equals(BehaviourScore.ACCEPTED)) {
-                crowd(nowMillis).restoreWork(event);
+                combinedWorkerScore(nowMillis).restoreAccepted(event);
             } else {
-                others.add(event);
+                otherEvents.add(event);
             }
         }
-        if (kept.badMilli() > 0 || !others.isEmpty()) {
-            strangers(kept.atMillis()).restore(kept, others);
+        if (saved.badMilli() > 0 || !otherEvents.isEmpty()) {
+            anonymousScore(saved.atMillis()).restore(saved, otherEvents);
         }
-        keptOutUntil(nowMillis);
+        recordLockout(nowMillis);
     }
 
     @Override
-    public synchronized long interest(long nowNs, long nowMillis) {
+    public synchronized long priority(long nowNs, long nowMillis) {
         long points = 0;
-        if (strangers != null) {
-            points = strangers.excess(nowMillis);
+        if (anonymousScore != null) {
+            points = anonymousScore.excess(nowMillis);
         }
-        if (crowd != null) {
-            points += crowd.excess(nowMillis);
+        if (combinedWorkerScore != null) {
+            points += combinedWorkerScore.excess(nowMillis);
         }
-        long known = workers > 0 ? OPEN >> 1 : workedSince(Long.MIN_VALUE) ? 1 : 0;
-        return rates.interest(nowNs, nowMillis) + 2 * points + (open > 0 ? OPEN : known);
+        long basePriority =
+                trackedWorkers > 0 ? OPEN_CONNECTION_PRIORITY >> 1 : hasAcceptedSince(Long.MIN_VALUE) ? 1 : 0;
+        return rates.priority(nowNs, nowMillis)
+                + 2 * points
+                + (openConnections > 0 ? OPEN_CONNECTION_PRIORITY : basePriority);
     }
 }

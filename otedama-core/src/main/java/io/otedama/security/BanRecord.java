@@ -8,7 +8,7 @@ import io.otedama.spi.PoolControl.Ban;
  * @param times how often the subject has been banned, including this ban
  */
 record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times, String reason) {
-    boolean isInForce(long nowMillis) {
+    boolean isActive(long nowMillis) {
         return nowMillis < untilMillis;
     }
 
@@ -16,12 +16,12 @@ record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times,
      * Returns how many bans still count at the given time. One is dropped for each full {@code memoryMillis} since this
      * ban expired.
      */
-    int timesAt(long nowMillis, long memoryMillis) {
-        long forgotten = Math.max(nowMillis - untilMillis, 0) / memoryMillis;
-        return (int) Math.max(times - forgotten, 0);
+    int banCountAt(long nowMillis, long memoryMillis) {
+        long elapsedPeriods = Math.max(nowMillis - untilMillis, 0) / memoryMillis;
+        return (int) Math.max(times - elapsedPeriods, 0);
     }
 
-    Ban view() {
+    Ban toBan() {
         return new Ban(subject.toString(), sinceMillis, untilMillis, times, reason);
     }
 }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BanTable {
     private final GuardConfig config;
-    private final Map<Subject, BanRecord> sources = new ConcurrentHashMap<>();
-    private final Map<Subject, BanRecord> networks = new ConcurrentHashMap<>();
+    private final Map<Subject, BanRecord> sourceBans = new ConcurrentHashMap<>();
+    private final Map<Subject, BanRecord> networkBans = new ConcurrentHashMap<>();
     private volatile int version;
 
     BanTable(GuardConfig config) {
@@ -35,13 +35,13 @@ final class BanTable {
 
     /** Returns the active ban that covers an address, or null if there is none. */
     @Nullable
-    BanRecord of(byte[] address, Source source, long nowMillis) {
-        BanRecord own = of(source, null, nowMillis);
-        if (own != null) {
-            return own;
+    BanRecord findActive(byte[] address, Source source, long nowMillis) {
+        BanRecord sourceBan = findActive(source, null, nowMillis);
+        if (sourceBan != null) {
+            return sourceBan;
         }
-        for (BanRecord ban : networks.values()) {
-            if (ban.isInForce(nowMillis) && ban.subject().network().contains(address)) {
+        for (BanRecord ban : networkBans.values()) {
+            if (ban.isActive(nowMillis) && ban.subject().network().contains(address)) {
                 return ban;
             }
         }
@@ -53,25 +53,25 @@ final class BanTable {
      * is none.
      */
     @Nullable
-    BanRecord of(Source source, @Nullable String worker, long nowMillis) {
-        BanRecord ban = sources.get(source.subject(worker));
-        return ban != null && ban.isInForce(nowMillis) ? ban : null;
+    BanRecord findActive(Source source, @Nullable String worker, long nowMillis) {
+        BanRecord ban = sourceBans.get(source.subject(worker));
+        return ban != null && ban.isActive(nowMillis) ? ban : null;
     }
 
     /** Adds an automatic ban, twice as long as the subject's previous one if that is still on record. */
-    synchronized BanRecord punish(Source source, @Nullable String worker, String reason, long nowMillis) {
+    synchronized BanRecord banAutomatically(Source source, @Nullable String worker, String reason, long nowMillis) {
         Subject subject = source.subject(worker);
-        BanRecord before = find(subject);
-        if (before != null && before.isInForce(nowMillis)) {
-            return before; // Another connection has already triggered the ban.
+        BanRecord previous = find(subject);
+        if (previous != null && previous.isActive(nowMillis)) {
+            return previous; // Another connection has already triggered the ban.
         }
-        int times = 1 + (before == null ? 0 : before.timesAt(nowMillis, memoryMillis()));
-        long first = config.firstBan().toMillis();
-        long longest = config.maxBan().toMillis();
-        int doublings = Math.min(times - 1, Long.numberOfLeadingZeros(first) - 1);
-        long millis = Math.min(first << doublings, longest);
+        int times = 1 + (previous == null ? 0 : previous.banCountAt(nowMillis, memoryMillis()));
+        long firstBanMillis = config.firstBan().toMillis();
+        long maxBanMillis = config.maxBan().toMillis();
+        int doublings = Math.min(times - 1, Long.numberOfLeadingZeros(firstBanMillis) - 1);
+        long millis = Math.min(firstBanMillis << doublings, maxBanMillis);
         BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + millis, times, reason);
-        keep(ban, nowMillis);
+        put(ban, nowMillis);
         return ban;
     }
 
@@ -80,12 +80,12 @@ final class BanTable {
      *
      * @throws IllegalArgumentException if the maximum number of networks is already banned
      */
-    synchronized BanRecord decree(AddressRange network, Duration duration, String reason, long nowMillis) {
+    synchronized BanRecord banManually(AddressRange network, Duration duration, String reason, long nowMillis) {
         Subject subject = new Subject(network, null);
-        BanRecord before = find(subject);
-        int times = 1 + (before == null ? 0 : before.timesAt(nowMillis, memoryMillis()));
+        BanRecord previous = find(subject);
+        int times = 1 + (previous == null ? 0 : previous.banCountAt(nowMillis, memoryMillis()));
         BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + duration.toMillis(), times, reason);
-        if (!keep(ban, nowMillis)) {
+        if (!put(ban, nowMillis)) {
             throw new IllegalArgumentException(
                     GuardConfig.MAX_NETWORKS + " networks are banned already; lift one of those bans first");
         }
@@ -93,30 +93,30 @@ final class BanTable {
     }
 
     /** Restores a persisted ban, unless the subject already has one that expires at least as late. */
-    synchronized void recall(BanRecord ban, long nowMillis) {
-        BanRecord known = find(ban.subject());
-        if (known == null || known.untilMillis() < ban.untilMillis()) {
-            keep(ban, nowMillis);
+    synchronized void restore(BanRecord ban, long nowMillis) {
+        BanRecord existing = find(ban.subject());
+        if (existing == null || existing.untilMillis() < ban.untilMillis()) {
+            put(ban, nowMillis);
         }
     }
 
     /** Stores a ban. Returns false if it is a network ban and the maximum number of networks is already banned. */
-    synchronized boolean keep(BanRecord ban, long nowMillis) {
+    synchronized boolean put(BanRecord ban, long nowMillis) {
         if (find(ban.subject()) == null && !makeRoomFor(ban.subject(), nowMillis)) {
             return false;
         }
-        shelfOf(ban.subject()).put(ban.subject(), ban);
+        mapFor(ban.subject()).put(ban.subject(), ban);
         version++;
         return true;
     }
 
     private boolean makeRoomFor(Subject subject, long nowMillis) {
         if (subject.source() == null) {
-            return networks.size() < GuardConfig.MAX_NETWORKS
-                    || networks.values().removeIf(old -> !old.isInForce(nowMillis));
+            return networkBans.size() < GuardConfig.MAX_NETWORKS
+                    || networkBans.values().removeIf(old -> !old.isActive(nowMillis));
         }
-        if (sources.size() >= config.maxBans()) {
-            forgetSome(nowMillis);
+        if (sourceBans.size() >= config.maxBans()) {
+            evictBatch(nowMillis);
         }
         return true;
     }
@@ -125,38 +125,38 @@ final class BanTable {
      * Evicts bans to make room. Bans that still count are evicted a sixteenth of the table at a time, so that a flood
      * of bans does not sort the table for each one.
      */
-    private void forgetSome(long nowMillis) {
-        sources.values().removeIf(ban -> ban.timesAt(nowMillis, memoryMillis()) == 0);
-        int surplus = sources.size() - config.maxBans() + 1;
+    private void evictBatch(long nowMillis) {
+        sourceBans.values().removeIf(ban -> ban.banCountAt(nowMillis, memoryMillis()) == 0);
+        int surplus = sourceBans.size() - config.maxBans() + 1;
         if (surplus > 0) {
-            sources.values().stream()
+            sourceBans.values().stream()
                     .sorted(Comparator.comparingLong(BanRecord::untilMillis))
                     .limit(Math.max(surplus, config.maxBans() / 16))
-                    .forEach(ban -> sources.remove(ban.subject()));
+                    .forEach(ban -> sourceBans.remove(ban.subject()));
         }
     }
 
     /** Returns the active or expired ban of exactly this subject, or null if there is none. */
     @Nullable
     BanRecord find(Subject subject) {
-        return shelfOf(subject).get(subject);
+        return mapFor(subject).get(subject);
     }
 
-    private Map<Subject, BanRecord> shelfOf(Subject subject) {
-        return subject.source() == null ? networks : sources;
+    private Map<Subject, BanRecord> mapFor(Subject subject) {
+        return subject.source() == null ? networkBans : sourceBans;
     }
 
     /** Removes a ban together with its repeat count. Returns false if the subject is not in the table. */
     synchronized boolean lift(Subject subject) {
-        boolean known = shelfOf(subject).remove(subject) != null;
+        boolean removed = mapFor(subject).remove(subject) != null;
         version++; // Incremented last, so that a thread that sees the new version cannot find the old ban.
-        return known;
+        return removed;
     }
 
     /** Returns all bans, active and expired. */
     List<BanRecord> all() {
-        List<BanRecord> all = new ArrayList<>(networks.values());
-        all.addAll(sources.values());
+        List<BanRecord> all = new ArrayList<>(networkBans.values());
+        all.addAll(sourceBans.values());
         return all;
     }
 

@@ -20,7 +20,7 @@ final class BehaviourScore {
     /** The event kind for accepted shares, the only one that is not a misbehaviour. */
     static final String ACCEPTED = "ACCEPTED_SHARE";
 
-    private static final long POINT = 1_000;
+    private static final long MILLI_PER_POINT = 1_000;
     private static final Misbehaviour[] KINDS = Misbehaviour.values();
 
     /** The cap on the number of occurrences counted per kind. */
@@ -37,56 +37,56 @@ final class BehaviourScore {
     }
 
     private final GuardConfig config;
-    private long good;
-    private long bad;
-    private long atMillis;
+    private long goodMilli;
+    private long badMilli;
+    private long decayedAtMillis;
     private GuardStep step = GuardStep.NONE;
 
     private @Nullable EnumMap<Misbehaviour, Tally> tallies;
-    private long accepted;
-    private long acceptedMillis;
+    private long acceptedShares;
+    private long lastAcceptedMillis;
 
     BehaviourScore(GuardConfig config, long nowMillis) {
         this.config = config;
-        this.atMillis = nowMillis;
+        this.decayedAtMillis = nowMillis;
     }
 
-    private void forget(long nowMillis) {
-        long steps = HalfLife.steps(nowMillis - atMillis, config.halfLifeMillis());
+    private void decay(long nowMillis) {
+        long steps = HalfLife.steps(nowMillis - decayedAtMillis, config.halfLifeMillis());
         if (steps > 0) {
-            good = HalfLife.left(good, steps);
-            bad = HalfLife.left(bad, steps);
-            atMillis += steps * HalfLife.stepMillis(config.halfLifeMillis());
+            goodMilli = HalfLife.decay(goodMilli, steps);
+            badMilli = HalfLife.decay(badMilli, steps);
+            decayedAtMillis += steps * HalfLife.stepMillis(config.halfLifeMillis());
         }
     }
 
     /** Adds one good point for each accepted share. */
-    void praise(long shares, long nowMillis) {
-        forget(nowMillis);
-        good = Math.min(good + shares * POINT, config.maxGoodPoints() * POINT);
-        accepted += shares;
-        acceptedMillis = nowMillis;
+    void creditShares(long shares, long nowMillis) {
+        decay(nowMillis);
+        goodMilli = Math.min(goodMilli + shares * MILLI_PER_POINT, config.maxGoodPoints() * MILLI_PER_POINT);
+        acceptedShares += shares;
+        lastAcceptedMillis = nowMillis;
     }
 
     /**
      * Scores one misbehaviour. Returns the sanction that it triggers, or NONE if that sanction was already returned.
      */
-    GuardStep blame(Misbehaviour kind, long nowMillis) {
-        forget(nowMillis);
-        bad = Math.min(bad + config.pointsOf(kind) * POINT, HalfLife.MAX_AMOUNT);
-        note(kind, 1, config.pointsOf(kind), nowMillis);
+    GuardStep penalize(Misbehaviour kind, long nowMillis) {
+        decay(nowMillis);
+        badMilli = Math.min(badMilli + config.pointsOf(kind) * MILLI_PER_POINT, HalfLife.MAX_AMOUNT);
+        tally(kind, 1, config.pointsOf(kind), nowMillis);
         GuardStep reached = config.ladder().stepAt(excess());
-        boolean news = reached.isAbove(step);
+        boolean escalated = reached.isAbove(step);
         step = reached;
-        return news ? reached : GuardStep.NONE;
+        return escalated ? reached : GuardStep.NONE;
     }
 
     /** Records a misbehaviour for reporting only, without a penalty. */
-    void note(Misbehaviour kind, long nowMillis) {
-        note(kind, 1, 0, nowMillis);
+    void tally(Misbehaviour kind, long nowMillis) {
+        tally(kind, 1, 0, nowMillis);
     }
 
-    private void note(Misbehaviour kind, long count, long points, long nowMillis) {
+    private void tally(Misbehaviour kind, long count, long points, long nowMillis) {
         if (tallies == null) {
             tallies = new EnumMap<>(Misbehaviour.class);
         }
@@ -97,12 +97,12 @@ final class BehaviourScore {
     }
 
     private long excess() {
-        return (bad - good * config.tolerancePermille() / 1_000) / POINT;
+        return (badMilli - goodMilli * config.tolerancePermille() / 1_000) / MILLI_PER_POINT;
     }
 
     /** Returns the bad points that are not offset by accepted shares; never negative. */
     long excess(long nowMillis) {
-        forget(nowMillis);
+        decay(nowMillis);
         return Math.max(excess(), 0);
     }
 
@@ -112,7 +112,7 @@ final class BehaviourScore {
     }
 
     boolean hasAcceptedSince(long millis) {
-        return accepted > 0 && acceptedMillis >= millis;
+        return acceptedShares > 0 && lastAcceptedMillis >= millis;
     }
 
     /**
@@ -120,59 +120,61 @@ final class BehaviourScore {
      * accepted.
      */
     @Nullable
-    StandingEvent work() {
-        return accepted == 0 ? null : new StandingEvent(acceptedMillis, ACCEPTED, accepted, accepted);
+    StandingEvent acceptedEvent() {
+        return acceptedShares == 0
+                ? null
+                : new StandingEvent(lastAcceptedMillis, ACCEPTED, acceptedShares, acceptedShares);
     }
 
-    /** Restores an event that {@link #work} returned before a restart. Other kinds of event are ignored. */
-    void restoreWork(StandingEvent event) {
+    /** Restores an event that {@link #acceptedEvent} returned before a restart. Other kinds of event are ignored. */
+    void restoreAccepted(StandingEvent event) {
         if (event.kind().equals(ACCEPTED) && event.times() > 0) {
-            accepted += Math.min(event.times(), MAX_TIMES);
-            acceptedMillis = Math.max(acceptedMillis, event.epochMillis());
+            acceptedShares += Math.min(event.times(), MAX_TIMES);
+            lastAcceptedMillis = Math.max(lastAcceptedMillis, event.epochMillis());
         }
     }
 
     /** Clears the bad points and the sanction. The event history is kept for reporting. */
-    void forgive(long nowMillis) {
-        bad = 0;
+    void resetPenalties(long nowMillis) {
+        badMilli = 0;
         step = GuardStep.NONE;
-        forget(nowMillis);
+        decay(nowMillis);
     }
 
     /** Merges a persisted score into what has been scored since startup. */
-    void restore(GuardRecord kept, List<StandingEvent> events) {
-        long keptGood = Math.min(Math.max(kept.goodMilli(), 0), config.maxGoodPoints() * POINT);
-        long keptBad = Math.min(Math.max(kept.badMilli(), 0), HalfLife.MAX_AMOUNT);
-        if (good == 0 && bad == 0) {
-            atMillis = kept.atMillis();
+    void restore(GuardRecord saved, List<StandingEvent> events) {
+        long savedGood = Math.min(Math.max(saved.goodMilli(), 0), config.maxGoodPoints() * MILLI_PER_POINT);
+        long savedBad = Math.min(Math.max(saved.badMilli(), 0), HalfLife.MAX_AMOUNT);
+        if (goodMilli == 0 && badMilli == 0) {
+            decayedAtMillis = saved.atMillis();
         }
-        long steps = HalfLife.steps(atMillis - kept.atMillis(), config.halfLifeMillis());
-        good = Math.min(good + HalfLife.left(keptGood, steps), config.maxGoodPoints() * POINT);
-        bad = Math.min(bad + HalfLife.left(keptBad, steps), HalfLife.MAX_AMOUNT);
-        step = step.atLeast(GuardStep.named(kept.step()));
+        long steps = HalfLife.steps(decayedAtMillis - saved.atMillis(), config.halfLifeMillis());
+        goodMilli = Math.min(goodMilli + HalfLife.decay(savedGood, steps), config.maxGoodPoints() * MILLI_PER_POINT);
+        badMilli = Math.min(badMilli + HalfLife.decay(savedBad, steps), HalfLife.MAX_AMOUNT);
+        step = step.atLeast(GuardStep.fromName(saved.step()));
         for (StandingEvent event : events) {
-            restoreWork(event);
+            restoreAccepted(event);
             for (Misbehaviour kind : KINDS) {
                 if (kind.name().equals(event.kind())) {
                     long times = Math.min(Math.max(event.times(), 0), MAX_TIMES);
-                    note(kind, times, Math.min(Math.max(-event.points(), 0), MAX_POINTS), event.epochMillis());
+                    tally(kind, times, Math.min(Math.max(-event.points(), 0), MAX_POINTS), event.epochMillis());
                 }
             }
         }
     }
 
     /** Returns the score in the form in which it is persisted and reported. */
-    GuardRecord record(String subject, List<StandingEvent> events, long nowMillis) {
+    GuardRecord toRecord(String subject, List<StandingEvent> events, long nowMillis) {
         GuardStep reached = step(nowMillis); // Called first because it applies the pending decay.
-        return new GuardRecord(subject, good, bad, reached.name(), atMillis, events, null);
+        return new GuardRecord(subject, goodMilli, badMilli, reached.name(), decayedAtMillis, events, null);
     }
 
     /** Returns the events that affected the score, newest first. */
     List<StandingEvent> events() {
         List<StandingEvent> all = new ArrayList<>();
-        StandingEvent work = work();
-        if (work != null) {
-            all.add(work);
+        StandingEvent acceptedEvent = acceptedEvent();
+        if (acceptedEvent != null) {
+            all.add(acceptedEvent);
         }
         if (tallies != null) {
             tallies.forEach((kind, tally) ->

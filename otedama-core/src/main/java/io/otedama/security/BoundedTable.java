@@ -22,8 +22,8 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
      */
     private static final int STRIDE = 7_919;
 
-    private static final int MAX_SHELVES = 16;
-    private static final int LEAST_PER_SHELF = 1_024;
+    private static final int MAX_STRIPES = 16;
+    private static final int MIN_ENTRIES_PER_STRIPE = 1_024;
 
     /** An entry that can rank how important it is to keep. */
     interface Ranked {
@@ -32,19 +32,19 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
          *
          * @return 0 if evicting the entry would lose nothing
          */
-        long interest(long nowNs, long nowMillis);
+        long priority(long nowNs, long nowMillis);
     }
 
     private record Slot<K, E>(K key, E entry) {}
 
-    private final class Shelf {
-        private final int max;
+    private final class Stripe {
+        private final int capacity;
         private final Map<K, Slot<K, E>> byKey = new HashMap<>();
         private final List<Slot<K, E>> slots = new ArrayList<>();
-        private int hand;
+        private int sampleCursor;
 
-        private Shelf(int max) {
-            this.max = max;
+        private Stripe(int capacity) {
+            this.capacity = capacity;
         }
 
         synchronized @Nullable E find(K key) {
@@ -52,34 +52,34 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
             return slot == null ? null : slot.entry();
         }
 
-        synchronized E get(K key, Function<K, E> maker, long nowNs, long nowMillis) {
+        synchronized E getOrCreate(K key, Function<K, E> factory, long nowNs, long nowMillis) {
             Slot<K, E> slot = byKey.get(key);
             if (slot == null) {
-                slot = new Slot<>(key, maker.apply(key));
-                if (slots.size() < max) {
+                slot = new Slot<>(key, factory.apply(key));
+                if (slots.size() < capacity) {
                     slots.add(slot);
                 } else {
-                    Slot<K, E> old = slots.set(leastInteresting(nowNs, nowMillis), slot);
-                    byKey.remove(old.key());
-                    onForgotten.accept(old.entry());
+                    Slot<K, E> evicted = slots.set(selectVictim(nowNs, nowMillis), slot);
+                    byKey.remove(evicted.key());
+                    onEvicted.accept(evicted.entry());
                 }
                 byKey.put(key, slot);
             }
             return slot.entry();
         }
 
-        private int leastInteresting(long nowNs, long nowMillis) {
-            int best = hand;
-            long least = Long.MAX_VALUE;
-            for (int i = 0; i < Math.min(SAMPLE, slots.size()) && least > 0; i++) {
-                long interest = slots.get(hand).entry().interest(nowNs, nowMillis);
-                if (interest < least) {
-                    least = interest;
-                    best = hand;
+        private int selectVictim(long nowNs, long nowMillis) {
+            int victim = sampleCursor;
+            long minPriority = Long.MAX_VALUE;
+            for (int i = 0; i < Math.min(SAMPLE, slots.size()) && minPriority > 0; i++) {
+                long priority = slots.get(sampleCursor).entry().priority(nowNs, nowMillis);
+                if (priority < minPriority) {
+                    minPriority = priority;
+                    victim = sampleCursor;
                 }
-                hand = (hand + STRIDE) % slots.size();
+                sampleCursor = (sampleCursor + STRIDE) % slots.size();
             }
-            return best;
+            return victim;
         }
 
         synchronized List<Slot<K, E>> copy() {
@@ -91,30 +91,30 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
         }
     }
 
-    private final Consumer<E> onForgotten;
-    private final List<Shelf> shelves = new ArrayList<>();
+    private final Consumer<E> onEvicted;
+    private final List<Stripe> stripes = new ArrayList<>();
 
     /**
      * @param max the maximum number of entries, at least 1
-     * @param onForgotten called with each evicted entry; must not access this table
+     * @param onEvicted called with each evicted entry; must not access this table
      */
-    BoundedTable(int max, Consumer<E> onForgotten) {
-        this.onForgotten = onForgotten;
-        int count = Math.max(1, Math.min(MAX_SHELVES, max / LEAST_PER_SHELF));
+    BoundedTable(int capacity, Consumer<E> onEvicted) {
+        this.onEvicted = onEvicted;
+        int count = Math.max(1, Math.min(MAX_STRIPES, capacity / MIN_ENTRIES_PER_STRIPE));
         for (int i = 0; i < count; i++) {
-            shelves.add(new Shelf(max / count));
+            stripes.add(new Stripe(capacity / count));
         }
     }
 
     /** Returns the entry for the key, or null if there is none. */
     @Nullable
     E find(K key) {
-        return shelf(key).find(key);
+        return stripeFor(key).find(key);
     }
 
     /** Returns the entry for the key, creating it if there is none. */
-    E get(K key, Function<K, E> maker, long nowNs, long nowMillis) {
-        return shelf(key).get(key, maker, nowNs, nowMillis);
+    E getOrCreate(K key, Function<K, E> factory, long nowNs, long nowMillis) {
+        return stripeFor(key).getOrCreate(key, factory, nowNs, nowMillis);
     }
 
     /**
@@ -122,17 +122,17 @@ final class BoundedTable<K, E extends BoundedTable.Ranked> {
      * visited.
      */
     void forEach(Consumer<E> action) {
-        for (Shelf shelf : shelves) {
-            shelf.copy().forEach(slot -> action.accept(slot.entry()));
+        for (Stripe stripe : stripes) {
+            stripe.copy().forEach(slot -> action.accept(slot.entry()));
         }
     }
 
     int size() {
-        return shelves.stream().mapToInt(Shelf::size).sum();
+        return stripes.stream().mapToInt(Stripe::size).sum();
     }
 
-    private Shelf shelf(K key) {
+    private Stripe stripeFor(K key) {
         int hash = key.hashCode() * 0x9E3779B9;
-        return shelves.get((hash >>> 16) % shelves.size());
+        return stripes.get((hash >>> 16) % stripes.size());
     }
 }

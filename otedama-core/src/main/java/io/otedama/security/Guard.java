@@ -39,7 +39,7 @@ public final class Guard {
     /** The maximum length of the reason for a manual ban, in characters. */
     public static final int MAX_REASON_CHARS = 200;
 
-    private static final Duration LONGEST_BAN = Duration.ofDays(3_650);
+    private static final Duration MAX_BAN_DURATION = Duration.ofDays(3_650);
 
     private final GuardJudge judge;
     private final GuardArchive archive;
@@ -64,57 +64,57 @@ public final class Guard {
     /** Decides whether to accept a new connection from the address, and counts it against the rate limits. */
     public GuardVerdict admit(InetAddress from) {
         byte[] bytes = from.getAddress();
-        return judge.isExempt(bytes) ? GuardVerdict.ADMITTED : judge.metrics.counted(judged(bytes));
+        return judge.isExempt(bytes) ? GuardVerdict.ADMITTED : judge.metrics.count(checkConnection(bytes));
     }
 
-    private GuardVerdict judged(byte[] bytes) {
+    private GuardVerdict checkConnection(byte[] bytes) {
         Source source = Source.of(bytes);
-        if (!judge.isAllowed(bytes)) {
+        if (!judge.isAllowListed(bytes)) {
             if (judge.isDenied(bytes)) {
                 return GuardVerdict.DENIED;
             }
-            if (judge.bans.of(bytes, source, judge.clock.epochMillis()) != null) {
+            if (judge.bans.findActive(bytes, source, judge.clock.epochMillis()) != null) {
                 return GuardVerdict.BANNED;
             }
         }
-        return pace(source, GuardedAction.CONNECT);
+        return applyRateLimits(source, GuardedAction.CONNECT);
     }
 
     /**
      * Takes one token from the address, subnet and global rate limits in that order, stopping at the first that is
      * exhausted.
      */
-    private GuardVerdict pace(Source source, GuardedAction action) {
+    private GuardVerdict applyRateLimits(Source source, GuardedAction action) {
         long nowNs = judge.clock.nanoTime();
-        if (!judge.address(source).rates.take(action, nowNs)) {
+        if (!judge.address(source).rates.tryTake(action, nowNs)) {
             return GuardVerdict.TOO_FAST_ADDRESS;
         }
-        if (!judge.subnet(source).take(action, nowNs)) {
+        if (!judge.subnet(source).tryTake(action, nowNs)) {
             return GuardVerdict.TOO_FAST_SUBNET;
         }
-        return judge.global.take(action, nowNs) ? GuardVerdict.ADMITTED : GuardVerdict.TOO_FAST_GLOBAL;
+        return judge.globalRates.tryTake(action, nowNs) ? GuardVerdict.ADMITTED : GuardVerdict.TOO_FAST_GLOBAL;
     }
 
     /** Returns whether a CPU-intensive handshake (Noise or TLS) from the address may proceed now. */
     public boolean admitHandshake(InetAddress from) {
-        return take(from, GuardedAction.HANDSHAKE, judge.metrics.handshakesRefused);
+        return tryAdmit(from, GuardedAction.HANDSHAKE, judge.metrics.handshakesRejected);
     }
 
     /** Returns whether an HTTP request from the address may be served now. Otherwise, tell it to retry in a second. */
     public boolean admitRequest(InetAddress from) {
-        return take(from, GuardedAction.REQUEST, judge.metrics.requestsRefused);
+        return tryAdmit(from, GuardedAction.REQUEST, judge.metrics.requestsRejected);
     }
 
     /** Returns whether the address may open another mining channel now. */
     public boolean admitChannel(InetAddress from) {
-        return take(from, GuardedAction.CHANNEL, judge.metrics.channelsRefused);
+        return tryAdmit(from, GuardedAction.CHANNEL, judge.metrics.channelsRejected);
     }
 
-    private boolean take(InetAddress from, GuardedAction action, Counter refused) {
+    private boolean tryAdmit(InetAddress from, GuardedAction action, Counter rejectedCounter) {
         byte[] bytes = from.getAddress();
-        boolean admitted = judge.isExempt(bytes) || pace(Source.of(bytes), action) == GuardVerdict.ADMITTED;
+        boolean admitted = judge.isExempt(bytes) || applyRateLimits(Source.of(bytes), action) == GuardVerdict.ADMITTED;
         if (!admitted) {
-            refused.increment();
+            rejectedCounter.increment();
         }
         return admitted;
     }
@@ -134,7 +134,7 @@ public final class Guard {
 
     /** Returns whether the whole address is currently banned. */
     public boolean isBanned(InetAddress from) {
-        return judge.banOf(from.getAddress(), null) != null;
+        return judge.findActiveBan(from.getAddress(), null) != null;
     }
 
     /**
@@ -149,27 +149,27 @@ public final class Guard {
         }
         AddressEntry address = judge.address(Source.of(bytes));
         if (worker == null && kind == Misbehaviour.ABANDONED_HANDSHAKE) {
-            address.handshakeAbandoned(judge.clock.nanoTime(), judge.clock.epochMillis());
+            address.onHandshakeAbandoned(judge.clock.nanoTime(), judge.clock.epochMillis());
             return GuardStep.NONE;
         }
-        boolean allowed = judge.isAllowed(bytes);
+        boolean allowListed = judge.isAllowListed(bytes);
         return worker == null
-                ? judge.blameStranger(address, kind, allowed)
-                : judge.blameWorker(judge.worker(address, worker), kind, true, allowed);
+                ? judge.penalizeAnonymous(address, kind, allowListed)
+                : judge.penalizeWorker(judge.worker(address, worker), kind, true, allowListed);
     }
 
     // ---- operator actions
 
     /** Returns at most the given number of active bans, latest expiry first. */
-    public List<Ban> bans(int most) {
+    public List<Ban> bans(int limit) {
         long now = judge.clock.epochMillis();
         return judge.bans.all().stream()
-                .filter(ban -> ban.isInForce(now))
+                .filter(ban -> ban.isActive(now))
                 .sorted(Comparator.comparingLong(BanRecord::untilMillis)
                         .reversed()
                         .thenComparing(ban -> ban.subject().toString()))
-                .limit(most)
-                .map(BanRecord::view)
+                .limit(limit)
+                .map(BanRecord::toBan)
                 .toList();
     }
 
@@ -181,23 +181,23 @@ public final class Guard {
      */
     public Ban ban(String network, Duration duration, String reason) {
         AddressRange range = AddressRange.parse(network);
-        for (AddressRange spared : judge.config.exempt()) {
+        for (AddressRange protectedRange : judge.config.exempt()) {
             require(
-                    !spared.containsAll(range),
-                    "cannot ban this network, because " + network + " is exempt: " + spared);
+                    !protectedRange.containsAll(range),
+                    "cannot ban this network, because " + network + " is exempt: " + protectedRange);
         }
-        for (AddressRange spared : judge.config.allow()) {
+        for (AddressRange protectedRange : judge.config.allow()) {
             require(
-                    !spared.containsAll(range),
-                    "cannot ban this network, because " + network + " is on the allow list: " + spared);
+                    !protectedRange.containsAll(range),
+                    "cannot ban this network, because " + network + " is on the allow list: " + protectedRange);
         }
         require(
-                duration.toMillis() > 0 && duration.compareTo(LONGEST_BAN) <= 0,
+                duration.toMillis() > 0 && duration.compareTo(MAX_BAN_DURATION) <= 0,
                 "a ban's duration must be positive and at most ten years");
         require(reason.length() <= MAX_REASON_CHARS, "a reason has at most " + MAX_REASON_CHARS + " characters");
-        BanRecord ban = judge.bans.decree(range, duration, reason, judge.clock.epochMillis());
-        judge.announce(ban);
-        return ban.view();
+        BanRecord ban = judge.bans.banManually(range, duration, reason, judge.clock.epochMillis());
+        judge.publishBan(ban);
+        return ban.toBan();
     }
 
     /**
@@ -211,7 +211,7 @@ public final class Guard {
         if (subject == null || !judge.bans.lift(subject)) {
             return false;
         }
-        judge.lifted(subject);
+        judge.onBanLifted(subject);
         return true;
     }
 
@@ -239,9 +239,9 @@ public final class Guard {
 
     /**
      * Returns a counter that increases with every change that must be persisted, except those counted by
-     * {@link #conduct}.
+     * {@link #scoreChangeCount}.
      */
-    long changes() {
+    long changeCount() {
         return judge.changes.get();
     }
 
@@ -249,16 +249,16 @@ public final class Guard {
      * Returns a counter that increases with penalties and with accepted shares, which mark an address as having active
      * miners. These changes need saving only occasionally.
      */
-    long conduct() {
-        return judge.conduct.sum();
+    long scoreChangeCount() {
+        return judge.scoreChanges.sum();
     }
 
     /**
      * Returns at most the given number of records to persist, worst offenders first: bans, subjects with penalty
      * points, and addresses with accepted shares.
      */
-    List<GuardRecord> records(int most) {
-        return archive.records(most);
+    List<GuardRecord> records(int limit) {
+        return archive.records(limit);
     }
 
     /** Restores the bans and scores loaded from a {@code GuardStore}. */

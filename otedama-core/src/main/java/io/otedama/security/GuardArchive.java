@@ -36,25 +36,29 @@ final class GuardArchive {
         if (subject == null) {
             judge.workers.forEach(entry -> {
                 if (entry.key.worker().equals(text)) {
-                    found.add(entry.record(now));
+                    found.add(entry.toRecord(now));
                 }
             });
         } else {
-            known(subject, entry -> entry.told(now), now).ifPresent(found::add);
+            findRecord(subject, entry -> entry.displayRecord(now), now).ifPresent(found::add);
         }
         List<BanRecord> bans = judge.bans.all().stream()
                 .filter(ban -> subject == null
                         ? text.equals(ban.subject().worker())
                         : ban.subject().equals(subject))
                 .toList();
-        Ban cover = subject == null ? null : cover(subject);
-        return standing(text, found, bans, cover, now);
+        Ban coveringBan = subject == null ? null : coveringBan(subject);
+        return standing(text, found, bans, coveringBan, now);
     }
 
     /** Merges several records of one subject into a single report. */
     private static Optional<Standing> standing(
-            String subject, List<GuardRecord> records, List<BanRecord> bans, @Nullable Ban cover, long nowMillis) {
-        if (records.isEmpty() && bans.isEmpty() && cover == null) {
+            String subject,
+            List<GuardRecord> records,
+            List<BanRecord> bans,
+            @Nullable Ban coveringBan,
+            long nowMillis) {
+        if (records.isEmpty() && bans.isEmpty() && coveringBan == null) {
             return Optional.empty();
         }
         long score = records.stream()
@@ -64,14 +68,14 @@ final class GuardArchive {
         GuardStep step = GuardStep.NONE;
         List<StandingEvent> events = new ArrayList<>();
         for (GuardRecord record : records) {
-            step = step.atLeast(GuardStep.named(record.step()));
+            step = step.atLeast(GuardStep.fromName(record.step()));
             events.addAll(record.events());
         }
         Ban ban = bans.stream()
-                .filter(known -> known.isInForce(nowMillis))
+                .filter(candidate -> candidate.isActive(nowMillis))
                 .max(Comparator.comparingLong(BanRecord::untilMillis))
-                .map(BanRecord::view)
-                .orElse(cover);
+                .map(BanRecord::toBan)
+                .orElse(coveringBan);
         events.sort(Comparator.comparingLong(StandingEvent::epochMillis).reversed());
         return Optional.of(new Standing(
                 subject,
@@ -81,16 +85,17 @@ final class GuardArchive {
                 ban));
     }
 
-    private Optional<GuardRecord> known(Subject subject, Function<AddressEntry, GuardRecord> ofAddress, long now) {
+    private Optional<GuardRecord> findRecord(
+            Subject subject, Function<AddressEntry, GuardRecord> addressRecord, long now) {
         Source source = sourceOf(subject);
         if (source == null) {
             return Optional.empty();
         }
         String name = subject.worker();
         return name == null
-                ? Optional.ofNullable(judge.addresses.find(source)).map(ofAddress)
+                ? Optional.ofNullable(judge.addresses.find(source)).map(addressRecord)
                 : Optional.ofNullable(judge.workers.find(new WorkerEntry.Key(source, name)))
-                        .map(entry -> entry.record(now));
+                        .map(entry -> entry.toRecord(now));
     }
 
     /** Returns the source under which a subject is tracked. An IPv6 address is tracked by its /64. */
@@ -100,47 +105,48 @@ final class GuardArchive {
         return address ? Source.of(network.firstAddress()) : subject.source();
     }
 
-    private @Nullable Ban cover(Subject subject) {
+    private @Nullable Ban coveringBan(Subject subject) {
         if (sourceOf(subject) == null) {
             return null;
         }
-        BanRecord ban = judge.banOf(subject.network().firstAddress(), subject.worker());
-        return ban == null ? null : ban.view();
+        BanRecord ban = judge.findActiveBan(subject.network().firstAddress(), subject.worker());
+        return ban == null ? null : ban.toBan();
     }
 
     // ---- records
 
-    List<GuardRecord> records(int most) {
+    List<GuardRecord> records(int limit) {
         Map<String, GuardRecord> all = new LinkedHashMap<>();
         long now = judge.clock.epochMillis();
-        long lately = now - judge.config.banMemory().toMillis();
-        judge.addresses.forEach(entry -> put(all, entry.record(now), entry.workedSince(lately)));
-        judge.workers.forEach(entry -> put(all, entry.record(now), false));
+        long activeSinceMillis = now - judge.config.banMemory().toMillis();
+        judge.addresses.forEach(
+                entry -> putIfRelevant(all, entry.toRecord(now), entry.hasAcceptedSince(activeSinceMillis)));
+        judge.workers.forEach(entry -> putIfRelevant(all, entry.toRecord(now), false));
         for (BanRecord ban : judge.bans.all()) {
             all.compute(
                     ban.subject().toString(),
-                    (text, known) -> (known == null ? conductOf(ban, now) : known).withBan(ban.view()));
+                    (text, existing) -> (existing == null ? scoreRecordOf(ban, now) : existing).withBan(ban.toBan()));
         }
         return all.values().stream()
                 .filter(record -> record.subject().length()
                         <= GuardRecord
                                 .MAX_SUBJECT_CHARS) // A worker name with many merged-mining addresses can exceed the
-                                                    // limit.
+                // limit.
                 .sorted(Comparator.comparingLong((GuardRecord record) -> record.ban() == null ? 0 : 1)
                         .thenComparingLong(GuardRecord::badMilli)
-                        .thenComparingLong(GuardArchive::lastMillis)
+                        .thenComparingLong(GuardArchive::lastEventMillis)
                         .reversed())
-                .limit(most)
+                .limit(limit)
                 .toList();
     }
 
-    private static void put(Map<String, GuardRecord> all, GuardRecord record, boolean works) {
-        if (works || record.badMilli() >= 1_000) {
+    private static void putIfRelevant(Map<String, GuardRecord> all, GuardRecord record, boolean hasAcceptedShares) {
+        if (hasAcceptedShares || record.badMilli() >= 1_000) {
             all.put(record.subject(), record);
         }
     }
 
-    private static long lastMillis(GuardRecord record) {
+    private static long lastEventMillis(GuardRecord record) {
         return record.events().isEmpty() ? 0 : record.events().get(0).epochMillis();
     }
 
@@ -148,8 +154,8 @@ final class GuardArchive {
      * Returns the record of the behaviour that led to a ban, if it is still tracked. Its points have been reset by
      * then, but its events remain.
      */
-    private GuardRecord conductOf(BanRecord ban, long now) {
-        return known(ban.subject(), entry -> entry.record(now), now)
+    private GuardRecord scoreRecordOf(BanRecord ban, long now) {
+        return findRecord(ban.subject(), entry -> entry.toRecord(now), now)
                 .orElseGet(() -> new GuardRecord(
                         ban.subject().toString(), 0, 0, GuardStep.NONE.name(), ban.sinceMillis(), List.of(), null));
     }
@@ -168,21 +174,21 @@ final class GuardArchive {
         if (source != null && (record.badMilli() > 0 || !record.events().isEmpty())) {
             AddressEntry address = judge.address(source);
             if (subject.worker() == null) {
-                address.restore(notLater(record, now), now);
+                address.restore(clampTimes(record, now), now);
             } else {
-                judge.worker(address, subject.worker()).restore(notLater(record, now));
+                judge.worker(address, subject.worker()).restore(clampTimes(record, now));
             }
         }
         Ban ban = record.ban();
         if (ban != null) {
-            judge.bans.recall(
+            judge.bans.restore(
                     new BanRecord(subject, ban.sinceMillis(), ban.untilMillis(), ban.times(), ban.reason()), now);
-            judge.keepOut(subject, ban.untilMillis());
+            judge.recordLockout(subject, ban.untilMillis());
         }
     }
 
     /** Clamps a record's times to now, so that setting the clock back does not prolong the effect of earlier events. */
-    private static GuardRecord notLater(GuardRecord record, long now) {
+    private static GuardRecord clampTimes(GuardRecord record, long now) {
         List<StandingEvent> events = record.events().stream()
                 .map(event -> event.epochMillis() <= now
                         ? event

@@ -57,7 +57,7 @@ public record GuardConfig(
     /** The maximum capacity of each of the guard's tables. */
     public static final int MAX_ENTRIES = 1 << 24;
 
-    private static final Duration LONGEST = Duration.ofDays(3_650);
+    private static final Duration MAX_DURATION = Duration.ofDays(3_650);
 
     /**
      * Validates the settings.
@@ -75,15 +75,15 @@ public record GuardConfig(
         checkRates(checks, "global", global);
         checkRate(checks, "worker.shares", workerShares);
         points.forEach((kind, cost) -> checks.range("points." + kind, cost, 0, GuardLadder.MAX_POINTS));
-        checks.require(ladder.isSound(), "ladder", "is " + ladder, "Use ascending scores between 1 and 1000000");
+        checks.require(ladder.isValid(), "ladder", "is " + ladder, "Use ascending scores between 1 and 1000000");
         checks.range("tolerancePermille", tolerancePermille, 0, 1_000_000);
         checks.range("maxGoodPoints", maxGoodPoints, 0, GuardLadder.MAX_POINTS);
-        duration(checks, "halfLife", halfLife);
-        duration(checks, "firstBan", firstBan);
-        duration(checks, "maxBan", maxBan);
+        checkDuration(checks, "halfLife", halfLife);
+        checkDuration(checks, "firstBan", firstBan);
+        checkDuration(checks, "maxBan", maxBan);
         checks.require(maxBan.compareTo(firstBan) >= 0, "maxBan", "is below firstBan", "Use at least " + firstBan);
-        duration(checks, "banMemory", banMemory);
-        duration(checks, "workQuiet", workQuiet);
+        checkDuration(checks, "banMemory", banMemory);
+        checkDuration(checks, "workQuiet", workQuiet);
         checks.range("maxAddresses", maxAddresses, 1, MAX_ENTRIES);
         checks.range("maxSubnets", maxSubnets, 1, MAX_ENTRIES);
         checks.range("maxWorkers", maxWorkers, 1, MAX_ENTRIES);
@@ -121,11 +121,11 @@ public record GuardConfig(
 
     private static void checkRate(ConfigChecks checks, String key, RateLimit limit) {
         String found = "has burst " + limit.burst() + " and " + limit.perSecond() + " per second";
-        checks.require(limit.isSound(), key, found, "Use 1 to " + RateLimit.MAX_TOKENS + " for each");
+        checks.require(limit.isValid(), key, found, "Use 1 to " + RateLimit.MAX_TOKENS + " for each");
     }
 
-    private static void duration(ConfigChecks checks, String key, Duration value) {
-        boolean sound = value.toMillis() >= 1 && value.compareTo(LONGEST) <= 0;
-        checks.require(sound, key, "is " + value, "Use a duration between one millisecond and ten years");
+    private static void checkDuration(ConfigChecks checks, String key, Duration value) {
+        boolean valid = value.toMillis() >= 1 && value.compareTo(MAX_DURATION) <= 0;
+        checks.require(valid, key, "is " + value, "Use a duration between one millisecond and ten years");
     }
 }

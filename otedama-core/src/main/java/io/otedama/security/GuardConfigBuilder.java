@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** A builder for {@link GuardConfig}, initialised with the defaults. Not thread-safe. */
 public final class GuardConfigBuilder {
-    private final Set<String> explicit = new HashSet<>();
+    private final Set<String> explicitKeys = new HashSet<>();
     private GuardRates address = new GuardRates(
             new RateLimit(4_096, 100),
             new RateLimit(1_024, 50),
@@ -59,55 +59,55 @@ public final class GuardConfigBuilder {
     /** Sets all rate limits per address. By default a farm of 4,096 miners can reconnect at once. */
     public GuardConfigBuilder address(GuardRates rates) {
         address = rates;
-        return set("address");
+        return markExplicit("address");
     }
 
     /** Sets one rate limit per address. */
     public GuardConfigBuilder address(GuardedAction action, RateLimit limit) {
         address = address.with(action, limit);
-        return set("address." + action.key());
+        return markExplicit("address." + action.key());
     }
 
     /** Sets all rate limits per subnet. The defaults allow about as much as eight addresses. */
     public GuardConfigBuilder subnet(GuardRates rates) {
         subnet = rates;
-        return set("subnet");
+        return markExplicit("subnet");
     }
 
     /** Sets one rate limit per subnet. */
     public GuardConfigBuilder subnet(GuardedAction action, RateLimit limit) {
         subnet = subnet.with(action, limit);
-        return set("subnet." + action.key());
+        return markExplicit("subnet." + action.key());
     }
 
     /** Sets all pool-wide rate limits. The default allows a burst of 100,000 connections, then 5,000 per second. */
     public GuardConfigBuilder global(GuardRates rates) {
         global = rates;
-        return set("global");
+        return markExplicit("global");
     }
 
     /** Sets one pool-wide rate limit. */
     public GuardConfigBuilder global(GuardedAction action, RateLimit limit) {
         global = global.with(action, limit);
-        return set("global." + action.key());
+        return markExplicit("global." + action.key());
     }
 
     /** Sets the share rate limit per worker and address. The default is a burst of 20,000, then 2,000 per second. */
     public GuardConfigBuilder workerShares(RateLimit limit) {
         workerShares = limit;
-        return set("workerShares");
+        return markExplicit("workerShares");
     }
 
     /** Sets the penalty for a kind of misbehaviour; 0 ignores it. The default is {@link Misbehaviour#defaultPoints}. */
     public GuardConfigBuilder points(Misbehaviour kind, int cost) {
         points.put(kind, cost);
-        return set("points." + kind);
+        return markExplicit("points." + kind);
     }
 
     /** Sets the scores at which sanctions apply. The default is {@link GuardLadder#DEFAULT}. */
     public GuardConfigBuilder ladder(GuardLadder value) {
         ladder = value;
-        return set("ladder");
+        return markExplicit("ladder");
     }
 
     /**
@@ -116,80 +116,80 @@ public final class GuardConfigBuilder {
      */
     public GuardConfigBuilder tolerancePermille(int value) {
         tolerancePermille = value;
-        return set("tolerancePermille");
+        return markExplicit("tolerancePermille");
     }
 
     /** Sets the cap on good points. With the default of 1,000,000, only the half-life limits them in practice. */
     public GuardConfigBuilder maxGoodPoints(int value) {
         maxGoodPoints = value;
-        return set("maxGoodPoints");
+        return markExplicit("maxGoodPoints");
     }
 
     /** Sets the time in which scores decay by half. The default is 10 minutes. */
     public GuardConfigBuilder halfLife(Duration value) {
         halfLife = value;
-        return set("halfLife");
+        return markExplicit("halfLife");
     }
 
     /** Sets the first and the longest duration of automatic bans. The defaults are 5 minutes and one day. */
-    public GuardConfigBuilder bans(Duration first, Duration longest) {
+    public GuardConfigBuilder bans(Duration first, Duration max) {
         firstBan = first;
-        maxBan = longest;
-        return set("firstBan").set("maxBan");
+        maxBan = max;
+        return markExplicit("firstBan").markExplicit("maxBan");
     }
 
     /** Sets the ban-free period after which one earlier ban stops counting. The default is one day. */
     public GuardConfigBuilder banMemory(Duration value) {
         banMemory = value;
-        return set("banMemory");
+        return markExplicit("banMemory");
     }
 
     /** Sets how long an accepted share protects its address from being banned as a whole. The default is 10 minutes. */
     public GuardConfigBuilder workQuiet(Duration value) {
         workQuiet = value;
-        return set("workQuiet");
+        return markExplicit("workQuiet");
     }
 
     /** Sets the maximum number of addresses tracked. The default is 65,536. */
     public GuardConfigBuilder maxAddresses(int value) {
         maxAddresses = value;
-        return set("maxAddresses");
+        return markExplicit("maxAddresses");
     }
 
     /** Sets the maximum number of subnets tracked. The default is 32,768. */
     public GuardConfigBuilder maxSubnets(int value) {
         maxSubnets = value;
-        return set("maxSubnets");
+        return markExplicit("maxSubnets");
     }
 
     /** Sets the maximum number of address and worker pairs tracked. The default is 131,072. */
     public GuardConfigBuilder maxWorkers(int value) {
         maxWorkers = value;
-        return set("maxWorkers");
+        return markExplicit("maxWorkers");
     }
 
     /** Sets the maximum number of bans tracked. The default is 16,384. */
     public GuardConfigBuilder maxBans(int value) {
         maxBans = value;
-        return set("maxBans");
+        return markExplicit("maxBans");
     }
 
     /** Sets the networks exempt from all limits and bans. The default is {@code 127.0.0.1/32} and {@code ::1/128}. */
     public GuardConfigBuilder exempt(List<AddressRange> networks) {
         exempt = networks;
-        return set("exempt");
+        return markExplicit("exempt");
     }
 
     /** Sets the networks that are never banned or denied, but still rate-limited. There are none by default. */
     public GuardConfigBuilder allow(List<AddressRange> networks) {
         allow = networks;
-        return set("allow");
+        return markExplicit("allow");
     }
 
     /** Sets the networks whose connections are always rejected. There are none by default. */
     public GuardConfigBuilder deny(List<AddressRange> networks) {
         deny = networks;
-        return set("deny");
+        return markExplicit("deny");
     }
 
     /**
@@ -219,11 +219,11 @@ public final class GuardConfigBuilder {
                 exempt,
                 allow,
                 deny);
-        return ExplicitValues.only(built, explicit);
+        return ExplicitValues.only(built, explicitKeys);
     }
 
-    private GuardConfigBuilder set(String component) {
-        explicit.add(component);
+    private GuardConfigBuilder markExplicit(String component) {
+        explicitKeys.add(component);
         return this;
     }
 }

@@ -35,11 +35,11 @@ final class GuardJudge {
     final BoundedTable<Source, AddressEntry> addresses;
     final BoundedTable<Source, Rates> subnets;
     final BoundedTable<WorkerEntry.Key, WorkerEntry> workers;
-    final Rates global;
+    final Rates globalRates;
     private final Consumer<PoolEvent> events;
 
     /** Counts accepted shares and penalties, which are saved less urgently than bans. */
-    final LongAdder conduct = new LongAdder();
+    final LongAdder scoreChanges = new LongAdder();
 
     /** Counts all other changes that must be persisted. */
     final AtomicLong changes = new AtomicLong();
@@ -52,15 +52,15 @@ final class GuardJudge {
         this.bans = new BanTable(config);
         this.addresses = new BoundedTable<>(config.maxAddresses(), entry -> {});
         this.subnets = new BoundedTable<>(config.maxSubnets(), rates -> {});
-        this.workers = new BoundedTable<>(config.maxWorkers(), WorkerEntry::forgotten);
-        this.global = new Rates(config.global(), clock.nanoTime());
+        this.workers = new BoundedTable<>(config.maxWorkers(), WorkerEntry::onEvicted);
+        this.globalRates = new Rates(config.global(), clock.nanoTime());
     }
 
     boolean isExempt(byte[] address) {
         return contains(config.exempt(), address);
     }
 
-    boolean isAllowed(byte[] address) {
+    boolean isAllowListed(byte[] address) {
         return contains(config.allow(), address);
     }
 
@@ -81,18 +81,19 @@ final class GuardJudge {
 
     AddressEntry address(Source source) {
         long nowNs = clock.nanoTime();
-        return addresses.get(source, key -> new AddressEntry(key, config, nowNs), nowNs, clock.epochMillis());
+        return addresses.getOrCreate(source, key -> new AddressEntry(key, config, nowNs), nowNs, clock.epochMillis());
     }
 
     Rates subnet(Source source) {
         long nowNs = clock.nanoTime();
-        return subnets.get(source.subnet(), key -> new Rates(config.subnet(), nowNs), nowNs, clock.epochMillis());
+        return subnets.getOrCreate(
+                source.subnet(), key -> new Rates(config.subnet(), nowNs), nowNs, clock.epochMillis());
     }
 
     WorkerEntry worker(AddressEntry address, String name) {
         long nowNs = clock.nanoTime();
         long nowMillis = clock.epochMillis();
-        return workers.get(
+        return workers.getOrCreate(
                 new WorkerEntry.Key(address.source, name),
                 key -> new WorkerEntry(key, address, config, nowNs, nowMillis),
                 nowNs,
@@ -112,43 +113,44 @@ final class GuardJudge {
     // ---- scoring and sanctions
 
     /** Scores misbehaviour that is not attributable to a worker, and returns the sanction. */
-    GuardStep blameStranger(AddressEntry address, Misbehaviour kind, boolean allowed) {
+    GuardStep penalizeAnonymous(AddressEntry address, Misbehaviour kind, boolean allowListed) {
         long now = clock.epochMillis();
-        conduct.increment();
-        GuardStep step = address.blameStranger(kind, now, allowed);
+        scoreChanges.increment();
+        GuardStep step = address.penalizeAnonymous(kind, now, allowListed);
         if (step == GuardStep.BAN) {
-            punish(address.source, null, kind, now);
+            ban(address.source, null, kind, now);
         }
-        return metrics.counted(step);
+        return metrics.count(step);
     }
 
     /**
      * Scores a worker's misbehaviour, and returns the sanction.
      *
-     * @param here whether this connection's own behaviour under the worker's name is enough for a sanction
+     * @param connectionAtFault whether this connection's own behaviour under the worker's name is enough for a sanction
      */
-    GuardStep blameWorker(WorkerEntry worker, Misbehaviour kind, boolean here, boolean allowed) {
+    GuardStep penalizeWorker(WorkerEntry worker, Misbehaviour kind, boolean connectionAtFault, boolean allowListed) {
         long now = clock.epochMillis();
-        conduct.increment();
-        GuardStep step = worker.blame(kind, now, here, allowed);
-        if (allowed) {
-            return metrics.counted(step);
+        scoreChanges.increment();
+        GuardStep step = worker.penalize(kind, now, connectionAtFault, allowListed);
+        if (allowListed) {
+            return metrics.count(step);
         }
-        if (worker.address.blameWorker(kind, now)) {
-            punish(worker.address.source, null, kind, now);
+        if (worker.address.penalizeWorker(kind, now)) {
+            ban(worker.address.source, null, kind, now);
             step = GuardStep.BAN;
         } else if (step == GuardStep.BAN) {
-            punish(worker.key.source(), worker.key.worker(), kind, now);
+            ban(worker.key.source(), worker.key.worker(), kind, now);
         }
-        return metrics.counted(step);
+        return metrics.count(step);
     }
 
-    private void punish(Source source, @Nullable String worker, Misbehaviour last, long now) {
-        announce(bans.punish(source, worker, "repeated misbehaviour, most recently " + last, now));
+    private void ban(Source source, @Nullable String worker, Misbehaviour lastMisbehaviour, long now) {
+        publishBan(
+                bans.banAutomatically(source, worker, "repeated misbehaviour, most recently " + lastMisbehaviour, now));
     }
 
-    void announce(BanRecord ban) {
-        keepOut(ban.subject(), ban.untilMillis());
+    void publishBan(BanRecord ban) {
+        recordLockout(ban.subject(), ban.untilMillis());
         changes.incrementAndGet();
         metrics.bans.increment();
         events.accept(
@@ -156,60 +158,60 @@ final class GuardJudge {
     }
 
     /** Gives the miners of a banned address a grace period to reconnect after the given time. */
-    void keepOut(Subject banned, long untilMillis) {
+    void recordLockout(Subject banned, long untilMillis) {
         AddressEntry address = findAddress(banned);
         if (address != null) {
-            address.keptOutUntil(untilMillis);
+            address.recordLockout(untilMillis);
         }
     }
 
     /** Handles a lifted ban: publishes the event and resets the score that led to the ban. */
-    void lifted(Subject banned) {
+    void onBanLifted(Subject banned) {
         long now = clock.epochMillis();
-        keepOut(banned, now);
+        recordLockout(banned, now);
         changes.incrementAndGet();
         events.accept(new PoolEvent.BanLifted(now, banned.toString()));
         Source source = banned.source();
         String name = banned.worker();
         WorkerEntry worker = source == null || name == null ? null : workers.find(new WorkerEntry.Key(source, name));
         if (worker != null) {
-            worker.forgive(now, false);
+            worker.resetPenalties(now, false);
         }
         AddressEntry address = findAddress(banned);
         if (address != null) {
-            address.forgive(now);
+            address.resetPenalties(now);
         }
     }
 
     /** Credits accepted shares to a worker and its address. */
-    void praise(WorkerEntry worker, int shares) {
+    void creditShares(WorkerEntry worker, int shares) {
         long now = clock.epochMillis();
-        worker.praise(shares, now);
-        worker.address.praise(shares, now);
-        conduct.increment();
+        worker.creditShares(shares, now);
+        worker.address.creditShares(shares, now);
+        scoreChanges.increment();
     }
 
     /**
      * Returns the active ban of the whole address or else of the worker at that address, or null if neither is banned.
      */
     @Nullable
-    BanRecord banOf(byte[] bytes, @Nullable String worker) {
+    BanRecord findActiveBan(byte[] bytes, @Nullable String worker) {
         long now = clock.epochMillis();
-        if (isExempt(bytes) || isAllowed(bytes)) {
+        if (isExempt(bytes) || isAllowListed(bytes)) {
             return null;
         }
         Source source = Source.of(bytes);
-        BanRecord whole = bans.of(bytes, source, now);
-        return whole != null || worker == null ? whole : bans.of(source, worker, now);
+        BanRecord addressBan = bans.findActive(bytes, source, now);
+        return addressBan != null || worker == null ? addressBan : bans.findActive(source, worker, now);
     }
 
     /** The guard's counters of rejections, sanctions and bans. Thread-safe; counting allocates nothing. */
     static final class GuardMetrics {
         private final Map<Enum<?>, Counter> outcomes = new HashMap<>();
-        final Counter handshakesRefused;
-        final Counter requestsRefused;
-        final Counter channelsRefused;
-        final Counter workersRefused;
+        final Counter handshakesRejected;
+        final Counter requestsRejected;
+        final Counter channelsRejected;
+        final Counter workersRejected;
         final Counter bans;
 
         GuardMetrics(MetricsSink sink) {
@@ -219,21 +221,21 @@ final class GuardJudge {
             for (GuardStep step : EnumSet.complementOf(EnumSet.of(GuardStep.NONE))) {
                 add(sink, step, "guard.steps.", "Sanctions applied to misbehaving clients, of the kind: ");
             }
-            handshakesRefused = sink.counter("guard.refused.handshake", "Handshakes rejected by the rate limit");
-            requestsRefused = sink.counter("guard.refused.request", "HTTP requests rejected by the rate limit");
-            channelsRefused = sink.counter("guard.refused.channel", "Mining channels rejected by the rate limit");
-            workersRefused = sink.counter(
+            handshakesRejected = sink.counter("guard.refused.handshake", "Handshakes rejected by the rate limit");
+            requestsRejected = sink.counter("guard.refused.request", "HTTP requests rejected by the rate limit");
+            channelsRejected = sink.counter("guard.refused.channel", "Mining channels rejected by the rate limit");
+            workersRejected = sink.counter(
                     "guard.refused.worker", "Logins rejected because the worker is banned from that address");
             bans = sink.counter("guard.bans", "Bans issued, automatically or by the operator");
         }
 
-        private void add(MetricsSink sink, Enum<?> outcome, String prefix, String meaning) {
+        private void add(MetricsSink sink, Enum<?> outcome, String prefix, String description) {
             String name = outcome.name().toLowerCase(Locale.ROOT);
-            outcomes.put(outcome, sink.counter(prefix + name, meaning + name));
+            outcomes.put(outcome, sink.counter(prefix + name, description + name));
         }
 
         /** Increments the counter of a rejection or a sanction, and returns the argument. */
-        <E extends Enum<E>> E counted(E outcome) {
+        <E extends Enum<E>> E count(E outcome) {
             Counter counter = outcomes.get(outcome);
             if (counter != null) {
                 counter.increment();

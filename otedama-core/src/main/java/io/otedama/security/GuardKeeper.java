@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Restores a {@link Guard}'s bans and scores from a {@link GuardStore} at startup, and saves changes on its own thread.
  * A store failure does not affect mining: it is logged once and retried. Nothing is saved until loading has succeeded.
  *
- * <p>Changed bans are saved every {@value #ROUND_MS} ms, changed scores every {@value #CONDUCT_ROUNDS} such rounds, and
+ * <p>Changed bans are saved every {@value #ROUND_MS} ms, changed scores every {@value #SCORE_SAVE_ROUNDS} such rounds, and
  * both at shutdown.
  */
 @Internal
@@ -23,17 +23,17 @@ public final class GuardKeeper implements AutoCloseable {
      * The maximum number of rounds for which score changes stay unsaved if nothing else changes. They are also saved at
      * shutdown.
      */
-    static final int CONDUCT_ROUNDS = 12;
+    static final int SCORE_SAVE_ROUNDS = 12;
 
     private static final String NAME = "guard store";
     private static final Logger LOG = LoggerFactory.getLogger(GuardKeeper.class);
 
     private final Guard guard;
     private final GuardStore store;
-    private final PeriodicSave inTurn = new PeriodicSave(NAME, "otedama-guard", LOG);
-    private long saved;
-    private long savedConduct;
-    private int rounds;
+    private final PeriodicSave periodicSave = new PeriodicSave(NAME, "otedama-guard", LOG);
+    private long savedChanges;
+    private long savedScoreChanges;
+    private int roundsSinceSave;
     private boolean loaded;
 
     /**
@@ -48,8 +48,8 @@ public final class GuardKeeper implements AutoCloseable {
 
     /** Loads the persisted state, then starts saving periodically. Call before the first connection is accepted. */
     public void start() {
-        saved = guard.changes();
-        inTurn.start(this::load, this::round);
+        savedChanges = guard.changeCount();
+        periodicSave.start(this::load, this::runRound);
     }
 
     private void load() {
@@ -62,31 +62,33 @@ public final class GuardKeeper implements AutoCloseable {
      * would be lost. Called by one thread at a time: the keeper's, or the closing thread after the keeper's has
      * stopped.
      */
-    void round() {
-        rounds++;
-        inTurn.guarded(() -> save(rounds >= CONDUCT_ROUNDS));
+    void runRound() {
+        roundsSinceSave++;
+        periodicSave.guarded(() -> save(roundsSinceSave >= SCORE_SAVE_ROUNDS));
     }
 
-    private void save(boolean conductToo) {
+    private void save(boolean includeScores) {
         if (!loaded) {
             load();
         }
-        long changes = guard.changes();
-        long conduct = guard.conduct();
-        if (changes != saved || inTurn.trouble() != null || (conductToo && conduct != savedConduct)) {
+        long changes = guard.changeCount();
+        long scoreChanges = guard.scoreChangeCount();
+        if (changes != savedChanges
+                || periodicSave.lastError() != null
+                || (includeScores && scoreChanges != savedScoreChanges)) {
             store.replace(guard.records(GuardStore.MAX_RECORDS));
-            saved = changes;
-            savedConduct = conduct;
-            rounds = 0;
+            savedChanges = changes;
+            savedScoreChanges = scoreChanges;
+            roundsSinceSave = 0;
         }
     }
 
     /** Returns the health of the store, which is never down, because mining does not depend on it. Thread-safe. */
     public ComponentHealth health() {
-        String why = inTurn.trouble();
-        return why == null
+        String failure = periodicSave.lastError();
+        return failure == null
                 ? ComponentHealth.up(NAME, "bans are being saved")
-                : ComponentHealth.degraded(NAME, "failed, will retry: " + why)
+                : ComponentHealth.degraded(NAME, "failed, will retry: " + failure)
                         .because(
                                 "bans cannot be saved",
                                 "Check that the data directory has free space and is writable.");
@@ -95,7 +97,7 @@ public final class GuardKeeper implements AutoCloseable {
     /** Saves pending changes, then closes the store. Call after the last connection has closed. */
     @Override
     public void close() {
-        inTurn.close(() -> inTurn.guarded(() -> save(true)), store::close);
+        periodicSave.close(() -> periodicSave.guarded(() -> save(true)), store::close);
     }
 
     @Override

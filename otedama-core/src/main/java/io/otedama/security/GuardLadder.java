@@ -12,7 +12,7 @@ public record GuardLadder(int warn, int resendJob, int reconnect, int drop, int 
     /** The default thresholds: 20, 40, 60, 80 and 100 points. */
     public static final GuardLadder DEFAULT = new GuardLadder(20, 40, 60, 80, 100);
 
-    boolean isSound() {
+    boolean isValid() {
         return warn >= 1
                 && resendJob >= warn
                 && reconnect >= resendJob

@@ -33,7 +33,7 @@ public enum GuardStep {
     }
 
     /** Returns the step with the given name, or NONE if the name is unknown. */
-    static GuardStep named(String name) {
+    static GuardStep fromName(String name) {
         for (GuardStep step : values()) {
             if (step.name().equals(name)) {
                 return step;

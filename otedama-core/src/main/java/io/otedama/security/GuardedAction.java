@@ -21,10 +21,10 @@ public enum GuardedAction {
     static final int COUNT = 6;
 
     /** The index of its rate limit bucket, from 0. */
-    final int place;
+    final int bucketIndex;
 
-    GuardedAction(int place) {
-        this.place = place;
+    GuardedAction(int bucketIndex) {
+        this.bucketIndex = bucketIndex;
     }
     ;
 

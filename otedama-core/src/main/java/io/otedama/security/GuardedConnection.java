@@ -21,37 +21,37 @@ public final class GuardedConnection {
     /** The number of bytes counted locally before they are charged to the shared limits. */
     static final int BATCH_BYTES = 65_536;
 
-    private static final GuardStep HARSHEST_HERE = GuardStep.DROP;
+    private static final GuardStep MAX_CONNECTION_SANCTION = GuardStep.DROP;
 
     final GuardJudge judge;
-    private final byte[] bytes;
-    private final boolean allowed;
+    private final byte[] addressBytes;
+    private final boolean allowListed;
     private final @Nullable AddressEntry address;
     private final @Nullable Rates subnet;
-    private final @Nullable BehaviourScore own;
+    private final @Nullable BehaviourScore connectionScore;
     private final List<GuardedWorker> workers = new ArrayList<>(1);
     // Workers no longer in use that are still banned on this connection.
-    private final List<GuardedWorker> expelled = new ArrayList<>(0);
+    private final List<GuardedWorker> locallyBanned = new ArrayList<>(0);
     private int pendingBytes;
-    private int acceptedHere;
-    private long readAgainNs;
-    private boolean mustWait;
+    private int pendingAccepted;
+    private long resumeAtNs;
+    private boolean paused;
     private int banVersion;
     private boolean closed;
 
     GuardedConnection(GuardJudge judge, InetAddress from) {
         this.judge = judge;
-        this.bytes = from.getAddress();
-        boolean exempt = judge.isExempt(bytes);
-        this.allowed = exempt || judge.isAllowed(bytes);
+        this.addressBytes = from.getAddress();
+        boolean exempt = judge.isExempt(addressBytes);
+        this.allowListed = exempt || judge.isAllowListed(addressBytes);
         this.banVersion = judge.bans.version()
                 - 1; // Starts out of date, so that the first tick sees bans issued since the connection was admitted.
-        Source source = Source.of(bytes);
+        Source source = Source.of(addressBytes);
         this.address = exempt ? null : judge.address(source);
         this.subnet = exempt ? null : judge.subnet(source);
-        this.own = exempt ? null : new BehaviourScore(judge.config, judge.clock.epochMillis());
+        this.connectionScore = exempt ? null : new BehaviourScore(judge.config, judge.clock.epochMillis());
         if (address != null) {
-            address.connections(1);
+            address.addConnections(1);
         }
     }
 
@@ -65,20 +65,20 @@ public final class GuardedConnection {
     /** Returns how many nanoseconds to pause reading from this connection, or 0 to continue. Charges any full batch. */
     public long waitNs(long nowNs) {
         if (pendingBytes >= BATCH_BYTES) {
-            settleBytes(nowNs);
+            flushBytes(nowNs);
         }
-        if (!mustWait) {
+        if (!paused) {
             return 0;
         }
-        long wait = readAgainNs - nowNs;
+        long wait = resumeAtNs - nowNs;
         if (wait > 0) {
             return wait;
         }
-        mustWait = false;
+        paused = false;
         return 0;
     }
 
-    private void settleBytes(long nowNs) {
+    private void flushBytes(long nowNs) {
         charge(GuardedAction.BYTE, pendingBytes, nowNs);
         pendingBytes = 0;
     }
@@ -87,31 +87,31 @@ public final class GuardedConnection {
         if (amount > 0 && address != null && subnet != null) {
             long wait = address.rates.charge(action, amount, nowNs);
             wait = Math.max(wait, subnet.charge(action, amount, nowNs));
-            hold(Math.max(wait, judge.global.charge(action, amount, nowNs)), nowNs);
+            pause(Math.max(wait, judge.globalRates.charge(action, amount, nowNs)), nowNs);
         }
     }
 
-    private void hold(long waitNs, long nowNs) {
-        if (waitNs > 0 && (!mustWait || nowNs + waitNs - readAgainNs > 0)) {
-            mustWait = true;
-            readAgainNs = nowNs + waitNs;
+    private void pause(long waitNs, long nowNs) {
+        if (waitNs > 0 && (!paused || nowNs + waitNs - resumeAtNs > 0)) {
+            paused = true;
+            resumeAtNs = nowNs + waitNs;
         }
     }
 
     /** Charges a batch of a worker's shares to the rate limits, and credits the accepted ones to its score. */
-    void settle(WorkerEntry worker, int shares, int accepted, long nowNs) {
+    void chargeShares(WorkerEntry worker, int shares, int accepted, long nowNs) {
         if (shares > 0) {
-            hold(worker.charge(shares, nowNs, judge.clock.epochMillis()), nowNs);
+            pause(worker.charge(shares, nowNs, judge.clock.epochMillis()), nowNs);
             charge(GuardedAction.SHARE, shares, nowNs);
         }
         if (accepted > 0) {
-            judge.praise(worker, accepted);
+            judge.creditShares(worker, accepted);
         }
     }
 
     /** Counts an accepted share of any worker towards the connection's own score. */
     void countAccepted() {
-        acceptedHere++;
+        pendingAccepted++;
     }
 
     // ---- workers and misbehaviour
@@ -123,10 +123,10 @@ public final class GuardedConnection {
      * @return null if the worker is banned from this address; {@link #refusal} gives the message
      */
     public @Nullable GuardedWorker worker(String name) {
-        for (GuardedWorker known : workers) {
-            if (known.name().equals(name)) {
-                known.look(judge.clock.epochMillis());
-                return known.isBanned() ? null : known.again();
+        for (GuardedWorker existing : workers) {
+            if (existing.name().equals(name)) {
+                existing.refreshBanState(judge.clock.epochMillis());
+                return existing.isBanned() ? null : existing.retain();
             }
         }
         if (address == null) {
@@ -142,40 +142,41 @@ public final class GuardedConnection {
 
     /** Returns the message for a worker that is banned here, and counts the rejection; null if it may mine. */
     public @Nullable String refusal(String name) {
-        BanRecord ban = judge.banOf(bytes, name);
-        long until = expelledUntil(name);
+        BanRecord ban = judge.findActiveBan(addressBytes, name);
+        long until = localBanExpiry(name);
         if (ban == null && until <= judge.clock.epochMillis()) {
             return null;
         }
-        judge.metrics.workersRefused.increment();
+        judge.metrics.workersRejected.increment();
         return ban == null
-                ? "worker is banned on this connection for " + minutesTo(until)
-                : "worker is banned from this address for " + minutesTo(ban.untilMillis()) + ": " + ban.reason();
+                ? "worker is banned on this connection for " + formatMinutesUntil(until)
+                : "worker is banned from this address for " + formatMinutesUntil(ban.untilMillis()) + ": "
+                        + ban.reason();
     }
 
-    private long expelledUntil(String name) {
-        if (workers.isEmpty() && expelled.isEmpty()) {
+    private long localBanExpiry(String name) {
+        if (workers.isEmpty() && locallyBanned.isEmpty()) {
             return 0; // Fast path for the first login on a connection.
         }
-        return Stream.concat(workers.stream(), expelled.stream())
+        return Stream.concat(workers.stream(), locallyBanned.stream())
                 .filter(worker -> worker.name().equals(name))
-                .mapToLong(GuardedWorker::expelledUntilMillis)
+                .mapToLong(GuardedWorker::localBanUntilMillis)
                 .max()
                 .orElse(0);
     }
 
-    private String minutesTo(long untilMillis) {
+    private String formatMinutesUntil(long untilMillis) {
         return (untilMillis - judge.clock.epochMillis()) / 60_000 + 1 + " more minute(s)";
     }
 
     /** Ends one use of a worker. A ban on this connection stays in force until it expires. */
     public void forget(GuardedWorker worker, long nowNs) {
-        if (worker.isLastUse() && workers.remove(worker)) {
-            worker.leave(nowNs);
+        if (worker.release() && workers.remove(worker)) {
+            worker.detach(nowNs);
             long now = judge.clock.epochMillis();
-            expelled.removeIf(gone -> gone.expelledUntilMillis() <= now);
-            if (worker.expelledUntilMillis() > now) {
-                expelled.add(worker);
+            locallyBanned.removeIf(released -> released.localBanUntilMillis() <= now);
+            if (worker.localBanUntilMillis() > now) {
+                locallyBanned.add(worker);
             }
         }
     }
@@ -195,8 +196,8 @@ public final class GuardedConnection {
         if (workers.isEmpty() && kind == Misbehaviour.FAILED_LOGIN) {
             return onFailedLogin();
         }
-        GuardStep step = workers.isEmpty() ? judge.blameStranger(address, kind, allowed) : GuardStep.NONE;
-        return step.atLeast(blameOwn(kind));
+        GuardStep step = workers.isEmpty() ? judge.penalizeAnonymous(address, kind, allowListed) : GuardStep.NONE;
+        return step.atLeast(penalizeConnection(kind));
     }
 
     /**
@@ -207,40 +208,41 @@ public final class GuardedConnection {
         if (address == null) {
             return GuardStep.NONE;
         }
-        address.loginFailed(judge.clock.epochMillis());
-        return blameOwn(Misbehaviour.FAILED_LOGIN);
+        address.onLoginFailed(judge.clock.epochMillis());
+        return penalizeConnection(Misbehaviour.FAILED_LOGIN);
     }
 
     /** Scores a worker's misbehaviour, and returns the sanction to apply on this connection. */
-    GuardStep blame(GuardedWorker culprit, WorkerEntry worker, Misbehaviour kind) {
-        culprit.settle(judge.clock.nanoTime());
-        boolean here = culprit.blame(kind, judge.config, judge.clock.epochMillis());
-        GuardStep step = judge.blameWorker(worker, kind, here, allowed);
+    GuardStep penalizeWorker(GuardedWorker culprit, WorkerEntry worker, Misbehaviour kind) {
+        culprit.flush(judge.clock.nanoTime());
+        boolean connectionAtFault = culprit.penalize(kind, judge.config, judge.clock.epochMillis());
+        GuardStep step = judge.penalizeWorker(worker, kind, connectionAtFault, allowListed);
         if (step == GuardStep.BAN) {
             culprit.ban();
             return step;
         }
-        GuardStep ofConnection = blameOwn(kind);
+        GuardStep connectionStep = penalizeConnection(kind);
         if (workers.size() <= 1) {
-            return step.atLeast(ofConnection);
+            return step.atLeast(connectionStep);
         }
-        if (step == GuardStep.DROP && !allowed && worker.isShared()) {
+        if (step == GuardStep.DROP && !allowListed && worker.isShared()) {
             // Ban the worker on this connection only, sparing the connection's other workers and the name's other
             // connections.
-            culprit.expel(judge.clock.epochMillis() + judge.config.firstBan().toMillis());
+            culprit.banLocally(
+                    judge.clock.epochMillis() + judge.config.firstBan().toMillis());
             return GuardStep.BAN;
         }
-        return step.atMost(GuardStep.RESEND_JOB).atLeast(ofConnection);
+        return step.atMost(GuardStep.RESEND_JOB).atLeast(connectionStep);
     }
 
-    private GuardStep blameOwn(Misbehaviour kind) {
-        if (own == null) {
+    private GuardStep penalizeConnection(Misbehaviour kind) {
+        if (connectionScore == null) {
             return GuardStep.NONE;
         }
         long now = judge.clock.epochMillis();
-        own.praise(acceptedHere, now);
-        acceptedHere = 0;
-        return own.blame(kind, now).atMost(HARSHEST_HERE);
+        connectionScore.creditShares(pendingAccepted, now);
+        pendingAccepted = 0;
+        return connectionScore.penalize(kind, now).atMost(MAX_CONNECTION_SANCTION);
     }
 
     /** Returns whether at least one worker on this connection is not banned, or none has logged in yet. */
@@ -260,32 +262,32 @@ public final class GuardedConnection {
      *     GuardedWorker#isBanned}
      */
     public boolean tick(long nowNs) {
-        settleBytes(nowNs);
+        flushBytes(nowNs);
         for (GuardedWorker worker : workers) {
-            worker.settle(nowNs);
+            worker.flush(nowNs);
             if (worker.isBanned()) {
                 // An expiring ban does not change the ban table's version, so it must be polled.
-                worker.look(judge.clock.epochMillis());
+                worker.refreshBanState(judge.clock.epochMillis());
             }
         }
         int version = judge.bans.version();
-        if (allowed || version == banVersion) {
+        if (allowListed || version == banVersion) {
             return false;
         }
         banVersion = version;
         for (GuardedWorker worker : workers) {
-            worker.look(judge.clock.epochMillis());
+            worker.refreshBanState(judge.clock.epochMillis());
         }
-        return judge.banOf(bytes, null) != null || !hasWelcomeWorkers();
+        return judge.findActiveBan(addressBytes, null) != null || !hasWelcomeWorkers();
     }
 
     /** Releases the connection's state. Idempotent. */
     public void close(long nowNs) {
         if (!closed && address != null) {
             closed = true;
-            settleBytes(nowNs);
-            workers.forEach(worker -> worker.leave(nowNs));
-            address.connections(-1);
+            flushBytes(nowNs);
+            workers.forEach(worker -> worker.detach(nowNs));
+            address.addConnections(-1);
         }
     }
 }

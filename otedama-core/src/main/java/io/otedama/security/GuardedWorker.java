@@ -12,28 +12,28 @@ public final class GuardedWorker {
 
     private final @Nullable GuardedConnection connection;
     private final @Nullable WorkerEntry entry;
-    private int shares;
-    private int accepted;
-    private long acceptedHere;
-    private @Nullable BehaviourScore here;
+    private int pendingShares;
+    private int pendingAccepted;
+    private long unscoredAccepted;
+    private @Nullable BehaviourScore localScore;
     private boolean banned;
-    private long expelledUntilMillis; // 0 if the worker is not banned on this connection.
+    private long localBanUntilMillis; // 0 if the worker is not banned on this connection.
     private int uses = 1;
 
     GuardedWorker(@Nullable GuardedConnection connection, @Nullable WorkerEntry entry) {
         this.connection = connection;
         this.entry = entry;
         if (entry != null) {
-            entry.used(1);
+            entry.addUses(1);
         }
     }
 
-    GuardedWorker again() {
+    GuardedWorker retain() {
         uses++;
         return this;
     }
 
-    boolean isLastUse() {
+    boolean release() {
         return entry != null && --uses == 0;
     }
 
@@ -49,77 +49,77 @@ public final class GuardedWorker {
 
     /** Counts a submitted share. */
     public void onShare(long nowNs) {
-        if (entry != null && ++shares >= GuardedConnection.BATCH_SHARES) {
-            settle(nowNs);
+        if (entry != null && ++pendingShares >= GuardedConnection.BATCH_SHARES) {
+            flush(nowNs);
         }
     }
 
     /** Counts an accepted share. */
     public void onAccepted() {
         if (connection != null) {
-            accepted++;
-            acceptedHere++;
+            pendingAccepted++;
+            unscoredAccepted++;
             connection.countAccepted();
         }
     }
 
     /** Scores a rejected share or other misbehaviour, and returns the sanction to apply. */
     public GuardStep onMisbehaviour(Misbehaviour kind) {
-        return connection == null || entry == null ? GuardStep.NONE : connection.blame(this, entry, kind);
+        return connection == null || entry == null ? GuardStep.NONE : connection.penalizeWorker(this, entry, kind);
     }
 
     /**
      * Scores one misbehaviour, and returns whether the worker's behaviour on this connection alone warrants a sanction.
      */
-    boolean blame(Misbehaviour kind, GuardConfig config, long nowMillis) {
-        if (here == null) {
-            here = new BehaviourScore(config, nowMillis);
+    boolean penalize(Misbehaviour kind, GuardConfig config, long nowMillis) {
+        if (localScore == null) {
+            localScore = new BehaviourScore(config, nowMillis);
         }
-        here.praise(acceptedHere, nowMillis);
-        acceptedHere = 0;
-        here.blame(kind, nowMillis);
-        return here.step(nowMillis) != GuardStep.NONE;
+        localScore.creditShares(unscoredAccepted, nowMillis);
+        unscoredAccepted = 0;
+        localScore.penalize(kind, nowMillis);
+        return localScore.step(nowMillis) != GuardStep.NONE;
     }
 
     /** Returns whether the worker is banned, either from its address or on this connection. */
     public boolean isBanned() {
-        return banned || expelledUntilMillis != 0;
+        return banned || localBanUntilMillis != 0;
     }
 
     /** Bans the worker on this connection until the given time. Other connections may still use the name. */
-    void expel(long untilMillis) {
-        expelledUntilMillis = untilMillis;
+    void banLocally(long untilMillis) {
+        localBanUntilMillis = untilMillis;
     }
 
-    long expelledUntilMillis() {
-        return expelledUntilMillis;
+    long localBanUntilMillis() {
+        return localBanUntilMillis;
     }
 
     void ban() {
         banned = true;
     }
 
-    void look(long nowMillis) {
+    void refreshBanState(long nowMillis) {
         if (connection != null && entry != null) {
-            banned = connection.judge.bans.of(entry.key.source(), name(), nowMillis) != null;
-            expelledUntilMillis = nowMillis < expelledUntilMillis ? expelledUntilMillis : 0;
+            banned = connection.judge.bans.findActive(entry.key.source(), name(), nowMillis) != null;
+            localBanUntilMillis = nowMillis < localBanUntilMillis ? localBanUntilMillis : 0;
         }
     }
 
-    void settle(long nowNs) {
-        if (connection != null && entry != null && (shares | accepted) != 0) {
-            int sent = shares;
-            int good = accepted;
-            shares = 0;
-            accepted = 0;
-            connection.settle(entry, sent, good, nowNs);
+    void flush(long nowNs) {
+        if (connection != null && entry != null && (pendingShares | pendingAccepted) != 0) {
+            int submitted = pendingShares;
+            int accepted = pendingAccepted;
+            pendingShares = 0;
+            pendingAccepted = 0;
+            connection.chargeShares(entry, submitted, accepted, nowNs);
         }
     }
 
-    void leave(long nowNs) {
-        settle(nowNs);
+    void detach(long nowNs) {
+        flush(nowNs);
         if (entry != null) {
-            entry.used(-1);
+            entry.addUses(-1);
         }
     }
 }

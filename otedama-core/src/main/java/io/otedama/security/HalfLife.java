@@ -30,8 +30,8 @@ final class HalfLife {
     }
 
     /** Returns what remains of an amount, at most {@link #MAX_AMOUNT}, after the given number of steps. */
-    static long left(long amount, long steps) {
-        long halves = steps / STEPS;
-        return halves >= Long.SIZE ? 0 : ((amount * FACTORS[(int) (steps % STEPS)]) >>> 32) >>> halves;
+    static long decay(long amount, long steps) {
+        long halfLives = steps / STEPS;
+        return halfLives >= Long.SIZE ? 0 : ((amount * FACTORS[(int) (steps % STEPS)]) >>> 32) >>> halfLives;
     }
 }

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class MergedAuthenticator implements MinerAuthenticator {
-    private final MinerAuthenticator own;
+    private final MinerAuthenticator primary;
     private final Map<String, Network> chains;
-    private final boolean wishesOnly;
+    private final boolean optionsOnly;
 
     /**
      * Creates a wrapper for passwords that may hold secrets.
@@ -37,8 +37,8 @@ public final class MergedAuthenticator implements MinerAuthenticator {
      * @param own the authenticator for the primary chain
      * @param chains the merge-mined chains by ticker
      */
-    public MergedAuthenticator(MinerAuthenticator own, Map<String, Network> chains) {
-        this(own, chains, false);
+    public MergedAuthenticator(MinerAuthenticator primary, Map<String, Network> chains) {
+        this(primary, chains, false);
     }
 
     /**
@@ -46,13 +46,13 @@ public final class MergedAuthenticator implements MinerAuthenticator {
      *
      * @param own the authenticator for the primary chain
      * @param chains the merge-mined chains by ticker; may be empty
-     * @param wishesOnly whether passwords hold only options and no secrets for the primary authenticator; if so, miners
+     * @param optionsOnly whether passwords hold only options and no secrets for the primary authenticator; if so, miners
      *     are warned about options that are not understood
      */
-    public MergedAuthenticator(MinerAuthenticator own, Map<String, Network> chains, boolean wishesOnly) {
-        this.own = own;
+    public MergedAuthenticator(MinerAuthenticator primary, Map<String, Network> chains, boolean optionsOnly) {
+        this.primary = primary;
         this.chains = new LinkedHashMap<>(chains);
-        this.wishesOnly = wishesOnly;
+        this.optionsOnly = optionsOnly;
     }
 
     /**
@@ -61,16 +61,16 @@ public final class MergedAuthenticator implements MinerAuthenticator {
      */
     @Override
     public int maxNameChars() {
-        return chains.isEmpty() ? own.maxNameChars() : MergedName.MAX_CHARS;
+        return chains.isEmpty() ? primary.maxNameChars() : MergedName.MAX_CHARS;
     }
 
     @Override
     public Admission admit(String user, String password) {
-        MergedAddresses wishes = new MergedAddresses();
-        String name = wishes.readName(user);
-        if (name.length() > own.maxNameChars()) {
+        MergedAddresses addresses = new MergedAddresses();
+        String name = addresses.readName(user);
+        if (name.length() > primary.maxNameChars()) {
             return Admission.refused("user name, not counting merged-mining addresses, must have at most "
-                    + own.maxNameChars() + " characters");
+                    + primary.maxNameChars() + " characters");
         }
         for (String ticker : chains.keySet()) {
             if (name.contains("." + ticker + "=")) {
@@ -78,21 +78,21 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                         + ticker + "=ADDRESS once");
             }
         }
-        Admission answer = own.admit(name, password);
-        if (!(answer instanceof Admitted admitted)) {
-            return answer;
+        Admission admission = primary.admit(name, password);
+        if (!(admission instanceof Admitted admitted)) {
+            return admission;
         }
-        wishes.readPassword(password);
-        return withAddresses(admitted, admitted.worker() == null ? name : admitted.worker(), wishes);
+        addresses.readPassword(password);
+        return withAddresses(admitted, admitted.worker() == null ? name : admitted.worker(), addresses);
     }
 
-    private Admission withAddresses(Admitted admitted, String name, MergedAddresses wishes) {
-        if (!wishes.ambiguous.isEmpty()) {
-            return Admission.refused(wishes.ambiguous);
+    private Admission withAddresses(Admitted admitted, String name, MergedAddresses addresses) {
+        if (!addresses.ambiguityError.isEmpty()) {
+            return Admission.refused(addresses.ambiguityError);
         }
         Map<String, String> accounts = new LinkedHashMap<>();
         for (Map.Entry<String, Network> chain : chains.entrySet()) {
-            String text = wishes.named.getOrDefault(chain.getKey(), "");
+            String text = addresses.byTicker.getOrDefault(chain.getKey(), "");
             try {
                 if (!text.isEmpty()) {
                     accounts.put(
@@ -108,21 +108,22 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return Admission.refused("user name and merged-mining addresses together take more than "
                     + MergedName.MAX_CHARS + " characters: use a shorter worker name");
         }
-        String unclear = wishesOnly ? PasswordList.remark(wishes.unknown, chains.keySet()) : admitted.remark();
+        String unrecognisedWarning =
+                optionsOnly ? PasswordList.remark(addresses.unknown, chains.keySet()) : admitted.remark();
         if (chains.isEmpty()) {
-            return Admission.admitted(admitted.owner(), worker, unclear);
+            return Admission.admitted(admitted.owner(), worker, unrecognisedWarning);
         }
-        String remark = PasswordList.join(unclear, several(wishes, worker));
-        return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, unpaid(worker)));
+        String remark = PasswordList.join(unrecognisedWarning, duplicateAddressWarning(addresses, worker));
+        return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, missingAddressWarning(worker)));
     }
 
     /**
      * Returns a warning that states which address is paid for each coin that was given several; empty if there is no
      * such coin.
      */
-    private String several(MergedAddresses wishes, String worker) {
+    private String duplicateAddressWarning(MergedAddresses addresses, String worker) {
         return chains.keySet().stream()
-                .filter(ticker -> wishes.twice.contains(ticker)
+                .filter(ticker -> addresses.duplicateTickers.contains(ticker)
                         && !MergedName.account(worker, ticker).isEmpty())
                 .map(ticker -> "you name several addresses for " + ticker + ": only "
                         + MergedName.account(worker, ticker) + " is paid")
@@ -133,7 +134,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
      * Returns a warning that lists the coins for which the worker has no address, and how to add one; empty if it has
      * an address for all.
      */
-    private String unpaid(String worker) {
+    private String missingAddressWarning(String worker) {
         List<String> tickers = chains.keySet().stream()
                 .filter(ticker -> MergedName.account(worker, ticker).isEmpty())
                 .toList();
@@ -157,30 +158,32 @@ public final class MergedAuthenticator implements MinerAuthenticator {
          * Matches what may follow the account in a user name: a key with its value, or a word that is long enough to be
          * an address.
          */
-        private static final Pattern BEHIND_NAME =
+        private static final Pattern NAME_SUFFIX =
                 Pattern.compile("[^A-Za-z0-9](?:([A-Za-z][A-Za-z0-9-]*)[=:]([A-Za-z0-9]*)" + "|([A-Za-z0-9]{"
                         + MIN_CHARS + ",}))(?![A-Za-z0-9])");
 
         /** The addresses found, by ticker. */
-        private final Map<String, String> named = new HashMap<>();
+        private final Map<String, String> byTicker = new HashMap<>();
 
         /** The keys and addresses that were not recognised. */
         private final TreeSet<String> unknown = new TreeSet<>();
 
         /** The tickers for which a later address replaced a different one. */
-        private final Set<String> twice = new TreeSet<>();
+        private final Set<String> duplicateTickers = new TreeSet<>();
 
         /** The error for an address that could belong to several chains; empty if there is none. */
-        private String ambiguous = "";
+        private String ambiguityError = "";
 
         /** Extracts the addresses from a user name, and returns the rest of the name. */
         String readName(String user) {
-            Matcher parts = BEHIND_NAME.matcher(user).region(WorkerNames.accountEnd(user), user.length());
+            Matcher parts = NAME_SUFFIX.matcher(user).region(WorkerNames.accountEnd(user), user.length());
             StringBuilder rest = new StringBuilder();
             while (parts.find()) {
-                String alone = parts.group(3);
-                boolean taken = alone == null ? take(parts.group(1), parts.group(2), MIN_CHARS) : take(alone, true);
-                parts.appendReplacement(rest, taken ? "" : Matcher.quoteReplacement(parts.group()));
+                String bareAddress = parts.group(3);
+                boolean consumed = bareAddress == null
+                        ? consume(parts.group(1), parts.group(2), MIN_CHARS)
+                        : consume(bareAddress, true);
+                parts.appendReplacement(rest, consumed ? "" : Matcher.quoteReplacement(parts.group()));
             }
             return parts.appendTail(rest).toString();
         }
@@ -188,20 +191,20 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         /** Extracts the addresses from a password. They override those in the user name. */
         void readPassword(String password) {
             // Do not guess at addresses if the password may be a secret.
-            PasswordList.words(password).forEach(word -> take(word, wishesOnly));
-            PasswordList.read(password).forEach(option -> take(option.getKey(), option.getValue(), 1));
+            PasswordList.words(password).forEach(word -> consume(word, optionsOnly));
+            PasswordList.read(password).forEach(option -> consume(option.getKey(), option.getValue(), 1));
         }
 
         /**
          * Records a {@code key=value} option, and returns whether its key names a merge-mined chain.
          *
-         * @param wishChars the minimum length of a value for which an unknown key is reported as an unrecognised option
+         * @param minValueChars the minimum length of a value for which an unknown key is reported as an unrecognised option
          */
-        private boolean take(String key, String value, int wishChars) {
-            String ticker = ticker(key);
+        private boolean consume(String key, String value, int minValueChars) {
+            String ticker = resolveTicker(key);
             if (ticker != null) {
-                name(ticker, value);
-            } else if (value.length() >= wishChars && PasswordList.isOtherWish(key, value)) {
+                putAddress(ticker, value);
+            } else if (value.length() >= minValueChars && PasswordList.isOtherWish(key, value)) {
                 unknown.add(key + "=");
             }
             return ticker != null;
@@ -211,33 +214,33 @@ public final class MergedAuthenticator implements MinerAuthenticator {
          * Assigns a bare address to the one chain on which it is valid or, if {@code guess} is set, to the chain that
          * it was probably meant for. Returns whether any chain matched.
          */
-        private boolean take(String word, boolean guess) {
+        private boolean consume(String word, boolean guess) {
             if (word.length() < MIN_CHARS) {
                 return false;
             }
-            List<String> fitting = tickers(word, Address::isValid);
-            if (fitting.isEmpty() && guess) {
-                fitting = tickers(word, Address::isMeantFor);
+            List<String> candidates = matchingTickers(word, Address::isValid);
+            if (candidates.isEmpty() && guess) {
+                candidates = matchingTickers(word, Address::isMeantFor);
             }
-            if (fitting.size() > 1) {
-                ambiguous = word + " can be an address on several chains: write "
-                        + fitting.stream().map(ticker -> ticker + "=" + word).collect(Collectors.joining(" or "));
-            } else if (fitting.size() == 1) {
-                name(fitting.get(0), word);
+            if (candidates.size() > 1) {
+                ambiguityError = word + " can be an address on several chains: write "
+                        + candidates.stream().map(ticker -> ticker + "=" + word).collect(Collectors.joining(" or "));
+            } else if (candidates.size() == 1) {
+                putAddress(candidates.get(0), word);
             } else if (Address.fault(word).isEmpty()) {
                 unknown.add(word);
             }
-            return !fitting.isEmpty();
+            return !candidates.isEmpty();
         }
 
-        private void name(String ticker, String address) {
-            String before = named.put(ticker, address);
-            if (before != null && !before.isEmpty() && !before.equalsIgnoreCase(address)) {
-                twice.add(ticker);
+        private void putAddress(String ticker, String address) {
+            String previous = byTicker.put(ticker, address);
+            if (previous != null && !previous.isEmpty() && !previous.equalsIgnoreCase(address)) {
+                duplicateTickers.add(ticker);
             }
         }
 
-        private List<String> tickers(String word, BiPredicate<String, Network> test) {
+        private List<String> matchingTickers(String word, BiPredicate<String, Network> test) {
             return chains.entrySet().stream()
                     .filter(chain -> test.test(word, chain.getValue()))
                     .map(Map.Entry::getKey)
@@ -245,7 +248,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         }
 
         /** Returns the ticker of the chain with the given ticker or name, ignoring case, or null if there is none. */
-        private @Nullable String ticker(String name) {
+        private @Nullable String resolveTicker(String name) {
             for (Map.Entry<String, Network> chain : chains.entrySet()) {
                 if (name.equalsIgnoreCase(chain.getKey())
                         || name.equalsIgnoreCase(chain.getValue().name())) {

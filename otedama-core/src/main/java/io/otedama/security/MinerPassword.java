@@ -23,10 +23,10 @@ public final class MinerPassword {
     /** The maximum length of the password. It fits the password field of common firmware, with room for options. */
     public static final int MAX_CHARS = 64;
 
-    private static final String IN_NAME = ".password=";
+    private static final String NAME_PREFIX = ".password=";
 
     /** Printable ASCII without the characters that separate options. */
-    private static final Pattern FORM = Pattern.compile("[!-~&&[^,;=]]{1," + MAX_CHARS + "}");
+    private static final Pattern VALID_PASSWORD = Pattern.compile("[!-~&&[^,;=]]{1," + MAX_CHARS + "}");
 
     private static final Pattern KEY_IN_NAME = Pattern.compile("(?i)[^a-z0-9]password= *");
     private static final String SEPARATORS = ".,; ";
@@ -55,7 +55,7 @@ public final class MinerPassword {
      * @throws ConfigurationException if a miner could not send this password among its options
      */
     public static MinerPassword of(String secret) {
-        if (!FORM.matcher(secret).matches()) {
+        if (!VALID_PASSWORD.matcher(secret).matches()) {
             throw new ConfigurationException(
                     "minerPassword",
                     "cannot be sent by a miner",
@@ -81,7 +81,7 @@ public final class MinerPassword {
                 // Allow for the longest possible password, so that the limit does not reveal the length of this one.
                 return Math.max(
                         next.maxNameChars(),
-                        Math.min(MergedName.MAX_CHARS, next.maxNameChars() + IN_NAME.length() + MAX_CHARS));
+                        Math.min(MergedName.MAX_CHARS, next.maxNameChars() + NAME_PREFIX.length() + MAX_CHARS));
             }
         };
     }
@@ -107,18 +107,18 @@ public final class MinerPassword {
         }
         boolean inField = WORD.matcher(password).results().limit(MAX_WORDS).anyMatch(this::isSecret);
         if (!inName && !inField) {
-            return Admission.refused("wrong password: this pool is private. Enter its password, or append " + IN_NAME
-                    + "PASSWORD to the user name");
+            return Admission.refused("wrong password: this pool is private. Enter its password, or append "
+                    + NAME_PREFIX + "PASSWORD to the user name");
         }
         if (name.isEmpty() || name.length() > next.maxNameChars()) {
             return Admission.refused("user name must be 1 to " + next.maxNameChars() + " characters");
         }
         String options =
                 WORD.matcher(password).replaceAll(word -> isSecret(word) ? "" : Matcher.quoteReplacement(word.group()));
-        Admission answer = next.admit(name, options);
-        return answer instanceof Admission.Admitted admitted && admitted.worker() == null
+        Admission admission = next.admit(name, options);
+        return admission instanceof Admission.Admitted admitted && admitted.worker() == null
                 ? Admission.admitted(admitted.owner(), name, admitted.remark())
-                : answer;
+                : admission;
     }
 
     /**
@@ -127,8 +127,8 @@ public final class MinerPassword {
      */
     private Optional<String> afterSecret(String text) {
         int end = Math.min(text.length(), secret.length());
-        boolean endsThere = end == text.length() || SEPARATORS.indexOf(text.charAt(end)) >= 0;
-        return matches(text.substring(0, end)) && endsThere ? Optional.of(text.substring(end)) : Optional.empty();
+        boolean atBoundary = end == text.length() || SEPARATORS.indexOf(text.charAt(end)) >= 0;
+        return matches(text.substring(0, end)) && atBoundary ? Optional.of(text.substring(end)) : Optional.empty();
     }
 
     private boolean isSecret(MatchResult word) {
@@ -136,8 +136,9 @@ public final class MinerPassword {
     }
 
     /** Compares in constant time. */
-    private boolean matches(String given) {
-        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
+    private boolean matches(String candidate) {
+        return MessageDigest.isEqual(
+                candidate.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

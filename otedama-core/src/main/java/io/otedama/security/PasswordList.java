@@ -27,27 +27,27 @@ public final class PasswordList {
      * Matches {@code DOGE:ADDRESS} and {@code d:500}, which are read as {@code DOGE=ADDRESS} and {@code d=500}, but not
      * a password such as {@code bob:secret}.
      */
-    private static final Pattern COLON = Pattern.compile("([A-Za-z-]+)\\s*:\\s*([0-9.]+|[A-Za-z0-9]{25,})");
+    private static final Pattern COLON_OPTION = Pattern.compile("([A-Za-z-]+)\\s*:\\s*([0-9.]+|[A-Za-z0-9]{25,})");
 
     /** Matches a key that is safe to show in a warning. Anything else could be part of a secret. */
     private static final Pattern KEY = Pattern.compile("(?i)[a-z][a-z_-]{0,15}");
 
     /** Matches a difficulty option without an equals sign, such as {@code d500} or {@code diff 64k}. */
-    private static final Pattern WITHOUT_SIGN =
+    private static final Pattern DIFFICULTY_WITHOUT_EQUALS =
             Pattern.compile("(?i)(d|diff|difficulty|sd|md)[ :]*[0-9][0-9.]*[kmgt]?");
 
     private PasswordList() {}
 
     /** Returns whether a word is a difficulty option that lacks its equals sign. */
     public static boolean resemblesDifficulty(String word) {
-        return WITHOUT_SIGN.matcher(word).matches();
+        return DIFFICULTY_WITHOUT_EQUALS.matcher(word).matches();
     }
 
     /** Returns the {@code key=value} options in order, with lower-case keys. Other words are skipped. */
     public static List<Map.Entry<String, String>> read(String password) {
         List<Map.Entry<String, String>> options = new ArrayList<>();
         for (String option : split(password)) {
-            int equals = equalsSign(option);
+            int equals = delimiterIndex(option);
             if (equals > 0) {
                 String key = option.substring(0, equals).trim().toLowerCase(Locale.ROOT);
                 options.add(Map.entry(key, option.substring(equals + 1).trim()));
@@ -60,7 +60,7 @@ public final class PasswordList {
     public static List<String> words(String password) {
         List<String> words = new ArrayList<>();
         for (String option : split(password)) {
-            if (equalsSign(option) <= 0 && !option.isBlank()) {
+            if (delimiterIndex(option) <= 0 && !option.isBlank()) {
                 words.add(option.trim());
             }
         }
@@ -77,22 +77,23 @@ public final class PasswordList {
     /**
      * Returns a warning that lists the unrecognised options and the supported ones.
      *
-     * @param unclear the unrecognised keys and addresses
+     * @param unrecognised the unrecognised keys and addresses
      * @param tickers the tickers of the chains for which a miner can give an address
      * @return an empty string if everything was recognised
      */
-    public static String remark(Collection<String> unclear, Collection<String> tickers) {
-        if (unclear.isEmpty()) {
+    public static String remark(Collection<String> unrecognised, Collection<String> tickers) {
+        if (unrecognised.isEmpty()) {
             return "";
         }
-        String others =
+        String tickerOptions =
                 tickers.stream().map(ticker -> ", " + ticker + "=ADDRESS").collect(Collectors.joining());
-        return "not understood: " + String.join(" ", unclear) + "; the password can hold d=, sd=, md=" + others;
+        return "not understood: " + String.join(" ", unrecognised) + "; the password can hold d=, sd=, md="
+                + tickerOptions;
     }
 
     /** Joins two warnings, either of which may be empty. */
-    public static String join(String one, String other) {
-        return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
+    public static String join(String first, String second) {
+        return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
     }
 
     /**
@@ -109,9 +110,9 @@ public final class PasswordList {
         return new String[] {password};
     }
 
-    private static int equalsSign(String option) {
+    private static int delimiterIndex(String option) {
         int equals = option.indexOf('=');
         int colon = option.indexOf(':');
-        return equals < 0 && colon >= 0 && COLON.matcher(option.trim()).matches() ? colon : equals;
+        return equals < 0 && colon >= 0 && COLON_OPTION.matcher(option.trim()).matches() ? colon : equals;
     }
 }

@@ -24,7 +24,7 @@ public record RateLimit(long burst, long perSecond) {
     private static final long SECOND_NS = 1_000_000_000L;
 
     /** Returns whether the burst and the rate are both in range. */
-    boolean isSound() {
+    boolean isValid() {
         return burst >= 1 && burst <= MAX_TOKENS && perSecond >= 1 && perSecond <= MAX_TOKENS;
     }
 
@@ -32,23 +32,23 @@ public record RateLimit(long burst, long perSecond) {
         return (Math.min(tokens, MAX_TOKENS) * SECOND_NS + perSecond - 1) / perSecond;
     }
 
-    private static long latest(long fullAtNs, long nowNs) {
+    private static long later(long fullAtNs, long nowNs) {
         return fullAtNs - nowNs > 0 ? fullAtNs : nowNs;
     }
 
     /** Returns whether a token is available. */
-    boolean allows(long fullAtNs, long nowNs) {
-        return latest(fullAtNs, nowNs) + costNs(1) - nowNs <= costNs(burst);
+    boolean hasToken(long fullAtNs, long nowNs) {
+        return later(fullAtNs, nowNs) + costNs(1) - nowNs <= costNs(burst);
     }
 
     /** Returns the time at which the bucket is full again after taking the tokens, even if that overdraws it. */
     long fullAtAfter(long fullAtNs, long tokens, long nowNs) {
-        long after = latest(fullAtNs, nowNs) + costNs(tokens);
+        long after = later(fullAtNs, nowNs) + costNs(tokens);
         return Math.min(after - nowNs, costNs(burst) + MAX_DEBT_NS) + nowNs;
     }
 
     /** Returns the time until the bucket is no longer overdrawn, or 0 if it is not. */
     long debtNs(long fullAtNs, long nowNs) {
-        return Math.max(latest(fullAtNs, nowNs) - nowNs - costNs(burst), 0);
+        return Math.max(later(fullAtNs, nowNs) - nowNs - costNs(burst), 0);
     }
 }

@@ -13,13 +13,13 @@ final class Rates implements BoundedTable.Ranked {
     }
 
     /** Takes one token if one is available, and returns whether it did. */
-    synchronized boolean take(GuardedAction action, long nowNs) {
+    synchronized boolean tryTake(GuardedAction action, long nowNs) {
         RateLimit limit = limits.of(action);
-        int place = action.place;
-        if (!limit.allows(fullAtNs[place], nowNs)) {
+        int index = action.bucketIndex;
+        if (!limit.hasToken(fullAtNs[index], nowNs)) {
             return false;
         }
-        fullAtNs[place] = limit.fullAtAfter(fullAtNs[place], 1, nowNs);
+        fullAtNs[index] = limit.fullAtAfter(fullAtNs[index], 1, nowNs);
         return true;
     }
 
@@ -29,9 +29,9 @@ final class Rates implements BoundedTable.Ranked {
      */
     synchronized long charge(GuardedAction action, long amount, long nowNs) {
         RateLimit limit = limits.of(action);
-        int place = action.place;
-        fullAtNs[place] = limit.fullAtAfter(fullAtNs[place], amount, nowNs);
-        return limit.debtNs(fullAtNs[place], nowNs);
+        int index = action.bucketIndex;
+        fullAtNs[index] = limit.fullAtAfter(fullAtNs[index], amount, nowNs);
+        return limit.debtNs(fullAtNs[index], nowNs);
     }
 
     /**
@@ -39,9 +39,9 @@ final class Rates implements BoundedTable.Ranked {
      * client no extra tokens.
      */
     @Override
-    public synchronized long interest(long nowNs, long nowMillis) {
-        for (long at : fullAtNs) {
-            if (at - nowNs > 0) {
+    public synchronized long priority(long nowNs, long nowMillis) {
+        for (long fullAt : fullAtNs) {
+            if (fullAt - nowNs > 0) {
                 return 1;
             }
         }

@@ -10,47 +10,47 @@ final class RecentWorkers {
 
     private final long periodMillis;
     private long period;
-    private int inThis;
-    private int inLast;
+    private int currentCount;
+    private int previousCount;
 
     RecentWorkers(long periodMillis) {
         this.periodMillis = Math.max(periodMillis, 1);
     }
 
     int count(long nowMillis) {
-        turn(nowMillis);
-        return inThis + inLast;
+        advancePeriod(nowMillis);
+        return currentCount + previousCount;
     }
 
     /**
      * Counts a worker as seen in the current period, and returns that period.
      *
-     * @param last the value that this method last returned for the worker
+     * @param lastSeenPeriod the value that this method last returned for the worker
      */
-    long seen(long last, long nowMillis) {
-        turn(nowMillis);
-        if (last != period) {
-            gone(last);
-            inThis++;
+    long markSeen(long lastSeenPeriod, long nowMillis) {
+        advancePeriod(nowMillis);
+        if (lastSeenPeriod != period) {
+            remove(lastSeenPeriod);
+            currentCount++;
         }
         return period;
     }
 
     /** Removes a worker that was last seen in the given period from the count. */
-    void gone(long last) {
-        if (last == period) {
-            inThis--;
-        } else if (last == period - 1) {
-            inLast--;
+    void remove(long lastSeenPeriod) {
+        if (lastSeenPeriod == period) {
+            currentCount--;
+        } else if (lastSeenPeriod == period - 1) {
+            previousCount--;
         }
     }
 
-    private void turn(long nowMillis) {
-        long now = nowMillis / periodMillis;
-        if (now > period) {
-            inLast = now == period + 1 ? inThis : 0;
-            inThis = 0;
-            period = now;
+    private void advancePeriod(long nowMillis) {
+        long currentPeriod = nowMillis / periodMillis;
+        if (currentPeriod > period) {
+            previousCount = currentPeriod == period + 1 ? currentCount : 0;
+            currentCount = 0;
+            period = currentPeriod;
         }
     }
 }

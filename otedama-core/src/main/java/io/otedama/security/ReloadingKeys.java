@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class ReloadingKeys extends X509ExtendedKeyManager {
     private volatile Generation newest;
 
-    public ReloadingKeys(TlsMaterial first) {
-        newest = new Generation(0, first, null);
+    public ReloadingKeys(TlsMaterial initial) {
+        newest = new Generation(0, initial, null);
     }
 
     private record Generation(
-            long number, TlsMaterial material, @Nullable Generation before) {
+            long number, TlsMaterial material, @Nullable Generation previous) {
         String alias() {
             return Long.toString(number);
         }
@@ -32,8 +32,8 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
 
     /** Replaces the certificate and key for subsequent connections. */
     public synchronized void replace(TlsMaterial next) {
-        Generation now = newest;
-        newest = new Generation(now.number() + 1, next, new Generation(now.number(), now.material(), null));
+        Generation current = newest;
+        newest = new Generation(current.number() + 1, next, new Generation(current.number(), current.material(), null));
     }
 
     /** Returns the certificate and key that new connections use. */
@@ -41,10 +41,10 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
         return newest.material();
     }
 
-    private @Nullable TlsMaterial byAlias(@Nullable String alias) {
-        for (Generation g = newest; g != null; g = g.before()) {
-            if (g.alias().equals(alias)) {
-                return g.material();
+    private @Nullable TlsMaterial findByAlias(@Nullable String alias) {
+        for (Generation generation = newest; generation != null; generation = generation.previous()) {
+            if (generation.alias().equals(alias)) {
+                return generation.material();
             }
         }
         return null;
@@ -53,8 +53,8 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        Generation now = newest;
-        return now.material().key().getAlgorithm().equals(keyType) ? now.alias() : null;
+        Generation current = newest;
+        return current.material().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 
     @Override
@@ -70,13 +70,13 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(@Nullable String alias) {
-        TlsMaterial material = byAlias(alias);
+        TlsMaterial material = findByAlias(alias);
         return material == null ? null : material.chain().toArray(new X509Certificate[0]);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(@Nullable String alias) {
-        TlsMaterial material = byAlias(alias);
+        TlsMaterial material = findByAlias(alias);
         return material == null ? null : material.key();
     }
 

@@ -20,18 +20,18 @@ public final class RepeatLog {
     /** The maximum number of message kinds tracked at a time. Further kinds are counted together. */
     public static final int MAX_KINDS = 32;
 
-    private static final int MAX_NAME = 256;
-    private static final String OTHERS = "";
+    private static final int MAX_TEXT_CHARS = 256;
+    private static final String OVERFLOW_KIND = "";
 
     private final Logger log;
-    private final Executor minuteLater;
-    private final Map<String, Repeats> kinds = new HashMap<>();
+    private final Executor delayedExecutor;
+    private final Map<String, Repeats> repeatsByKind = new HashMap<>();
 
     /** The suppressed repeats of one kind of log message. */
     private static final class Repeats {
         private final Level level;
         private String latest;
-        private long untold;
+        private long suppressed;
         private boolean repeated;
 
         Repeats(Level level, String first) {
@@ -44,10 +44,10 @@ public final class RepeatLog {
         this(log, Timeouts.after(TimeUnit.MINUTES.toMillis(1)));
     }
 
-    /** @param minuteLater an executor that runs each task after a delay of one minute */
-    RepeatLog(Logger log, Executor minuteLater) {
+    /** @param delayedExecutor an executor that runs each task after a delay of one minute */
+    RepeatLog(Logger log, Executor delayedExecutor) {
         this.log = log;
-        this.minuteLater = minuteLater;
+        this.delayedExecutor = delayedExecutor;
     }
 
     /**
@@ -56,22 +56,22 @@ public final class RepeatLog {
      * @param kind the key by which repeats are recognised; their texts may differ
      */
     public void info(String kind, String text) {
-        say(Level.INFO, kind, text, null);
+        logCollapsed(Level.INFO, kind, text, null);
     }
 
     /** Like {@link #info}, at warning level. */
     public void warn(String kind, String text) {
-        say(Level.WARN, kind, text, null);
+        logCollapsed(Level.WARN, kind, text, null);
     }
 
     /**
      * Like {@link #info}, at error level.
      *
-     * @param unexpected an exception whose stack trace is logged with the first occurrence; null for an expected
+     * @param cause an exception whose stack trace is logged with the first occurrence; null for an expected
      *     failure
      */
-    public void error(String kind, String text, @Nullable Throwable unexpected) {
-        say(Level.ERROR, kind, text, unexpected);
+    public void error(String kind, String text, @Nullable Throwable cause) {
+        logCollapsed(Level.ERROR, kind, text, cause);
     }
 
     /** Logs a rejected login. */
@@ -90,41 +90,41 @@ public final class RepeatLog {
         }
     }
 
-    private void say(Level level, String kind, String text, @Nullable Throwable unexpected) {
+    private void logCollapsed(Level level, String kind, String text, @Nullable Throwable cause) {
         if (!log.isEnabledForLevel(level)) {
             return;
         }
-        synchronized (kinds) {
-            String followed = kinds.containsKey(kind) || kinds.size() < MAX_KINDS ? kind : OTHERS;
-            Repeats known = kinds.get(followed);
-            if (known != null) {
-                known.latest = text;
-                known.untold++;
+        synchronized (repeatsByKind) {
+            String key = repeatsByKind.containsKey(kind) || repeatsByKind.size() < MAX_KINDS ? kind : OVERFLOW_KIND;
+            Repeats repeats = repeatsByKind.get(key);
+            if (repeats != null) {
+                repeats.latest = text;
+                repeats.suppressed++;
                 return;
             }
-            kinds.put(followed, new Repeats(level, text));
-            minuteLater.execute(() -> look(followed));
+            repeatsByKind.put(key, new Repeats(level, text));
+            delayedExecutor.execute(() -> logSummary(key));
         }
-        log.atLevel(level).setCause(unexpected).log(text);
+        log.atLevel(level).setCause(cause).log(text);
     }
 
-    private void look(String kind) {
+    private void logSummary(String kind) {
         String line = null;
         Level level;
-        synchronized (kinds) {
-            Repeats known = kinds.get(kind);
-            if (known == null) {
+        synchronized (repeatsByKind) {
+            Repeats repeats = repeatsByKind.get(kind);
+            if (repeats == null) {
                 return;
             }
-            level = known.level;
-            if (known.untold > 0) {
-                line = known.untold + " more occurrences within a minute; latest: " + known.latest;
-                known.untold = 0;
-                known.repeated = true;
-                minuteLater.execute(() -> look(kind));
+            level = repeats.level;
+            if (repeats.suppressed > 0) {
+                line = repeats.suppressed + " more occurrences within a minute; latest: " + repeats.latest;
+                repeats.suppressed = 0;
+                repeats.repeated = true;
+                delayedExecutor.execute(() -> logSummary(kind));
             } else {
-                kinds.remove(kind);
-                line = known.repeated ? "no further occurrences for a minute; last: " + known.latest : null;
+                repeatsByKind.remove(kind);
+                line = repeats.repeated ? "no further occurrences for a minute; last: " + repeats.latest : null;
             }
         }
         if (line != null) {
@@ -135,10 +135,10 @@ public final class RepeatLog {
     /** Sanitises untrusted text for a log line, and truncates it to 256 characters. */
     public static String clean(String text) {
         StringBuilder out = new StringBuilder();
-        for (int i = 0; i < text.length() && i < MAX_NAME; i++) {
+        for (int i = 0; i < text.length() && i < MAX_TEXT_CHARS; i++) {
             char c = text.charAt(i);
             out.append(c >= ' ' && c < 127 ? c : '?');
         }
-        return text.length() > MAX_NAME ? out.append("...").toString() : out.toString();
+        return text.length() > MAX_TEXT_CHARS ? out.append("...").toString() : out.toString();
     }
 }

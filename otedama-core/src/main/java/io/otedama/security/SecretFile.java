@@ -21,17 +21,17 @@ import java.util.Set;
  */
 @Internal
 public final class SecretFile {
-    private static final Set<PosixFilePermission> OWNERS = EnumSet.of(
+    private static final Set<PosixFilePermission> OWNER_PERMISSIONS = EnumSet.of(
             PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
-    private static final int FIRST_BYTES = 1_024;
+    private static final int MIN_GROWTH_BYTES = 1_024;
 
     private SecretFile() {}
 
     /**
      * Reads a secret file.
      *
-     * @param what the file's description in error messages, such as {@code authority key file}
+     * @param description the file's description in error messages, such as {@code authority key file}
      * @param maxBytes the maximum size of the file
      * @return the content, which the caller should overwrite after use
      * @throws java.nio.file.NoSuchFileException if the file does not exist
@@ -39,16 +39,16 @@ public final class SecretFile {
      * @throws PoolException if its POSIX permissions give others access, or it is too large; the message gives the
      *     remedy
      */
-    public static byte[] read(Path file, String what, int maxBytes) throws IOException {
-        refuseIfOthersCanOpen(file, what);
+    public static byte[] read(Path file, String description, int maxBytes) throws IOException {
+        requireOwnerOnly(file, description);
         byte[] bytes = new byte[(int) Math.min(Files.size(file), maxBytes) + 1];
         int size = 0;
         try (InputStream in = Files.newInputStream(file)) {
             size = in.readNBytes(bytes, 0, bytes.length);
             while (size == bytes.length && size <= maxBytes) { // The file has grown, or is a pipe of unknown size.
-                byte[] longer = Arrays.copyOf(bytes, (int) Math.min(2L * size + FIRST_BYTES, maxBytes + 1L));
+                byte[] grown = Arrays.copyOf(bytes, (int) Math.min(2L * size + MIN_GROWTH_BYTES, maxBytes + 1L));
                 Arrays.fill(bytes, (byte) 0);
-                bytes = longer;
+                bytes = grown;
                 size += in.readNBytes(bytes, size, bytes.length - size);
             }
         }
@@ -56,7 +56,7 @@ public final class SecretFile {
         Arrays.fill(bytes, (byte) 0);
         if (size > maxBytes) {
             Arrays.fill(content, (byte) 0);
-            throw new PoolException("the " + what + " " + file + " has more than " + maxBytes + " bytes");
+            throw new PoolException("the " + description + " " + file + " has more than " + maxBytes + " bytes");
         }
         return content;
     }
@@ -71,28 +71,28 @@ public final class SecretFile {
     public static void create(Path file, byte[] content) throws IOException {
         Path directory = Objects.requireNonNull(
                 file.toAbsolutePath().getParent(), "a secret file's path must have a parent directory");
-        Path part = Files.createTempFile(
+        Path tempFile = Files.createTempFile(
                 directory, file.getFileName().toString(), WholeFile.PART, WholeFile.ownerOnly(file));
         try {
-            try (FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                WholeFile.all(content).writeTo(out);
+            try (FileChannel out = FileChannel.open(tempFile, StandardOpenOption.WRITE)) {
+                WholeFile.contentOf(content).writeTo(out);
                 out.force(true);
             }
-            Files.createLink(file, part); // A move would replace a file that another process has just created.
+            Files.createLink(file, tempFile); // A move would replace a file that another process has just created.
         } finally {
-            Files.delete(part);
+            Files.delete(tempFile);
         }
-        WholeFile.forceNames(directory);
+        WholeFile.fsyncDirectory(directory);
     }
 
-    private static void refuseIfOthersCanOpen(Path file, String what) throws IOException {
+    private static void requireOwnerOnly(Path file, String description) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return; // On Windows a file inherits the permissions of its directory, which the operator must restrict.
         }
-        if (!OWNERS.containsAll(Files.getPosixFilePermissions(file))) {
+        if (!OWNER_PERMISSIONS.containsAll(Files.getPosixFilePermissions(file))) {
             throw new PoolException(
-                    "the " + what + " " + file + " is accessible to users other than its owner; run: chmod 600 " + file
-                            + " (and if others may have read it, replace the key)");
+                    "the " + description + " " + file + " is accessible to users other than its owner; run: chmod 600 "
+                            + file + " (and if others may have read it, replace the key)");
         }
     }
 }

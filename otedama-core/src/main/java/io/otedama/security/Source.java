@@ -13,8 +13,8 @@ record Source(boolean v6, long bits) {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
     private static final int PREFIX_BYTES = 8;
-    private static final long IPV4_SUBNET = 0xffff_ff00L;
-    private static final long IPV6_SITE = 0xffff_ffff_ffff_0000L;
+    private static final long IPV4_SUBNET_MASK = 0xffff_ff00L;
+    private static final long IPV6_SITE_MASK = 0xffff_ffff_ffff_0000L;
 
     /**
      * Returns the source of an IP address.
@@ -41,7 +41,7 @@ record Source(boolean v6, long bits) {
      * which a provider assigns to one site. A /64 would be the source itself, and one site has 65,536 of those.
      */
     Source subnet() {
-        return new Source(v6, bits & (v6 ? IPV6_SITE : IPV4_SUBNET));
+        return new Source(v6, bits & (v6 ? IPV6_SITE_MASK : IPV4_SUBNET_MASK));
     }
 
     /**

@@ -51,28 +51,28 @@ public final class StrikeCounter {
      * within a bounded time.
      */
     public StrikeVerdict strike(int strikes, long nowNs) {
-        forget(nowNs);
-        long room = closeAt * forgetNs - debtNs;
-        debtNs += strikes > room / forgetNs ? room : Math.max(strikes, 0) * forgetNs;
+        decay(nowNs);
+        long headroomNs = closeAt * forgetNs - debtNs;
+        debtNs += strikes > headroomNs / forgetNs ? headroomNs : Math.max(strikes, 0) * forgetNs;
         return verdict();
     }
 
     /** Returns the verdict at {@code nowNs} without adding a strike. */
     public StrikeVerdict verdict(long nowNs) {
-        forget(nowNs);
+        decay(nowNs);
         return verdict();
     }
 
     /** Returns the number of unexpired strikes, rounded up. */
     public int strikes(long nowNs) {
-        forget(nowNs);
+        decay(nowNs);
         return strikes();
     }
 
-    private void forget(long nowNs) {
-        long passedNs = Math.max(nowNs - lastNs, 0);
+    private void decay(long nowNs) {
+        long elapsedNs = Math.max(nowNs - lastNs, 0);
         lastNs = nowNs;
-        debtNs = Math.max(debtNs - passedNs, 0);
+        debtNs = Math.max(debtNs - elapsedNs, 0);
     }
 
     private int strikes() {

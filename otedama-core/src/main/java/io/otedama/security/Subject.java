@@ -13,8 +13,8 @@ record Subject(AddressRange network, @Nullable String worker) {
     static @Nullable Subject parse(String text) {
         int space = text.indexOf(' ');
         String network = space < 0 ? text : text.substring(0, space);
-        String account = space < 0 ? null : text.substring(space + 1);
-        return Calls.parsed(() -> new Subject(AddressRange.parse(network), account))
+        String worker = space < 0 ? null : text.substring(space + 1);
+        return Calls.parsed(() -> new Subject(AddressRange.parse(network), worker))
                 .orElse(null);
     }
 

@@ -47,21 +47,21 @@ public final class TlsKeeper implements AutoCloseable {
     private final PoolClock clock;
     private final ReloadingKeys keyManager;
     private final SSLContext context;
-    private @Nullable ScheduledExecutorService thread;
+    private @Nullable ScheduledExecutorService scheduler;
 
     /** The stamp of the files when they were last read. {@code lastSeenStamp} is their stamp at the last check. */
-    private String read;
+    private String loadedStamp;
 
-    private String seen;
-    private volatile @Nullable String trouble;
+    private String lastSeenStamp;
+    private volatile @Nullable String loadError;
 
     private TlsKeeper(TlsFiles files, PoolClock clock, TlsMaterial material, String stamp) {
         this.files = files;
         this.clock = clock;
         this.keyManager = new ReloadingKeys(material);
         this.context = context(keyManager);
-        this.read = stamp;
-        this.seen = stamp;
+        this.loadedStamp = stamp;
+        this.lastSeenStamp = stamp;
     }
 
     /**
@@ -82,10 +82,10 @@ public final class TlsKeeper implements AutoCloseable {
         }
     }
 
-    private static SSLContext context(KeyManager keys) {
+    private static SSLContext context(KeyManager keyManager) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {keys}, null, null);
+            context.init(new KeyManager[] {keyManager}, null, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new PoolException("this Java runtime does not support TLS: " + e, e);
@@ -106,21 +106,22 @@ public final class TlsKeeper implements AutoCloseable {
 
     /** Starts checking the files for changes on a background thread. Idempotent. */
     public synchronized void start() {
-        if (thread == null) {
-            ScheduledExecutorService own = Threads.scheduler("otedama-tls");
-            thread = own;
-            long lookMillis = files.lookEvery().toMillis();
-            var unused = own.scheduleWithFixedDelay(this::look, lookMillis, lookMillis, TimeUnit.MILLISECONDS);
+        if (scheduler == null) {
+            ScheduledExecutorService executor = Threads.scheduler("otedama-tls");
+            scheduler = executor;
+            long intervalMillis = files.lookEvery().toMillis();
+            var unused =
+                    executor.scheduleWithFixedDelay(this::look, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Checks the files, and reloads them if they have changed. */
     public synchronized void look() {
-        String now = stamp(files);
-        boolean still = now.equals(seen);
-        seen = now;
-        if (still && (trouble != null || !now.equals(read))) {
-            reload(now);
+        String currentStamp = stamp(files);
+        boolean stable = currentStamp.equals(lastSeenStamp);
+        lastSeenStamp = currentStamp;
+        if (stable && (loadError != null || !currentStamp.equals(loadedStamp))) {
+            reload(currentStamp);
         }
     }
 
@@ -140,11 +141,11 @@ public final class TlsKeeper implements AutoCloseable {
             // The exception's message could contain anything, so only its type is reported.
             problem = e.getClass().getSimpleName();
         }
-        if (problem != null && !problem.equals(trouble)) {
+        if (problem != null && !problem.equals(loadError)) {
             LOG.warn("Could not load the new TLS certificate; the old one stays in use: {}", problem);
         }
-        trouble = problem;
-        read = stamp;
+        loadError = problem;
+        loadedStamp = stamp;
     }
 
     private Instant now() {
@@ -158,8 +159,8 @@ public final class TlsKeeper implements AutoCloseable {
 
     private static String stamp(Path file) {
         try {
-            BasicFileAttributes a = Files.readAttributes(file, BasicFileAttributes.class);
-            return a.lastModifiedTime() + "/" + a.size() + "/" + a.fileKey();
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return attributes.lastModifiedTime() + "/" + attributes.size() + "/" + attributes.fileKey();
         } catch (IOException e) {
             return "-";
         }
@@ -185,11 +186,11 @@ public final class TlsKeeper implements AutoCloseable {
     public ComponentHealth health() {
         TlsMaterial material = keyManager.material();
         Instant now = now();
-        String why = trouble;
+        String error = loadError;
         String detail = "valid until " + material.expiresAt();
         String cause = "";
-        if (why != null) {
-            detail = "the old certificate remains in use, " + detail + ": " + why;
+        if (error != null) {
+            detail = "the old certificate remains in use, " + detail + ": " + error;
             cause = "the new TLS certificate cannot be used";
         } else if (!material.isValidAt(now)) {
             detail = "the certificate is outside its validity period: " + material;
@@ -210,21 +211,21 @@ public final class TlsKeeper implements AutoCloseable {
      * either is.
      */
     public ComponentHealth joinedTo(ComponentHealth server) {
-        ComponentHealth own = health();
-        boolean well = own.status() == Status.UP;
+        ComponentHealth certificateHealth = health();
+        boolean healthy = certificateHealth.status() == Status.UP;
         return server.saying(
-                        well || server.status() == Status.DOWN ? server.status() : Status.DEGRADED,
-                        well ? server.detail() : server.detail() + "; TLS: " + own.detail())
-                .with(EXPIRES_FACT, own.facts().getOrDefault(EXPIRES_FACT, ""))
-                .with(own);
+                        healthy || server.status() == Status.DOWN ? server.status() : Status.DEGRADED,
+                        healthy ? server.detail() : server.detail() + "; TLS: " + certificateHealth.detail())
+                .with(EXPIRES_FACT, certificateHealth.facts().getOrDefault(EXPIRES_FACT, ""))
+                .with(certificateHealth);
     }
 
     /** Stops the thread. Idempotent. */
     @Override
     public synchronized void close() {
-        if (thread != null) {
-            thread.shutdownNow();
-            thread = null;
+        if (scheduler != null) {
+            scheduler.shutdownNow();
+            scheduler = null;
         }
     }
 

@@ -56,7 +56,7 @@ public final class TlsMaterial {
     public static TlsMaterial read(TlsFiles files) {
         List<X509Certificate> chain = chain(files.certificates());
         PrivateKey key = key(files.key());
-        if (!fits(chain.get(0).getPublicKey(), key)) {
+        if (!isKeyPair(chain.get(0).getPublicKey(), key)) {
             throw new PoolException(
                     "the key in " + files.key() + " does not match the first certificate in " + files.certificates()
                             + "; put the server's certificate first, and check that both files belong together");
@@ -75,7 +75,7 @@ public final class TlsMaterial {
                     chain.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content())));
                 }
             }
-            requireLinked(chain);
+            verifyChain(chain);
         } catch (IOException e) {
             throw unreadable("certificate file", file, e);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
@@ -88,14 +88,14 @@ public final class TlsMaterial {
         return chain;
     }
 
-    static PoolException unreadable(String what, Path file, IOException e) {
+    static PoolException unreadable(String description, Path file, IOException e) {
         if (e instanceof NoSuchFileException) {
-            return new PoolException("there is no " + what + " " + file, e);
+            return new PoolException("there is no " + description + " " + file, e);
         }
-        String why = e instanceof AccessDeniedException // Certbot's default permissions cause this.
+        String reason = e instanceof AccessDeniedException // Certbot's default permissions cause this.
                 ? " by this user; copy the certificate and key to a readable place at each renewal"
                 : ": " + e;
-        return new PoolException("the " + what + " " + file + " cannot be read" + why, e);
+        return new PoolException("the " + description + " " + file + " cannot be read" + reason, e);
     }
 
     private static byte[] readAll(Path file) throws IOException {
@@ -108,7 +108,7 @@ public final class TlsMaterial {
         }
     }
 
-    private static void requireLinked(List<X509Certificate> chain) throws GeneralSecurityException {
+    private static void verifyChain(List<X509Certificate> chain) throws GeneralSecurityException {
         for (int i = 0; i + 1 < chain.size(); i++) {
             try {
                 chain.get(i).verify(chain.get(i + 1).getPublicKey());
@@ -147,9 +147,10 @@ public final class TlsMaterial {
         } finally {
             blocks.forEach(PemReader.Block::erase);
         }
-        boolean other = blocks.stream().anyMatch(block -> block.label().endsWith(PRIVATE_KEY));
+        boolean hasUnsupportedKey =
+                blocks.stream().anyMatch(block -> block.label().endsWith(PRIVATE_KEY));
         throw new IllegalArgumentException(
-                other
+                hasUnsupportedKey
                         ? "has a key that is not unencrypted PKCS#8; run: openssl pkcs8 -topk8 -nocrypt -in FILE "
                                 + "-out NEWFILE"
                         : "holds no key; expected a PEM block starting with -----BEGIN PRIVATE KEY-----");
@@ -167,17 +168,17 @@ public final class TlsMaterial {
     }
 
     /** Returns whether the keys form a pair, by signing a probe with one and verifying it with the other. */
-    private static boolean fits(PublicKey verifies, PrivateKey signs) {
-        if (!verifies.getAlgorithm().equals(signs.getAlgorithm())) {
+    private static boolean isKeyPair(PublicKey publicKey, PrivateKey privateKey) {
+        if (!publicKey.getAlgorithm().equals(privateKey.getAlgorithm())) {
             return false;
         }
         try {
             Signature signature =
-                    Signature.getInstance(signs.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
-            signature.initSign(signs);
+                    Signature.getInstance(privateKey.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
+            signature.initSign(privateKey);
             signature.update(PROBE);
             byte[] signed = signature.sign();
-            signature.initVerify(verifies);
+            signature.initVerify(publicKey);
             signature.update(PROBE);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {

@@ -13,7 +13,7 @@ public final class TokenBucket {
     /** The maximum capacity and refill rate. */
     public static final long MAX_TOKENS = 1_000_000_000L;
 
-    private static final long UNIT = 1_000_000_000L;
+    private static final long UNITS_PER_TOKEN = 1_000_000_000L;
 
     private final long capacityUnits;
     private final long refillPerSecond;
@@ -32,7 +32,7 @@ public final class TokenBucket {
     public TokenBucket(long capacity, long refillPerSecond, long nowNs) {
         requireInRange("capacity", capacity);
         requireInRange("refillPerSecond", refillPerSecond);
-        this.capacityUnits = capacity * UNIT;
+        this.capacityUnits = capacity * UNITS_PER_TOKEN;
         this.refillPerSecond = refillPerSecond;
         this.fullAfterNs = (capacityUnits + refillPerSecond - 1) / refillPerSecond;
         this.units = capacityUnits;
@@ -44,10 +44,10 @@ public final class TokenBucket {
      */
     public boolean tryTake(long tokens, long nowNs) {
         refill(nowNs);
-        if (tokens < 0 || tokens > units / UNIT) {
+        if (tokens < 0 || tokens > units / UNITS_PER_TOKEN) {
             return false;
         }
-        units -= tokens * UNIT;
+        units -= tokens * UNITS_PER_TOKEN;
         return true;
     }
 
@@ -58,20 +58,20 @@ public final class TokenBucket {
      */
     public long waitNs(long tokens, long nowNs) {
         refill(nowNs);
-        if (tokens < 0 || tokens > capacityUnits / UNIT) {
+        if (tokens < 0 || tokens > capacityUnits / UNITS_PER_TOKEN) {
             return Long.MAX_VALUE;
         }
-        long missing = Math.max(tokens * UNIT - units, 0);
+        long missing = Math.max(tokens * UNITS_PER_TOKEN - units, 0);
         return missing / refillPerSecond + (missing % refillPerSecond == 0 ? 0 : 1);
     }
 
     private void refill(long nowNs) {
-        long passedNs = nowNs - lastNs;
+        long elapsedNs = nowNs - lastNs;
         lastNs = nowNs;
-        if (passedNs >= fullAfterNs) {
+        if (elapsedNs >= fullAfterNs) {
             units = capacityUnits;
-        } else if (passedNs > 0) {
-            units = Math.min(units + passedNs * refillPerSecond, capacityUnits);
+        } else if (elapsedNs > 0) {
+            units = Math.min(units + elapsedNs * refillPerSecond, capacityUnits);
         }
     }
 

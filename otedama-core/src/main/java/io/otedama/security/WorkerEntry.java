@@ -4,7 +4,7 @@ import io.otedama.spi.GuardRecord;
 
 /** The guard's state for one worker at one IP address: its behaviour score and share rate limit. Thread-safe. */
 final class WorkerEntry implements BoundedTable.Ranked {
-    private static final long IN_USE = 1L << 32;
+    private static final long IN_USE_PRIORITY = 1L << 32;
 
     /** Identifies a worker by its source address and name. */
     record Key(Source source, String worker) {}
@@ -12,24 +12,24 @@ final class WorkerEntry implements BoundedTable.Ranked {
     final Key key;
     final AddressEntry address;
     private final GuardConfig config;
-    private final BehaviourScore conduct;
+    private final BehaviourScore score;
     private long sharesFullAtNs;
     private int uses;
-    private long sentIn = RecentWorkers.NEVER;
-    private long badIn = RecentWorkers.NEVER;
+    private long lastSubmitPeriod = RecentWorkers.NEVER;
+    private long lastBadPeriod = RecentWorkers.NEVER;
     private boolean forgotten;
 
     WorkerEntry(Key key, AddressEntry address, GuardConfig config, long nowNs, long nowMillis) {
         this.key = key;
         this.address = address;
         this.config = config;
-        this.conduct = new BehaviourScore(config, nowMillis);
+        this.score = new BehaviourScore(config, nowMillis);
         this.sharesFullAtNs = nowNs;
-        address.workerKnown();
+        address.onWorkerAdded();
     }
 
-    synchronized void used(int change) {
-        uses += change;
+    synchronized void addUses(int delta) {
+        uses += delta;
     }
 
     /**
@@ -37,14 +37,14 @@ final class WorkerEntry implements BoundedTable.Ranked {
      * next.
      */
     synchronized long charge(long shares, long nowNs, long nowMillis) {
-        noteSending(nowMillis);
+        markSubmitting(nowMillis);
         sharesFullAtNs = config.workerShares().fullAtAfter(sharesFullAtNs, shares, nowNs);
         return config.workerShares().debtNs(sharesFullAtNs, nowNs);
     }
 
-    synchronized void praise(long shares, long nowMillis) {
-        conduct.praise(shares, nowMillis);
-        noteBad(nowMillis);
+    synchronized void creditShares(long shares, long nowMillis) {
+        score.creditShares(shares, nowMillis);
+        updateBadStatus(nowMillis);
     }
 
     /**
@@ -53,25 +53,25 @@ final class WorkerEntry implements BoundedTable.Ranked {
      * shares, the harshest sanction is {@link GuardStep#DROP}. Returning a ban resets the score, so the caller must
      * enforce it.
      *
-     * @param here whether this connection's own behaviour under the name warrants a sanction
-     * @param allowed whether the address is on the allow list and thus never banned
+     * @param connectionAtFault whether this connection's own behaviour under the name warrants a sanction
+     * @param allowListed whether the address is on the allow list and thus never banned
      */
-    synchronized GuardStep blame(Misbehaviour kind, long nowMillis, boolean here, boolean allowed) {
-        GuardStep news = conduct.blame(kind, nowMillis);
-        noteSending(nowMillis);
-        noteBad(nowMillis);
-        boolean works =
-                conduct.hasAcceptedSince(nowMillis - config.workQuiet().toMillis()) || address.isSpared(nowMillis);
-        if (!here && (works || uses > 1)) {
-            return news.atMost(GuardStep.RESEND_JOB);
+    synchronized GuardStep penalize(Misbehaviour kind, long nowMillis, boolean connectionAtFault, boolean allowListed) {
+        GuardStep newStep = score.penalize(kind, nowMillis);
+        markSubmitting(nowMillis);
+        updateBadStatus(nowMillis);
+        boolean hasAcceptedShares =
+                score.hasAcceptedSince(nowMillis - config.workQuiet().toMillis()) || address.isInGracePeriod(nowMillis);
+        if (!connectionAtFault && (hasAcceptedShares || uses > 1)) {
+            return newStep.atMost(GuardStep.RESEND_JOB);
         }
-        if (allowed || conduct.step(nowMillis) != GuardStep.BAN) {
-            return news.atMost(GuardStep.DROP);
+        if (allowListed || score.step(nowMillis) != GuardStep.BAN) {
+            return newStep.atMost(GuardStep.DROP);
         }
-        if (works && uses > 1) {
+        if (hasAcceptedShares && uses > 1) {
             return GuardStep.DROP;
         }
-        forgive(nowMillis, true);
+        resetPenalties(nowMillis, true);
         return GuardStep.BAN;
     }
 
@@ -80,21 +80,21 @@ final class WorkerEntry implements BoundedTable.Ranked {
         return uses > 1;
     }
 
-    private void noteSending(long nowMillis) {
+    private void markSubmitting(long nowMillis) {
         if (!forgotten) {
-            sentIn = address.workerSends(sentIn, nowMillis);
+            lastSubmitPeriod = address.onWorkerSubmitted(lastSubmitPeriod, nowMillis);
         }
     }
 
-    private void noteBad(long nowMillis) {
+    private void updateBadStatus(long nowMillis) {
         if (forgotten) {
             return;
         }
-        if (conduct.step(nowMillis) != GuardStep.NONE) {
-            badIn = address.workerIsBad(badIn, nowMillis);
-        } else if (badIn != RecentWorkers.NEVER) {
-            address.workerIsNotBad(badIn);
-            badIn = RecentWorkers.NEVER;
+        if (score.step(nowMillis) != GuardStep.NONE) {
+            lastBadPeriod = address.markWorkerBad(lastBadPeriod, nowMillis);
+        } else if (lastBadPeriod != RecentWorkers.NEVER) {
+            address.unmarkWorkerBad(lastBadPeriod);
+            lastBadPeriod = RecentWorkers.NEVER;
         }
     }
 
@@ -102,10 +102,10 @@ final class WorkerEntry implements BoundedTable.Ranked {
      * Resets the score after a ban or an unban. After a ban, the address still counts the worker as misbehaving for a
      * while.
      */
-    synchronized void forgive(long nowMillis, boolean banned) {
-        conduct.forgive(nowMillis);
+    synchronized void resetPenalties(long nowMillis, boolean banned) {
+        score.resetPenalties(nowMillis);
         if (!banned) {
-            noteBad(nowMillis);
+            updateBadStatus(nowMillis);
         }
     }
 
@@ -113,22 +113,22 @@ final class WorkerEntry implements BoundedTable.Ranked {
      * Called when the entry is evicted from the table. Connections that still hold it no longer affect the address's
      * worker counts.
      */
-    synchronized void forgotten() {
+    synchronized void onEvicted() {
         forgotten = true;
-        address.workerForgotten(sentIn, badIn);
+        address.onWorkerEvicted(lastSubmitPeriod, lastBadPeriod);
     }
 
-    synchronized GuardRecord record(long nowMillis) {
-        return conduct.record(key.source().subject(key.worker()).toString(), conduct.events(), nowMillis);
+    synchronized GuardRecord toRecord(long nowMillis) {
+        return score.toRecord(key.source().subject(key.worker()).toString(), score.events(), nowMillis);
     }
 
-    synchronized void restore(GuardRecord kept) {
-        conduct.restore(kept, kept.events());
+    synchronized void restore(GuardRecord saved) {
+        score.restore(saved, saved.events());
     }
 
     @Override
-    public synchronized long interest(long nowNs, long nowMillis) {
+    public synchronized long priority(long nowNs, long nowMillis) {
         long busy = sharesFullAtNs - nowNs > 0 ? 1 : 0;
-        return busy + 2 * conduct.excess(nowMillis) + (uses > 0 ? IN_USE : 0);
+        return busy + 2 * score.excess(nowMillis) + (uses > 0 ? IN_USE_PRIORITY : 0);
     }
 }

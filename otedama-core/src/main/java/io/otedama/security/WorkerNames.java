@@ -32,7 +32,7 @@ public final class WorkerNames {
      * returned unchanged.
      */
     public static String canonical(String name, Network network) {
-        String dotted = dotted(name.strip());
+        String dotted = withDotSeparator(name.strip());
         int dot = dotted.indexOf('.');
         String address = dot < 0 ? dotted : dotted.substring(0, dot);
         try {
@@ -46,7 +46,7 @@ public final class WorkerNames {
      * Converts ADDRESS_WORKER, which ckpool also accepts, to ADDRESS.WORKER. This is safe because no address contains
      * an underscore. Underscores after a dot are kept.
      */
-    static String dotted(String name) {
+    static String withDotSeparator(String name) {
         int underscore = name.indexOf('_');
         int dot = name.indexOf('.');
         return underscore < 0 || (dot >= 0 && dot < underscore)

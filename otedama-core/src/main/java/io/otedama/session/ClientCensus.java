@@ -17,7 +17,7 @@ public final class ClientCensus {
     private final NavigableMap<Difficulty, Integer> minimums = new TreeMap<>();
 
     public ClientCensus() {
-        ClientClass.all().forEach(kind -> open.put(kind, new AtomicInteger()));
+        ClientClass.all().forEach(clientClass -> open.put(clientClass, new AtomicInteger()));
     }
 
     private AtomicInteger of(ClientClass clientClass) {
@@ -35,12 +35,12 @@ public final class ClientCensus {
     }
 
     /** Moves one session from one minimum difficulty to another; null stands for none. */
-    synchronized void replaceMinimum(@Nullable Difficulty before, @Nullable Difficulty now) {
-        if (before != null) {
-            minimums.computeIfPresent(before, (minimum, sessions) -> sessions == 1 ? null : sessions - 1);
+    synchronized void replaceMinimum(@Nullable Difficulty previous, @Nullable Difficulty current) {
+        if (previous != null) {
+            minimums.computeIfPresent(previous, (minimum, sessions) -> sessions == 1 ? null : sessions - 1);
         }
-        if (now != null) {
-            minimums.merge(now, 1, Integer::sum);
+        if (current != null) {
+            minimums.merge(current, 1, Integer::sum);
         }
     }
 

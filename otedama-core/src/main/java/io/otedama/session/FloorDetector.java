@@ -29,47 +29,48 @@ final class FloorDetector {
     static final double TOLERANCE = 1.001;
 
     /** Finds every floor that costs more than half a percent of the credit, but restarts only every 200 shares. */
-    private final Run precise = new Run(1.005);
+    private final Run preciseRun = new Run(1.005);
 
     /** Restarts every few shares, so it is quick to find a floor that appears later, such as behind a proxy. */
-    private final Run quick = new Run(1.4);
+    private final Run quickRun = new Run(1.4);
 
-    private double retested = NONE;
+    private double floorUnderRetest = NONE;
     private double retestEvidence;
 
     /** Makes a floor that was detected before quicker to detect again, until one share falls below it. */
     void retest(double floor) {
-        retested = floor;
+        floorUnderRetest = floor;
         retestEvidence = 0;
     }
 
     /**
      * Observes a valid share.
      *
-     * @param asked the difficulty of its job
+     * @param assigned the difficulty of its job
      * @param achieved the difficulty that its hash would have met
      * @return the floor as a power of two above {@code assigned}, or {@link #NONE}
      */
-    double onShare(double asked, double achieved) {
-        double logAsked = Math.log(asked);
-        double weakest = Math.max(precise.add(asked, logAsked, achieved), quick.add(asked, logAsked, achieved));
-        double floor = confirmsRetested(asked, achieved) ? retested : powerOfTwo(weakest, asked);
+    double onShare(double assigned, double achieved) {
+        double logAssigned = Math.log(assigned);
+        double weakest = Math.max(
+                preciseRun.add(assigned, logAssigned, achieved), quickRun.add(assigned, logAssigned, achieved));
+        double floor = confirmsRetested(assigned, achieved) ? floorUnderRetest : powerOfTwo(weakest, assigned);
         if (floor != NONE) {
-            precise.restart();
-            quick.restart();
-            retested = NONE;
+            preciseRun.restart();
+            quickRun.restart();
+            floorUnderRetest = NONE;
         }
         return floor;
     }
 
-    private boolean confirmsRetested(double asked, double achieved) {
-        if (achieved * TOLERANCE < retested) {
-            retested = NONE;
+    private boolean confirmsRetested(double assigned, double achieved) {
+        if (achieved * TOLERANCE < floorUnderRetest) {
+            floorUnderRetest = NONE;
         }
-        if (retested <= asked) {
+        if (floorUnderRetest <= assigned) {
             return false;
         }
-        retestEvidence += Math.log(retested / asked);
+        retestEvidence += Math.log(floorUnderRetest / assigned);
         return retestEvidence >= RETEST_EVIDENCE;
     }
 
@@ -77,11 +78,11 @@ final class FloorDetector {
      * Rounds down, because the weakest hash of a run lies a little above the floor, unless it is within an eighth of
      * the next power of two. Other floors between two powers are reached in a second step, which rounds up.
      */
-    private static double powerOfTwo(double weakest, double asked) {
+    private static double powerOfTwo(double weakest, double assigned) {
         if (weakest == NONE) {
             return NONE;
         }
-        int next = Math.getExponent(asked * TOLERANCE) + 1;
+        int next = Math.getExponent(assigned * TOLERANCE) + 1;
         return Math.scalb(1.0, Math.max(Math.getExponent(weakest * 8 / 7), next));
     }
 
@@ -91,22 +92,22 @@ final class FloorDetector {
         private int shares;
         private double weakest = Double.POSITIVE_INFINITY;
         private double logWeakest;
-        private double logAskedSum;
+        private double logAssignedSum;
 
         Run(double margin) {
             this.margin = margin;
         }
 
         /** Returns the weakest hash of the run once chance cannot explain it, otherwise {@link #NONE}. */
-        double add(double asked, double logAsked, double achieved) {
+        double add(double assigned, double logAssigned, double achieved) {
             if (achieved < weakest) {
                 weakest = achieved;
                 logWeakest = Math.log(achieved);
             }
             shares++;
-            logAskedSum += logAsked;
-            double evidence = shares * logWeakest - logAskedSum;
-            if (weakest < asked * margin || evidence <= 0) {
+            logAssignedSum += logAssigned;
+            double evidence = shares * logWeakest - logAssignedSum;
+            if (weakest < assigned * margin || evidence <= 0) {
                 restart();
             }
             return shares >= MIN_SHARES && evidence >= EVIDENCE ? weakest : NONE;
@@ -115,7 +116,7 @@ final class FloorDetector {
         void restart() {
             shares = 0;
             weakest = Double.POSITIVE_INFINITY;
-            logAskedSum = 0;
+            logAssignedSum = 0;
         }
     }
 }

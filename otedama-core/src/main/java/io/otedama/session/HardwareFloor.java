@@ -34,7 +34,7 @@ final class HardwareFloor {
     private final FloorDetector detector = new FloorDetector();
 
     /** The difficulty that every hash meets. */
-    private final double easiest;
+    private final double minDifficulty;
 
     private @Nullable Difficulty floor;
     private double floorValue;
@@ -44,7 +44,7 @@ final class HardwareFloor {
     private double lastTargetValue;
 
     HardwareFloor(long shareMultiplier) {
-        this.easiest = DIFFICULTY_1 * shareMultiplier;
+        this.minDifficulty = DIFFICULTY_1 * shareMultiplier;
     }
 
     /** Returns the current floor, or null if there is none. */
@@ -54,8 +54,8 @@ final class HardwareFloor {
     }
 
     /** Adopts the floor that an earlier connection detected. */
-    void inherit(Detected earlier, long nowMillis) {
-        set(earlier.difficulty(), earlier.epochMillis());
+    void inherit(Detected inherited, long nowMillis) {
+        set(inherited.difficulty(), inherited.epochMillis());
         firstShareDueMillis = nowMillis + FIRST_SHARE_MILLIS;
         expire(nowMillis);
     }
@@ -69,11 +69,11 @@ final class HardwareFloor {
     @Nullable
     Difficulty onShare(ShareTarget target, double hash, long nowMillis) {
         firstShareDueMillis = Long.MAX_VALUE;
-        double asked = valueOf(target);
-        if (hash == ReplyQueue.UNKNOWN_HASH || asked * FloorDetector.TOLERANCE < floorValue) {
+        double assigned = valueOf(target);
+        if (hash == ReplyQueue.UNKNOWN_HASH || assigned * FloorDetector.TOLERANCE < floorValue) {
             return null; // A share assigned a difficulty below the known floor adds no information.
         }
-        double detected = detector.onShare(asked, easiest / hash);
+        double detected = detector.onShare(assigned, minDifficulty / hash);
         if (detected == FloorDetector.NONE) {
             return null;
         }
@@ -105,7 +105,7 @@ final class HardwareFloor {
         if (target != lastTarget) {
             lastTarget = target;
             Difficulty difficulty = target.difficulty();
-            lastTargetValue = Math.max(easiest, difficulty.unscaled() * Math.pow(10, -difficulty.scale()));
+            lastTargetValue = Math.max(minDifficulty, difficulty.unscaled() * Math.pow(10, -difficulty.scale()));
         }
         return lastTargetValue;
     }

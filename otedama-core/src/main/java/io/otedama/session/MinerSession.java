@@ -44,7 +44,7 @@ public final class MinerSession {
 
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
-    private @Nullable ProvenMinimum minimum;
+    private @Nullable ProvenMinimum provenMinimum;
     private @Nullable Owner owner;
 
     private String userAgent = "";
@@ -54,7 +54,7 @@ public final class MinerSession {
     private boolean loginFailed;
     private boolean minedSinceLogin = true; // Set to false only by a login whose remote address is known.
     private int mask;
-    private int formerMask;
+    private int previousMask;
     private long maskChangedNs;
     private long firstJob = Long.MAX_VALUE;
     private Hash256 previousBlock = Hash256.ZERO;
@@ -102,23 +102,23 @@ public final class MinerSession {
      */
     public void identify(String userAgent) {
         if (firmware == null) {
-            Firmware said = terms.firmware().of(userAgent);
+            Firmware detected = terms.firmware().of(userAgent);
             if (census != null) {
                 census.add(clientClass(), -1);
-                census.add(said.clientClass(), 1);
+                census.add(detected.clientClass(), 1);
             }
-            firmware = said;
-            difficulty.suit(said, userAgent);
+            firmware = detected;
+            difficulty.applyFirmware(detected, userAgent);
             this.userAgent = userAgent;
             workers.values().forEach(this::recordLogin); // Stratum allows the login to precede the subscription.
         }
     }
 
     /** Counts this session in the census until it is closed. Called once, when the session opens. */
-    public void countIn(ClientCensus counts) {
-        census = counts;
-        minimum = new ProvenMinimum(counts, difficulty);
-        counts.add(clientClass(), 1);
+    public void countIn(ClientCensus census) {
+        this.census = census;
+        provenMinimum = new ProvenMinimum(census, difficulty);
+        census.add(clientClass(), 1);
     }
 
     /** Returns the known properties of this client's firmware. */
@@ -138,14 +138,15 @@ public final class MinerSession {
                 + extranonce1Size()
                 + extranonce2Size()
                 + variant.coinbaseSuffix().length;
-        boolean foreign = job instanceof Job issued && issued.upstream() != null;
-        int most = foreign
+        boolean fromUpstream = job instanceof Job issued && issued.upstream() != null;
+        int maxBytes = fromUpstream
                 ? clientClass().maxUpstreamCoinbaseBytes()
                 : clientClass().maxCoinbaseBytes();
-        return bytes <= most
+        return bytes <= maxBytes
                 ? null
                 : "block " + job.height() + " needs a coinbase of " + bytes
-                        + " bytes, but this firmware is only known to accept " + most + "; use a backup pool for now";
+                        + " bytes, but this firmware is only known to accept " + maxBytes
+                        + "; use a backup pool for now";
     }
 
     /**
@@ -171,25 +172,25 @@ public final class MinerSession {
     @SuppressWarnings("removal")
     public @Nullable Worker authorize(String user, String password) {
         boolean isRepeated = workers.containsKey(user);
-        Worker worker = find(user, password);
-        String from = connection.remoteAddress();
+        Worker worker = authenticate(user, password);
+        String remoteAddress = connection.remoteAddress();
         if (worker == null) {
-            terms.workers().events().rejected(user, from, refusal);
+            terms.workers().events().rejected(user, remoteAddress, refusal);
         } else if (!isRepeated) {
-            loginAddress = from;
-            terms.workers().events().loggedIn(worker, from, userAgent);
+            loginAddress = remoteAddress;
+            terms.workers().events().loggedIn(worker, remoteAddress, userAgent);
         }
-        if (!from.isEmpty() && (worker != null || loginFailed)) {
+        if (!remoteAddress.isEmpty() && (worker != null || loginFailed)) {
             String account =
                     worker == null ? MinerAuthenticator.accountOf(MinerPassword.hideIn(user)) : worker.account();
-            terms.workers().logins().onLogin(from, account, worker != null);
+            terms.workers().logins().onLogin(remoteAddress, account, worker != null);
             minedSinceLogin = false;
         }
         if (worker != null) {
             PasswordOptions options = PasswordOptions.parse(user, password);
             remark = PasswordList.join(options.remark(), remark);
             difficulty.applyPassword(options);
-            difficulty.remember(worker);
+            difficulty.resumeFromWorker(worker);
             recordLogin(worker);
         }
         return worker;
@@ -199,64 +200,66 @@ public final class MinerSession {
         worker.statistics().loggedIn(userAgent, terms.clock().epochMillis());
     }
 
-    private @Nullable Worker find(String user, String password) {
+    private @Nullable Worker authenticate(String user, String password) {
         refusal = "";
         remark = "";
         loginFailed = false;
-        Worker known = workers.get(user);
-        if (known != null) {
-            return known;
+        Worker existing = workers.get(user);
+        if (existing != null) {
+            return existing;
         }
-        int longest = terms.authenticator().maxNameChars();
+        int maxLength = terms.authenticator().maxNameChars();
         // The name ends up in logs and database tables.
-        boolean readable = user.chars().allMatch(c -> c >= ' ' && c <= '~');
-        if (user.isEmpty() || user.length() > longest || !readable) {
+        boolean printable = user.chars().allMatch(c -> c >= ' ' && c <= '~');
+        if (user.isEmpty() || user.length() > maxLength || !printable) {
             loginFailed = true;
-            return refuse("user name must be 1 to " + longest + " printable ASCII characters");
+            return reject("user name must be 1 to " + maxLength + " printable ASCII characters");
         }
         if (workers.size() >= MAX_WORKERS) {
-            return refuse("more than " + MAX_WORKERS + " workers on one connection");
+            return reject("more than " + MAX_WORKERS + " workers on one connection");
         }
-        Admission answer = terms.authenticator().admit(user, password);
-        if (answer instanceof Admission.Refused refused) {
-            loginFailed = refused.loginFailed();
-            return refuse(refused.reason());
+        Admission admission = terms.authenticator().admit(user, password);
+        if (admission instanceof Admission.Refused rejection) {
+            loginFailed = rejection.loginFailed();
+            return reject(rejection.reason());
         }
-        Admission.Admitted admitted = (Admission.Admitted) answer;
+        Admission.Admitted admitted = (Admission.Admitted) admission;
         remark = admitted.remark();
         return admit(user, admitted.worker() == null ? user : admitted.worker(), admitted.owner());
     }
 
-    private @Nullable Worker admit(String user, String name, Owner wanted) {
-        Owner first = owner;
-        if (terms.perOwner() && !wanted.hasScript()) {
-            return refuse("account " + wanted
+    private @Nullable Worker admit(String user, String name, Owner requestedOwner) {
+        Owner currentOwner = owner;
+        if (terms.perOwner() && !requestedOwner.hasScript()) {
+            return reject("account " + requestedOwner
                     + " has no payout script; this pool pays in the coinbase, so log in with an address");
         }
-        if (terms.perOwner() && first != null && !first.equals(wanted)) {
-            return refuse("this connection already mines for " + first + ": open another connection for " + wanted);
+        if (terms.perOwner() && currentOwner != null && !currentOwner.equals(requestedOwner)) {
+            return reject("this connection already mines for " + currentOwner + ": open another connection for "
+                    + requestedOwner);
         }
-        Worker worker = terms.workers().acquire(name, wanted, terms.clock().epochMillis());
+        Worker worker =
+                terms.workers().acquire(name, requestedOwner, terms.clock().epochMillis());
         if (worker == null) {
-            return refuse("the pool accepts no new worker names: too many were active in the last "
+            return reject("the pool accepts no new worker names: too many were active in the last "
                     + TimeUnit.MILLISECONDS.toDays(SessionKeeper.FORGET_MS) + " days");
         }
         workers.put(user, worker);
-        owner = first == null ? wanted : first;
+        owner = currentOwner == null ? requestedOwner : currentOwner;
         return worker;
     }
 
-    private @Nullable Worker refuse(String reason) {
+    private @Nullable Worker reject(String reason) {
         refusal = reason;
         return null;
     }
 
     /** Reports the first valid share after a login, which shows that the login was not a guess. */
-    private void mined() {
+    private void reportFirstShare() {
         if (!minedSinceLogin) {
             minedSinceLogin = true;
-            String from = connection.remoteAddress();
-            workers.values().forEach(worker -> terms.workers().logins().onMined(from, worker.account()));
+            String remoteAddress = connection.remoteAddress();
+            workers.values().forEach(worker -> terms.workers().logins().onMined(remoteAddress, worker.account()));
         }
     }
 
@@ -293,27 +296,27 @@ public final class MinerSession {
      * @return the mask that applies from now on, 0 when there is none in common
      */
     public int negotiateVersionMask(int minerMask) {
-        int agreed = longestRun(terms.versionMask() & minerMask);
-        if (agreed != mask) {
-            formerMask = mask;
-            mask = agreed;
+        int negotiated = longestRun(terms.versionMask() & minerMask);
+        if (negotiated != mask) {
+            previousMask = mask;
+            mask = negotiated;
             maskChangedNs = terms.clock().nanoTime();
         }
-        return agreed;
+        return negotiated;
     }
 
     /** Returns the longest run of adjacent set bits, or the highest of several equally long runs. */
     private static int longestRun(int bits) {
-        int longest = 0;
+        int longestMask = 0;
         for (int rest = bits; rest != 0; ) {
             int low = Integer.lowestOneBit(rest);
             int run = rest & ~(rest + low);
-            if (Integer.bitCount(run) >= Integer.bitCount(longest)) {
-                longest = run;
+            if (Integer.bitCount(run) >= Integer.bitCount(longestMask)) {
+                longestMask = run;
             }
             rest &= ~run;
         }
-        return longest;
+        return longestMask;
     }
 
     /**
@@ -323,7 +326,7 @@ public final class MinerSession {
      */
     public boolean allowVersionRolling() {
         mask = terms.versionMask() == 0 ? 0 : terms.widestMask();
-        formerMask = mask;
+        previousMask = mask;
         return mask != 0;
     }
 
@@ -335,11 +338,11 @@ public final class MinerSession {
         if (mask == 0) {
             return terms.versionMask();
         }
-        if ((versionBits & ~mask) == 0 || formerMask == mask) {
+        if ((versionBits & ~mask) == 0 || previousMask == mask) {
             return mask;
         }
-        boolean grace = terms.clock().nanoTime() - maskChangedNs < MASK_GRACE_NS;
-        return grace && (versionBits & ~formerMask) == 0 ? formerMask : mask;
+        boolean inGracePeriod = terms.clock().nanoTime() - maskChangedNs < MASK_GRACE_NS;
+        return inGracePeriod && (versionBits & ~previousMask) == 0 ? previousMask : mask;
     }
 
     // ---- difficulty
@@ -358,10 +361,10 @@ public final class MinerSession {
      */
     public void nominalHashrate(BigInteger hashesPerSecond) {
         VardiffPolicy policy = port.policyOr(terms.vardiff());
-        boolean known = hashesPerSecond.signum() != 0;
-        Difficulty fitting = known ? policy.difficultyFor(hashesPerSecond, terms.multiplier()) : null;
-        if (fitting != null) {
-            difficulty.suggest(fitting);
+        boolean hasHashrate = hashesPerSecond.signum() != 0;
+        Difficulty suggested = hasHashrate ? policy.difficultyFor(hashesPerSecond, terms.multiplier()) : null;
+        if (suggested != null) {
+            difficulty.suggest(suggested);
         }
     }
 
@@ -370,12 +373,12 @@ public final class MinerSession {
      * target is easier.
      */
     public void easiestTarget(Target maxTarget) {
-        difficulty.clientFloor(Difficulty.notEasierThan(maxTarget, terms.multiplier()));
+        difficulty.setClientFloor(Difficulty.notEasierThan(maxTarget, terms.multiplier()));
     }
 
     /** Sets the miner's {@code minimum-difficulty} (BIP 310), replacing any previous one. */
-    public void minimumDifficulty(Difficulty minimum) {
-        difficulty.extensionFloor(minimum);
+    public void minimumDifficulty(Difficulty minDifficulty) {
+        difficulty.setExtensionFloor(minDifficulty);
     }
 
     /**
@@ -437,8 +440,8 @@ public final class MinerSession {
     /** Lets vardiff lower the difficulty of an idle session. Call at least every 5 seconds. */
     public void onTick() {
         difficulty.onTick();
-        if (minimum != null) {
-            minimum.onTick(terms.clock().nanoTime());
+        if (provenMinimum != null) {
+            provenMinimum.onTick(terms.clock().nanoTime());
         }
     }
 
@@ -499,8 +502,8 @@ public final class MinerSession {
                 census.add(clientClass(), -1);
                 census = null;
             }
-            if (minimum != null) {
-                minimum.close();
+            if (provenMinimum != null) {
+                provenMinimum.close();
             }
             for (Worker worker : workers.values()) {
                 terms.workers().release(worker);
@@ -522,10 +525,10 @@ public final class MinerSession {
         }
         if (verdict.isGoodWork() && target != null) {
             difficulty.onShare(target, hash, verdict.isAccepted());
-            if (minimum != null) {
-                minimum.onShare(target.difficulty());
+            if (provenMinimum != null) {
+                provenMinimum.onShare(target.difficulty());
             }
-            mined();
+            reportFirstShare();
         } else if (verdict == ShareVerdict.OVERLOADED && target != null) {
             onShareDropped(target);
         }

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class OverloadFloor {
     /** The estimate's weight is halved after this many shares, or after this many minimum intervals. */
-    private static final int MEMORY = 32;
+    private static final int WINDOW_SHARES = 32;
 
     /**
      * The fraction of the floor below which the required difficulty must drop for the floor to fall. A floor is up to
      * twice the required difficulty, so the extra margin keeps random variation from moving it.
      */
-    private static final double FALL_BELOW = 1.0 / 3;
+    private static final double FALL_THRESHOLD = 1.0 / 3;
 
     private double work;
     private double elapsedNs;
@@ -51,20 +51,20 @@ final class OverloadFloor {
     boolean update(long minIntervalNs, Difficulty current, boolean mayFall, long nowNs) {
         elapsedNs += Math.max(0, nowNs - lastNs);
         lastNs = nowNs;
-        if (shares >= MEMORY || (minIntervalNs > 0 && elapsedNs > (double) MEMORY * minIntervalNs)) {
+        if (shares >= WINDOW_SHARES || (minIntervalNs > 0 && elapsedNs > (double) WINDOW_SHARES * minIntervalNs)) {
             work /= 2;
             elapsedNs /= 2;
             shares /= 2;
         }
         // Counting at least one interval keeps a lucky first share from being mistaken for a high hashrate.
-        double needed = minIntervalNs == 0 ? 0 : work * minIntervalNs / Math.max(elapsedNs, (double) minIntervalNs);
-        boolean rises = needed > Math.max(floorValue, valueOf(current));
-        boolean falls = mayFall && needed < floorValue * FALL_BELOW;
+        double required = minIntervalNs == 0 ? 0 : work * minIntervalNs / Math.max(elapsedNs, (double) minIntervalNs);
+        boolean rises = required > Math.max(floorValue, valueOf(current));
+        boolean falls = mayFall && required < floorValue * FALL_THRESHOLD;
         if (!rises && !falls) {
             return false;
         }
-        floorValue = needed == 0 ? 0 : Math.scalb(2.0, Math.getExponent(needed));
-        floor = needed == 0 ? null : Difficulty.of(new BigDecimal(floorValue));
+        floorValue = required == 0 ? 0 : Math.scalb(2.0, Math.getExponent(required));
+        floor = required == 0 ? null : Difficulty.of(new BigDecimal(floorValue));
         return true;
     }
 

@@ -32,12 +32,12 @@ public record PasswordOptions(
     static final int MAX_CHARS = 256;
 
     /** Matches a thousands separator, so that {@code d=500,000} means half a million rather than 500. */
-    private static final Pattern THOUSANDS = Pattern.compile("(?<=[0-9]),(?=[0-9]{3}(?![^,; ]))");
+    private static final Pattern THOUSANDS_SEPARATOR = Pattern.compile("(?<=[0-9]),(?=[0-9]{3}(?![^,; ]))");
 
     /**
      * Matches an option in the user name, such as {@code .d=4096}. A dot ends the option, unless it is a decimal point.
      */
-    private static final Pattern IN_NAME =
+    private static final Pattern OPTION_IN_NAME =
             Pattern.compile("(?i)(?<=[^a-z0-9])(d|diff|sd|md)=[^.,;]*(?:(?<=[0-9=])\\.[0-9]+)?");
 
     /**
@@ -47,28 +47,30 @@ public record PasswordOptions(
      * @param password the password as sent; its options override those in the user name
      */
     public static PasswordOptions parse(String user, String password) {
-        StringBuilder wishes = new StringBuilder();
+        StringBuilder options = new StringBuilder();
         if (user.indexOf('=') >= 0) {
-            IN_NAME.matcher(user)
+            OPTION_IN_NAME
+                    .matcher(user)
                     .results()
-                    .forEach(part -> wishes.append(part.group()).append(';'));
+                    .forEach(part -> options.append(part.group()).append(';'));
         }
-        return read(wishes.append(password, 0, Math.min(password.length(), MAX_CHARS))
+        return parseOptions(options.append(password, 0, Math.min(password.length(), MAX_CHARS))
                 .toString());
     }
 
-    private static PasswordOptions read(String wishes) {
+    private static PasswordOptions parseOptions(String options) {
         Difficulty fixed = null;
         Difficulty start = null;
         Difficulty minimum = null;
         String remark = "";
-        String readable =
-                wishes.indexOf(',') < 0 ? wishes : THOUSANDS.matcher(wishes).replaceAll("");
-        for (Map.Entry<String, String> option : PasswordList.read(readable)) {
+        String normalised = options.indexOf(',') < 0
+                ? options
+                : THOUSANDS_SEPARATOR.matcher(options).replaceAll("");
+        for (Map.Entry<String, String> option : PasswordList.read(normalised)) {
             if (!PasswordList.DIFFICULTY_KEYS.contains(option.getKey())) {
                 continue;
             }
-            Difficulty value = number(option.getValue());
+            Difficulty value = parseDifficulty(option.getValue());
             if (value == null) {
                 remark = remark(option.getKey() + "=" + option.getValue());
                 continue;
@@ -79,18 +81,18 @@ public record PasswordOptions(
                 default -> fixed = value;
             }
         }
-        for (String word : PasswordList.words(readable)) {
+        for (String word : PasswordList.words(normalised)) {
             remark = PasswordList.resemblesDifficulty(word) ? remark(word) : remark;
         }
         return new PasswordOptions(fixed, start, minimum, remark);
     }
 
-    private static String remark(String wish) {
-        return "'" + RepeatLog.clean(wish)
+    private static String remark(String option) {
+        return "'" + RepeatLog.clean(option)
                 + "' is not a valid difficulty option; use d=, sd= or md= with a number, such as d=1024";
     }
 
-    private static @Nullable Difficulty number(String text) {
+    private static @Nullable Difficulty parseDifficulty(String text) {
         // Limit the digits before parsing, because 1e999999999 would be a very large BigDecimal.
         if (text.length() > 24 || !text.matches("[0-9]*\\.?[0-9]*([eE][+-]?[0-9]{1,2})?")) {
             return null;

@@ -23,7 +23,7 @@ final class PoissonCounts implements Vardiff {
      * Compensates for the digits truncated from a small power of two, so that doubling it reaches the next power. It is
      * far below the statistical noise of a share count.
      */
-    private static final double CUT_DIGITS = 1 + 1e-12;
+    private static final double TRUNCATION_ALLOWANCE = 1 + 1e-12;
 
     /** Caps the exponent of the silence back-off; 5 * 2^30 intervals are decades. */
     private static final int MAX_BACKOFF = 30;
@@ -32,9 +32,9 @@ final class PoissonCounts implements Vardiff {
      * The factor by which the latest shares must beat the measured rate to count as a surge. For
      * {@link PoissonVardiff#RISE_SHARES} shares, this happens by chance once in three million times.
      */
-    private static final double SURGE = 4;
+    private static final double SURGE_FACTOR = 4;
 
-    private static final double STAY = 1.0;
+    private static final double NO_CHANGE = 1.0;
 
     private final double intervalNs;
     private long lastNs;
@@ -65,7 +65,7 @@ final class PoissonCounts implements Vardiff {
     private double latestNs;
 
     private boolean everHadShare;
-    private int halvingsInARow;
+    private int consecutiveHalvings;
 
     private double currentValue;
     private int proposedExponent;
@@ -86,23 +86,23 @@ final class PoissonCounts implements Vardiff {
             elapsedNs = 0;
         } else {
             if (!everHadShare) { // Earlier silences count too: the one at twice this difficulty by half, and so on.
-                elapsedNs += EVIDENCE * (1 - Math.scalb(1.0, -halvingsInARow)) * intervalNs;
+                elapsedNs += EVIDENCE * (1 - Math.scalb(1.0, -consecutiveHalvings)) * intervalNs;
             }
             shares += 1;
-            countLatest();
+            detectSurge();
         }
         silenceNs = 0;
         everHadShare = true;
-        halvingsInARow = 0;
+        consecutiveHalvings = 0;
     }
 
     /**
      * Counts a share towards surge detection, because the long window alone would be slow to notice a much faster
      * miner.
      */
-    private void countLatest() {
+    private void detectSurge() {
         if (++latestShares == RISE_SHARES) {
-            if (latestShares * elapsedNs > SURGE * shares * latestNs) {
+            if (latestShares * elapsedNs > SURGE_FACTOR * shares * latestNs) {
                 shares = latestShares;
                 elapsedNs = latestNs;
             }
@@ -115,14 +115,14 @@ final class PoissonCounts implements Vardiff {
     public @Nullable Difficulty propose(Difficulty current, long nowNs) {
         advance(nowNs);
         double ratio = ratio();
-        return ratio == STAY ? null : proposal(current, ratio);
+        return ratio == NO_CHANGE ? null : proposal(current, ratio);
     }
 
     @Override
     public void onChanged(long nowNs) {
         advance(nowNs);
-        if (isSilent() && halvingsInARow < MAX_BACKOFF) {
-            halvingsInARow++;
+        if (isSilent() && consecutiveHalvings < MAX_BACKOFF) {
+            consecutiveHalvings++;
         }
         shares = 0;
         elapsedNs = 0;
@@ -134,12 +134,12 @@ final class PoissonCounts implements Vardiff {
     }
 
     private void advance(long nowNs) {
-        long passedNs = Math.min(Math.max(nowNs - lastNs, 0), MAX_GAP_NS);
+        long deltaNs = Math.min(Math.max(nowNs - lastNs, 0), MAX_GAP_NS);
         lastNs = nowNs;
-        elapsedNs += passedNs;
-        silenceNs += passedNs;
-        latestNs += passedNs;
-        ageNs = Math.min(ageNs + passedNs, SETTLING_NS);
+        elapsedNs += deltaNs;
+        silenceNs += deltaNs;
+        latestNs += deltaNs;
+        ageNs = Math.min(ageNs + deltaNs, SETTLING_NS);
         if (shares > 0 && isLongSilence()) {
             shares = 0;
             elapsedNs = silenceNs;
@@ -149,25 +149,25 @@ final class PoissonCounts implements Vardiff {
         }
     }
 
-    /** Returns the factor by which the difficulty should change, or {@link #STAY} for no change. */
+    /** Returns the factor by which the difficulty should change, or {@link #NO_CHANGE} for no change. */
     private double ratio() {
         if (shares == 0) {
-            return isSilent() ? fall(SILENCE_FALL) : STAY;
+            return isSilent() ? fallIfSettled(SILENCE_FALL) : NO_CHANGE;
         }
         double expected = Math.max(elapsedNs, 1) / intervalNs;
         double rate = shares / expected;
         if (shares * Math.log(rate) - (shares - expected) < EVIDENCE) {
-            return STAY;
+            return NO_CHANGE;
         }
         if (rate > BAND) {
             boolean enough = shares >= RISE_SHARES;
-            return enough ? Math.min(rate, MAX_RISE) : STAY;
+            return enough ? Math.min(rate, MAX_RISE) : NO_CHANGE;
         }
-        return rate < 1 / BAND ? fall(Math.max(rate, MAX_FALL)) : STAY;
+        return rate < 1 / BAND ? fallIfSettled(Math.max(rate, MAX_FALL)) : NO_CHANGE;
     }
 
-    private double fall(double ratio) {
-        return ageNs < SETTLING_NS ? STAY : ratio;
+    private double fallIfSettled(double ratio) {
+        return ageNs < SETTLING_NS ? NO_CHANGE : ratio;
     }
 
     private boolean isLongSilence() {
@@ -175,9 +175,9 @@ final class PoissonCounts implements Vardiff {
     }
 
     private boolean isSilent() {
-        int slowHalvings = everHadShare ? Math.max(0, halvingsInARow - FAST_HALVINGS + 1) : 0;
-        double wait = EVIDENCE * (1L << slowHalvings);
-        return shares == 0 && elapsedNs >= wait * intervalNs;
+        int slowHalvings = everHadShare ? Math.max(0, consecutiveHalvings - FAST_HALVINGS + 1) : 0;
+        double waitIntervals = EVIDENCE * (1L << slowHalvings);
+        return shares == 0 && elapsedNs >= waitIntervals * intervalNs;
     }
 
     /**
@@ -185,18 +185,18 @@ final class PoissonCounts implements Vardiff {
      * because a miner between two powers is evaluated on every share.
      */
     private @Nullable Difficulty proposal(Difficulty current, double ratio) {
-        boolean known = Objects.equals(current, proposedFrom);
-        if (!known) {
+        boolean cached = Objects.equals(current, proposedFrom);
+        if (!cached) {
             proposedFrom = current;
             currentValue = current.toBigDecimal().doubleValue();
         }
-        double fitting = currentValue * ratio * CUT_DIGITS;
-        if (!known || Math.getExponent(fitting) != proposedExponent) {
-            proposedExponent = Math.getExponent(fitting);
-            proposedTo = Difficulty.of(new BigDecimal(fitting)).toPowerOfTwo();
+        double ideal = currentValue * ratio * TRUNCATION_ALLOWANCE;
+        if (!cached || Math.getExponent(ideal) != proposedExponent) {
+            proposedExponent = Math.getExponent(ideal);
+            proposedTo = Difficulty.of(new BigDecimal(ideal)).toPowerOfTwo();
         }
         Difficulty power = Objects.requireNonNull(proposedTo);
         int change = power.compareTo(current);
-        return (ratio > STAY ? change > 0 : change < 0) ? power : null;
+        return (ratio > NO_CHANGE ? change > 0 : change < 0) ? power : null;
     }
 }

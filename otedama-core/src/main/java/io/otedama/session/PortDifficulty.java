@@ -39,12 +39,12 @@ public record PortDifficulty(
     }
 
     /** Returns a copy with this minimum difficulty. */
-    public PortDifficulty withMinimum(Difficulty least) {
-        return new PortDifficulty(policy, fixed, least);
+    public PortDifficulty withMinimum(Difficulty minDifficulty) {
+        return new PortDifficulty(policy, fixed, minDifficulty);
     }
 
     /** Returns this port's vardiff policy, or else the pool's. */
-    VardiffPolicy policyOr(VardiffPolicy pools) {
-        return policy == null ? pools : policy;
+    VardiffPolicy policyOr(VardiffPolicy poolPolicy) {
+        return policy == null ? poolPolicy : policy;
     }
 }

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class ProvenMinimum {
 
     /** How long the minimum stays proven after a share. */
-    static final long MEMORY_NS = TimeUnit.MINUTES.toNanos(30);
+    static final long PROOF_LIFETIME_NS = TimeUnit.MINUTES.toNanos(30);
 
     private final ClientCensus census;
     private final SessionDifficulty session;
-    private @Nullable Difficulty lastShare;
-    private @Nullable Difficulty counted;
-    private boolean sharedSinceTick;
-    private long sharedNs;
+    private @Nullable Difficulty lastShareDifficulty;
+    private @Nullable Difficulty countedMinimum;
+    private boolean hadShareSinceTick;
+    private long lastShareNs;
 
     ProvenMinimum(ClientCensus census, SessionDifficulty session) {
         this.census = census;
@@ -29,33 +29,33 @@ final class ProvenMinimum {
     }
 
     void onShare(Difficulty difficulty) {
-        sharedSinceTick = true;
-        if (!Objects.equals(difficulty, lastShare)) {
-            lastShare = difficulty;
+        hadShareSinceTick = true;
+        if (!Objects.equals(difficulty, lastShareDifficulty)) {
+            lastShareDifficulty = difficulty;
             recount();
         }
     }
 
     void onTick(long nowNs) {
-        if (sharedSinceTick) {
-            sharedSinceTick = false;
-            sharedNs = nowNs;
-        } else if (nowNs - sharedNs >= MEMORY_NS) {
-            lastShare = null;
+        if (hadShareSinceTick) {
+            hadShareSinceTick = false;
+            lastShareNs = nowNs;
+        } else if (nowNs - lastShareNs >= PROOF_LIFETIME_NS) {
+            lastShareDifficulty = null;
         }
         recount(); // The miner may have changed its minimum.
     }
 
     void close() {
-        lastShare = null;
+        lastShareDifficulty = null;
         recount();
     }
 
     private void recount() {
-        Difficulty proven = lastShare == null ? null : lastShare.min(session.minimum());
-        if (!Objects.equals(proven, counted)) {
-            census.replaceMinimum(counted, proven);
-            counted = proven;
+        Difficulty proven = lastShareDifficulty == null ? null : lastShareDifficulty.min(session.minimum());
+        if (!Objects.equals(proven, countedMinimum)) {
+            census.replaceMinimum(countedMinimum, proven);
+            countedMinimum = proven;
         }
     }
 }

@@ -31,7 +31,7 @@ public final class ReplyQueue {
     private final @Nullable ShareTarget[] targets;
     private final double[] hashes;
     private final int mask;
-    private final @Nullable MinerSession[] touched;
+    private final @Nullable MinerSession[] sessionsToFlush;
 
     private volatile long tail;
     private volatile long head;
@@ -54,7 +54,7 @@ public final class ReplyQueue {
         this.verdicts = new ShareVerdict[capacity];
         this.targets = new ShareTarget[capacity];
         this.hashes = new double[capacity];
-        this.touched = new MinerSession[capacity];
+        this.sessionsToFlush = new MinerSession[capacity];
         this.mask = capacity - 1;
     }
 
@@ -72,15 +72,15 @@ public final class ReplyQueue {
     @SuppressWarnings("ReferenceEquality") // The identity comparison only avoids a redundant write.
     public void offer(
             MinerSession session, long token, ShareVerdict verdict, @Nullable ShareTarget target, double hash) {
-        long t = tail;
-        while (t - head > mask) {
+        long writeSequence = tail;
+        while (writeSequence - head > mask) {
             if (closed) {
                 return;
             }
             endOfBatch();
             LockSupport.parkNanos(FULL_PARK_NS);
         }
-        int i = (int) t & mask;
+        int i = (int) writeSequence & mask;
         sessions[i] = session;
         tokens[i] = token;
         hashes[i] = hash;
@@ -90,7 +90,7 @@ public final class ReplyQueue {
         if (targets[i] != target) {
             targets[i] = target;
         }
-        tail = t + 1;
+        tail = writeSequence + 1;
         offeredInBatch = true;
     }
 
@@ -118,31 +118,31 @@ public final class ReplyQueue {
      */
     public void drain() {
         wakeUpPending.set(false);
-        long h = head;
+        long readSequence = head;
         long end = tail;
-        int touchedCount = 0;
+        int flushCount = 0;
         Throwable thrown = null;
-        for (; h < end; h++) {
-            int i = (int) h & mask;
+        for (; readSequence < end; readSequence++) {
+            int i = (int) readSequence & mask;
             MinerSession session = sessions[i];
             ShareTarget target = targets[i];
             sessions[i] = null;
             if (session == null) {
-                throw new IllegalStateException(
-                        "internal error: reply slot " + h + " is empty, although it should hold a share's verdict");
+                throw new IllegalStateException("internal error: reply slot " + readSequence
+                        + " is empty, although it should hold a share's verdict");
             }
             try {
                 if (session.deliver(tokens[i], verdicts[i], target, hashes[i])) {
-                    touched[touchedCount++] = session;
+                    sessionsToFlush[flushCount++] = session;
                 }
             } catch (RuntimeException | Error e) {
                 thrown = e;
             }
         }
-        head = h;
-        for (int i = 0; i < touchedCount; i++) {
-            MinerSession session = touched[i];
-            touched[i] = null;
+        head = readSequence;
+        for (int i = 0; i < flushCount; i++) {
+            MinerSession session = sessionsToFlush[i];
+            sessionsToFlush[i] = null;
             try {
                 if (session != null) {
                     session.endDelivery();
@@ -151,10 +151,10 @@ public final class ReplyQueue {
                 thrown = e;
             }
         }
-        throwOn(thrown);
+        rethrow(thrown);
     }
 
-    private static void throwOn(@Nullable Throwable thrown) {
+    private static void rethrow(@Nullable Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
         } else if (thrown instanceof RuntimeException exception) {

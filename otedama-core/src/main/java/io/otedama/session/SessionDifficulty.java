@@ -78,12 +78,12 @@ final class SessionDifficulty {
     private @Nullable ShareTarget current;
     private @Nullable ShareTarget customJobTarget;
     private @Nullable Worker worker;
-    private Difficulty network = Difficulty.MAX;
-    private Difficulty underNetwork = Difficulty.MAX;
+    private Difficulty networkDifficulty = Difficulty.MAX;
+    private Difficulty networkPowerOfTwo = Difficulty.MAX;
     private @Nullable Target networkTarget;
     private @Nullable Difficulty upstreamCap;
     private long lastJob = -1;
-    private boolean toBeRepeated;
+    private boolean resendRequested;
 
     SessionDifficulty(SessionTerms terms, PortDifficulty port) {
         this.terms = terms;
@@ -92,15 +92,16 @@ final class SessionDifficulty {
         this.wanted = policy.startDifficulty();
         this.floor = terms.minDifficulty();
         this.hardwareFloor = new HardwareFloor(terms.multiplier());
-        Difficulty ports = port.fixed();
-        if (ports != null) {
-            fix(ports);
+        Difficulty portFixed = port.fixed();
+        if (portFixed != null) {
+            fix(portFixed);
         }
     }
 
-    void adaptTo(ShareLoad pipeline) {
-        load = pipeline;
-        overloadFloor = pipeline.isExpensive() ? new OverloadFloor(terms.clock().nanoTime()) : null;
+    void adaptTo(ShareLoad shareLoad) {
+        load = shareLoad;
+        overloadFloor =
+                shareLoad.isExpensive() ? new OverloadFloor(terms.clock().nanoTime()) : null;
     }
 
     void onShareQueued() {
@@ -142,13 +143,13 @@ final class SessionDifficulty {
     }
 
     /** Sets the {@code minimum-difficulty} of BIP 310, replacing the previous one. */
-    void extensionFloor(Difficulty minimum) {
+    void setExtensionFloor(Difficulty minimum) {
         extensionFloor = minimum;
         requestIfPending();
     }
 
     /** Applies the firmware's minimum, and its starting difficulty unless a higher-ranking source has set one. */
-    void suit(Firmware firmware, String userAgent) {
+    void applyFirmware(Firmware firmware, String userAgent) {
         userAgentHash = userAgent.hashCode();
         if (firmware.lowest() != null) {
             floor = firmware.lowest();
@@ -161,18 +162,18 @@ final class SessionDifficulty {
 
     /** Requests a new job and sends the difficulty with it, even if that has not changed. */
     void resend() {
-        toBeRepeated = current != null;
+        resendRequested = current != null;
         requestIfPending();
     }
 
     /** Sets the minimum that follows from Stratum V2's {@code max_target}, replacing the previous one. */
-    void clientFloor(Difficulty minimum) {
+    void setClientFloor(Difficulty minimum) {
         clientFloor = minimum;
         requestIfPending();
     }
 
     /** Resumes at the worker's last difficulty, unless a starting difficulty was requested. */
-    void remember(Worker authorized) {
+    void resumeFromWorker(Worker authorized) {
         if (worker == null) {
             worker = authorized;
             Difficulty last = authorized.rememberedDifficulty(terms.clock().epochMillis());
@@ -200,15 +201,15 @@ final class SessionDifficulty {
         if (!Objects.equals(networkTarget, easiest)) { // Dividing for every job and session would delay new blocks.
             networkTarget = easiest;
             SharedTargets.NetworkLimit limit = SharedTargets.networkLimit(easiest, terms.multiplier());
-            underNetwork = limit.powerOfTwo();
-            network = limit.difficulty();
+            networkPowerOfTwo = limit.powerOfTwo();
+            networkDifficulty = limit.difficulty();
         }
         Difficulty next = clamp(wanted);
-        ShareTarget before = current;
-        boolean repeated = toBeRepeated;
-        toBeRepeated = false;
-        if (before != null && before.difficulty().equals(next)) {
-            return repeated;
+        ShareTarget previous = current;
+        boolean resend = resendRequested;
+        resendRequested = false;
+        if (previous != null && previous.difficulty().equals(next)) {
+            return resend;
         }
         ShareTarget target = SharedTargets.shareTarget(next, terms.multiplier());
         current = target;
@@ -240,9 +241,9 @@ final class SessionDifficulty {
      * the user agent are known.
      */
     private void inheritHardwareFloor() {
-        HardwareFloor.Detected earlier = worker == null ? null : worker.hardwareFloor();
-        if (earlier != null && earlier.userAgentHash() == userAgentHash) {
-            hardwareFloor.inherit(earlier, terms.clock().epochMillis());
+        HardwareFloor.Detected inherited = worker == null ? null : worker.hardwareFloor();
+        if (inherited != null && inherited.userAgentHash() == userAgentHash) {
+            hardwareFloor.inherit(inherited, terms.clock().epochMillis());
         }
     }
 
@@ -265,7 +266,7 @@ final class SessionDifficulty {
     }
 
     boolean isPending() {
-        return current != null && (toBeRepeated || !current.difficulty().equals(clamp(wanted)));
+        return current != null && (resendRequested || !current.difficulty().equals(clamp(wanted)));
     }
 
     /**
@@ -306,17 +307,17 @@ final class SessionDifficulty {
         }
         long now = terms.clock().nanoTime();
         long minIntervalNs = isFixed() && !load.rejectsExcess() ? 0 : load.minShareIntervalNs(now);
-        boolean mayFall = overloadFloor.difficulty() != null && !isHeldUpByBacklog();
+        boolean mayFall = overloadFloor.difficulty() != null && !isDelayedByBacklog();
         if (overloadFloor.update(minIntervalNs, current.difficulty(), mayFall, now)) {
             requestIfPending();
         }
     }
 
     private void reportIfLimited() {
-        Difficulty raised = overloadFloor == null ? null : overloadFloor.difficulty();
-        Difficulty ordered = worker == null ? null : worker.fixedDifficulty();
-        Difficulty usual = (ordered == null ? wanted : ordered).min(terms.maxDifficulty());
-        if (load != null && raised != null && raised.compareTo(usual) > 0) {
+        Difficulty overloadMinimum = overloadFloor == null ? null : overloadFloor.difficulty();
+        Difficulty operatorFixed = worker == null ? null : worker.fixedDifficulty();
+        Difficulty usual = (operatorFixed == null ? wanted : operatorFixed).min(terms.maxDifficulty());
+        if (load != null && overloadMinimum != null && overloadMinimum.compareTo(usual) > 0) {
             load.onSessionLimited();
         }
     }
@@ -336,7 +337,7 @@ final class SessionDifficulty {
         }
     }
 
-    private void onHardwareFloor(Difficulty detected, Difficulty asked, long nowMillis) {
+    private void onHardwareFloor(Difficulty detected, Difficulty assigned, long nowMillis) {
         if (worker != null) {
             worker.rememberHardwareFloor(new HardwareFloor.Detected(detected, userAgentHash, nowMillis));
             String remedy = isFixed() || !clamp(detected).equals(detected)
@@ -345,7 +346,7 @@ final class SessionDifficulty {
             LOG.info(
                     "hardware floor",
                     "hardware floor detected: worker '" + worker.name() + "' submits only shares well above its"
-                            + " difficulty of " + asked + "; " + remedy);
+                            + " difficulty of " + assigned + "; " + remedy);
         }
         requestIfPending();
     }
@@ -373,7 +374,7 @@ final class SessionDifficulty {
         if (proposed == null) {
             return;
         }
-        if (proposed.compareTo(current.difficulty()) < 0 && isHeldUpByBacklog()) {
+        if (proposed.compareTo(current.difficulty()) < 0 && isDelayedByBacklog()) {
             vardiff.onChanged(now); // Vardiff has measured the pool's speed rather than the miner's.
         } else {
             wanted = proposed;
@@ -381,7 +382,7 @@ final class SessionDifficulty {
         }
     }
 
-    private boolean isHeldUpByBacklog() {
+    private boolean isDelayedByBacklog() {
         return queuedShares > 0 && load != null && load.isBacklogged();
     }
 
@@ -391,39 +392,39 @@ final class SessionDifficulty {
         }
     }
 
-    private Difficulty clamp(Difficulty d) {
-        return clamp(d, upstreamCap);
+    private Difficulty clamp(Difficulty difficulty) {
+        return clamp(difficulty, upstreamCap);
     }
 
     /**
      * Applies all bounds. A difficulty that the operator fixed for this worker replaces {@code difficulty} and the
      * port's minimum.
      */
-    private Difficulty clamp(Difficulty d, @Nullable Difficulty cap) {
-        Difficulty ordered = worker == null ? null : worker.fixedDifficulty();
-        Difficulty least = extensionFloor == null ? floor : floor.max(extensionFloor);
-        least = passwordFloor == null ? least : least.max(passwordFloor);
+    private Difficulty clamp(Difficulty difficulty, @Nullable Difficulty cap) {
+        Difficulty operatorFixed = worker == null ? null : worker.fixedDifficulty();
+        Difficulty min = extensionFloor == null ? floor : floor.max(extensionFloor);
+        min = passwordFloor == null ? min : min.max(passwordFloor);
         Difficulty hardware = hardwareFloor.difficulty();
-        least = hardware == null || isFixed() ? least : least.max(hardware);
-        Difficulty ports = ordered == null ? port.minimum() : null;
-        least = ports == null ? least : least.max(ports);
-        Difficulty asked = ordered == null ? d : ordered;
-        Difficulty raised = overloadFloor == null ? null : overloadFloor.difficulty();
-        asked = raised == null ? asked : asked.max(raised);
-        asked = cap == null ? asked : asked.min(cap);
-        Difficulty most = raised != null && isPoolsFixedDifficultyRaised()
-                ? raised.max(terms.maxDifficulty())
+        min = hardware == null || isFixed() ? min : min.max(hardware);
+        Difficulty portMinimum = operatorFixed == null ? port.minimum() : null;
+        min = portMinimum == null ? min : min.max(portMinimum);
+        Difficulty requested = operatorFixed == null ? difficulty : operatorFixed;
+        Difficulty overloadMinimum = overloadFloor == null ? null : overloadFloor.difficulty();
+        requested = overloadMinimum == null ? requested : requested.max(overloadMinimum);
+        requested = cap == null ? requested : requested.min(cap);
+        Difficulty max = overloadMinimum != null && mayOverloadFloorExceedMax()
+                ? overloadMinimum.max(terms.maxDifficulty())
                 : terms.maxDifficulty();
-        boolean tooHard = asked.min(most).compareTo(network) > 0;
-        Difficulty ceiling = least.min(most).compareTo(network) > 0 ? underNetwork : network;
-        return DifficultyBounds.of(least, clientFloor, most, ceiling).clamp(tooHard ? underNetwork : asked);
+        boolean tooHard = requested.min(max).compareTo(networkDifficulty) > 0;
+        Difficulty ceiling = min.min(max).compareTo(networkDifficulty) > 0 ? networkPowerOfTwo : networkDifficulty;
+        return DifficultyBounds.of(min, clientFloor, max, ceiling).clamp(tooHard ? networkPowerOfTwo : requested);
     }
 
     /**
      * Returns whether the overload floor may exceed the pool's maximum. A difficulty that is fixed for the whole pool
      * is also its maximum, which must not block that floor.
      */
-    private boolean isPoolsFixedDifficultyRaised() {
+    private boolean mayOverloadFloorExceedMax() {
         return load != null && load.rejectsExcess() && terms.minDifficulty().equals(terms.maxDifficulty());
     }
 
@@ -444,8 +445,8 @@ final class SessionDifficulty {
          * has left the job table, and the oldest one if the history is full.
          */
         void add(long jobNumber, ShareTarget target) {
-            long lastGone = jobNumber - JobTable.MAX_JOBS;
-            while (size() == MAX_CHANGES || (size() > 1 && changes.get(1).fromJob() <= lastGone)) {
+            long lastEvictedJob = jobNumber - JobTable.MAX_JOBS;
+            while (size() == MAX_CHANGES || (size() > 1 && changes.get(1).fromJob() <= lastEvictedJob)) {
                 changes.remove(0);
             }
             changes.add(new Change(jobNumber, target));

@@ -26,8 +26,8 @@ public final class SessionEvents {
     }
 
     void rejected(String user, String address, String reason) {
-        String shown = RepeatLog.clean(MinerPassword.hideIn(user));
-        events.accept(new PoolEvent.LoginRejected(clock.epochMillis(), shown, address, reason));
+        String safeUser = RepeatLog.clean(MinerPassword.hideIn(user));
+        events.accept(new PoolEvent.LoginRejected(clock.epochMillis(), safeUser, address, reason));
     }
 
     void disconnected(Worker worker, String address) {

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * changes.
  *
  * <p>At startup, all stored workers are loaded into the {@link WorkerTable}. Every {@value #ROUND_MS} ms (one round)
- * and at shutdown, changed workers are saved and the store is synced. Every {@value #LONG_ROUNDS} rounds, workers that
- * have long been idle are removed from the store. A store with more than {@value #SMALL} workers is synced only at that
+ * and at shutdown, changed workers are saved and the store is synced. Every {@value #MAINTENANCE_ROUNDS} rounds, workers that
+ * have long been idle are removed from the store. A store with more than {@value #SMALL_STORE_WORKERS} workers is synced only at that
  * longer interval.
  */
 @Internal
@@ -28,10 +28,10 @@ public final class SessionKeeper implements AutoCloseable {
     public static final long FORGET_MS = 30L * 24 * 60 * 60_000;
 
     /** The number of rounds in five minutes, which is how much a large store can lose in a crash. */
-    static final int LONG_ROUNDS = 60;
+    static final int MAINTENANCE_ROUNDS = 60;
 
     /** The maximum number of workers in a store that may be rewritten completely in every round. */
-    static final int SMALL = 1_000;
+    static final int SMALL_STORE_WORKERS = 1_000;
 
     private static final String NAME = "session store";
     private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
@@ -39,7 +39,7 @@ public final class SessionKeeper implements AutoCloseable {
     private final SessionStore store;
     private final WorkerTable workers;
     private final PoolClock clock;
-    private final PeriodicSave inTurn = new PeriodicSave(NAME, "otedama-sessions", LOG);
+    private final PeriodicSave periodicSave = new PeriodicSave(NAME, "otedama-sessions", LOG);
     private volatile boolean full;
     private int rounds;
     private boolean unsynced;
@@ -61,28 +61,29 @@ public final class SessionKeeper implements AutoCloseable {
      */
     public void start() {
         long now = clock.epochMillis();
-        inTurn.start(
+        periodicSave.start(
                 () -> {
                     store.forget(now - FORGET_MS);
-                    store.forEach((name, state) -> workers.recall(name, state, now));
+                    store.forEach((name, state) -> workers.restoreState(name, state, now));
                 },
-                this::round);
+                this::runRound);
     }
 
     /**
      * Saves every worker that has changed. Called by one thread at a time: the keeper's, or the closing thread after
      * the keeper's has stopped.
      */
-    void round() {
-        boolean isLong = ++rounds % LONG_ROUNDS == 0;
-        inTurn.guarded(() -> {
+    void runRound() {
+        boolean isMaintenanceRound = ++rounds % MAINTENANCE_ROUNDS == 0;
+        periodicSave.guarded(() -> {
             saveChanged();
-            long kept = full ? Worker.REMEMBER_MILLIS : FORGET_MS;
-            if ((full || isLong) && store.forget(clock.epochMillis() - kept) > 0) {
+            long retentionMs = full ? Worker.REMEMBER_MILLIS : FORGET_MS;
+            if ((full || isMaintenanceRound) && store.forget(clock.epochMillis() - retentionMs) > 0) {
                 unsynced = true;
                 saveChanged();
             }
-            if (inTurn.trouble() != null || (unsynced && (isLong || store.size() <= SMALL))) {
+            if (periodicSave.lastError() != null
+                    || (unsynced && (isMaintenanceRound || store.size() <= SMALL_STORE_WORKERS))) {
                 store.sync();
                 unsynced = false;
             }
@@ -90,39 +91,39 @@ public final class SessionKeeper implements AutoCloseable {
     }
 
     private void saveChanged() {
-        boolean refused = false;
+        boolean rejected = false;
         for (Worker worker : workers.list()) {
             WorkerState state = worker.state();
             // A name with many merged-mining addresses can exceed the limit.
             boolean fits = worker.name().length() <= SessionStore.MAX_NAME_CHARS;
-            if (fits && state != null && !state.equals(worker.saved)) {
+            if (fits && state != null && !state.equals(worker.savedState)) {
                 if (store.save(worker.name(), state)) {
-                    worker.saved = state;
+                    worker.savedState = state;
                     unsynced = true;
                 } else {
-                    refused = true;
+                    rejected = true;
                 }
             }
         }
-        noteFull(refused);
+        updateFull(rejected);
     }
 
-    private void noteFull(boolean refused) {
-        if (refused && !full) {
+    private void updateFull(boolean rejected) {
+        if (rejected && !full) {
             LOG.warn(
                     "the session store is full at {} workers: evicting workers idle for {} minutes. New workers that"
                             + " still do not fit are not saved; raise the store's limit",
                     store.size(),
                     Worker.REMEMBER_MILLIS / 60_000);
         }
-        full = refused;
+        full = rejected;
     }
 
     /** Reports the store as up or degraded, never down, because mining does not depend on it. Thread-safe. */
     public ComponentHealth health() {
-        String why = inTurn.trouble();
-        if (why != null) {
-            return ComponentHealth.degraded(NAME, "saving failed and will be retried: " + why)
+        String failure = periodicSave.lastError();
+        if (failure != null) {
+            return ComponentHealth.degraded(NAME, "saving failed and will be retried: " + failure)
                     .because(
                             "worker difficulties cannot be saved to the session store",
                             "Check that the data directory is writable and has free space.");
@@ -141,7 +142,7 @@ public final class SessionKeeper implements AutoCloseable {
      */
     @Override
     public void close() {
-        inTurn.close(this::round, store::close);
+        periodicSave.close(this::runRound, store::close);
     }
 
     @Override

@@ -132,8 +132,8 @@ public record SessionTerms(
     }
 
     /** Returns a copy in which miners may roll at most these version bits. */
-    public SessionTerms rolling(int widest) {
-        return with(firmware, widest & WIDEST_MASK);
+    public SessionTerms rolling(int allowedMask) {
+        return with(firmware, allowedMask & WIDEST_MASK);
     }
 
     /** Returns a copy with the firmware table for this algorithm, unless a table is already set. */
@@ -145,12 +145,12 @@ public record SessionTerms(
      * Returns a copy with the firmware table for this algorithm. The table never goes below a minimum difficulty that
      * the operator configured.
      *
-     * @param rows a file with the operator's own firmware entries, or null for none
+     * @param firmwareFile a file with the operator's own firmware entries, or null for none
      */
-    public SessionTerms on(String algorithm, @Nullable Path rows) {
-        boolean ownMinimum = !minDifficulty.equals(vardiff.floorDifficulty());
-        FirmwareTable known = FirmwareTable.load(rows, algorithm, ownMinimum ? minDifficulty : null);
-        return with(known, widestMask);
+    public SessionTerms on(String algorithm, @Nullable Path firmwareFile) {
+        boolean hasCustomMinimum = !minDifficulty.equals(vardiff.floorDifficulty());
+        FirmwareTable table = FirmwareTable.load(firmwareFile, algorithm, hasCustomMinimum ? minDifficulty : null);
+        return with(table, widestMask);
     }
 
     /** The sixteen version bits that BIP 320 leaves to miners. */

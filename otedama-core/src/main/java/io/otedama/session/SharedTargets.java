@@ -15,10 +15,12 @@ final class SharedTargets {
     /** A prime, because the hash codes of powers of two agree in their low bits. */
     static final int SLOTS = 251;
 
-    private static final AtomicReferenceArray<@Nullable Share> SHARES = new AtomicReferenceArray<>(SLOTS);
-    private static final AtomicReferenceArray<@Nullable NetworkLimit> NETWORKS = new AtomicReferenceArray<>(SLOTS);
+    private static final AtomicReferenceArray<@Nullable CachedShareTarget> SHARE_TARGETS =
+            new AtomicReferenceArray<>(SLOTS);
+    private static final AtomicReferenceArray<@Nullable NetworkLimit> NETWORK_LIMITS =
+            new AtomicReferenceArray<>(SLOTS);
 
-    private record Share(long multiplier, ShareTarget target) {}
+    private record CachedShareTarget(long multiplier, ShareTarget target) {}
 
     /**
      * The upper bound that a network target sets for share difficulties.
@@ -32,26 +34,26 @@ final class SharedTargets {
     /** Returns the cached result of {@link ShareTarget#of}. */
     static ShareTarget shareTarget(Difficulty difficulty, long multiplier) {
         int slot = slotOf(difficulty);
-        Share known = SHARES.get(slot);
-        if (known == null
-                || known.multiplier != multiplier
-                || !known.target.difficulty().equals(difficulty)) {
-            known = new Share(multiplier, ShareTarget.of(difficulty, multiplier));
-            SHARES.set(slot, known);
+        CachedShareTarget cached = SHARE_TARGETS.get(slot);
+        if (cached == null
+                || cached.multiplier != multiplier
+                || !cached.target.difficulty().equals(difficulty)) {
+            cached = new CachedShareTarget(multiplier, ShareTarget.of(difficulty, multiplier));
+            SHARE_TARGETS.set(slot, cached);
         }
-        return known.target;
+        return cached.target;
     }
 
     static NetworkLimit networkLimit(Target target, long multiplier) {
         int slot = slotOf(target);
-        NetworkLimit known = NETWORKS.get(slot);
-        if (known == null || known.multiplier != multiplier || !known.target.equals(target)) {
+        NetworkLimit cached = NETWORK_LIMITS.get(slot);
+        if (cached == null || cached.multiplier != multiplier || !cached.target.equals(target)) {
             Difficulty powerOfTwo = Difficulty.powerOfTwoFor(target, multiplier);
             Difficulty exact = Difficulty.of(Difficulty.exactly(target, multiplier));
-            known = new NetworkLimit(target, multiplier, exact.max(powerOfTwo), powerOfTwo);
-            NETWORKS.set(slot, known);
+            cached = new NetworkLimit(target, multiplier, exact.max(powerOfTwo), powerOfTwo);
+            NETWORK_LIMITS.set(slot, cached);
         }
-        return known;
+        return cached;
     }
 
     private static int slotOf(Object key) {

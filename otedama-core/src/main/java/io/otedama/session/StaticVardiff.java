@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A vardiff policy that gives every session the same difficulty and never adjusts it. Thread-safe. */
 public final class StaticVardiff implements VardiffPolicy {
-    private static final Vardiff NEVER = new Vardiff() {
+    private static final Vardiff NO_OP = new Vardiff() {
         @Override
         public void onShare(long nowNs) {
             // A static difficulty needs no statistics.
@@ -36,6 +36,6 @@ public final class StaticVardiff implements VardiffPolicy {
     /** Returns the same stateless instance for every session. */
     @Override
     public Vardiff open(long nowNs) {
-        return NEVER;
+        return NO_OP;
     }
 }

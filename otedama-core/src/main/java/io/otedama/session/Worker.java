@@ -44,7 +44,7 @@ public final class Worker {
 
     /** The state last saved to the session store. Accessed only by {@link SessionKeeper}'s thread. */
     @Nullable
-    WorkerState saved;
+    WorkerState savedState;
 
     Worker(int id, String name, Owner owner, WorkerTable table) {
         this.table = table;
@@ -93,8 +93,8 @@ public final class Worker {
     }
 
     /** Updates the owner after a new login. */
-    void belongTo(Owner admitted) {
-        owner = admitted;
+    void setOwner(Owner newOwner) {
+        owner = newOwner;
     }
 
     /** Adds a reference, for a connection or a pending share. Must be paired with {@link #release()}. */
@@ -128,7 +128,7 @@ public final class Worker {
     }
 
     /** Returns whether the worker is unused and has had no share credited for {@link SessionKeeper#FORGET_MS}. */
-    boolean isForgotten(long nowMillis) {
+    boolean isEvictable(long nowMillis) {
         // The lastShareMillis field is updated for only one worker of each connection, so check the statistics too.
         long last = Math.max(lastShareMillis.get(), statistics.lastShareMillis());
         return !isInUse() && nowMillis - last > SessionKeeper.FORGET_MS;
@@ -187,14 +187,18 @@ public final class Worker {
      * Restores the state persisted in the session store. Values from the journal are kept where they are newer or
      * larger. A time in the future, caused by a wrong clock, counts as now.
      */
-    void recall(WorkerState state, long nowMillis) {
-        long seen = Math.min(state.lastSeenMillis(), nowMillis);
-        if (seen > lastShareMillis.get()) {
-            rememberDifficulty(state.difficulty(), seen);
+    void restoreState(WorkerState state, long nowMillis) {
+        long lastSeenMillis = Math.min(state.lastSeenMillis(), nowMillis);
+        if (lastSeenMillis > lastShareMillis.get()) {
+            rememberDifficulty(state.difficulty(), lastSeenMillis);
         }
-        statistics.recall(seen, state.acceptedShares(), state.rejectedShares());
+        statistics.recall(lastSeenMillis, state.acceptedShares(), state.rejectedShares());
         long firstLogin = TimeUnit.SECONDS.toMillis(state.firstLoginSeconds());
-        statistics.loggedIn("", firstLogin == 0 ? seen : Math.min(firstLogin, seen)); // The user agent is not stored.
+        statistics.loggedIn(
+                "",
+                firstLogin == 0
+                        ? lastSeenMillis
+                        : Math.min(firstLogin, lastSeenMillis)); // The user agent is not stored.
     }
 
     /** Returns the state to persist, or null if the worker has never had a share credited. Thread-safe. */

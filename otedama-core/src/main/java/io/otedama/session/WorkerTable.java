@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class WorkerTable {
     /** The minimum interval between scans of a full table in which no worker could be evicted. */
-    static final long LOOK_MS = 60_000;
+    static final long SCAN_INTERVAL_MS = 60_000;
 
     private final int maxWorkers;
     private final Map<String, Worker> byName = new ConcurrentHashMap<>();
@@ -32,13 +32,13 @@ public final class WorkerTable {
      * The persisted state of workers that are not in the table. It is kept after a login, because a worker that is
      * removed before its first share may log in again.
      */
-    private final Map<String, Recalled> recalled = new ConcurrentHashMap<>();
+    private final Map<String, SavedState> savedStates = new ConcurrentHashMap<>();
 
     /** Difficulties that the operator fixed, by display name; they also apply to logins with new addresses. */
     private final Map<String, Difficulty> fixedDifficulties = new ConcurrentHashMap<>();
 
     private final AtomicInteger nextId = new AtomicInteger(1);
-    private long lookedMillis = -LOOK_MS;
+    private long lastFailedScanMillis = -SCAN_INTERVAL_MS;
     private volatile LoginObserver logins = LoginObserver.NONE;
     private volatile SessionEvents events = SessionEvents.NONE;
 
@@ -58,21 +58,21 @@ public final class WorkerTable {
      * @return null if the table is full
      */
     public @Nullable Worker acquire(String name, Owner owner) {
-        return byName.compute(name, (n, known) -> {
-            Worker worker = known == null || isSomebodyElses(known, owner) ? null : known;
+        return byName.compute(name, (key, existing) -> {
+            Worker worker = existing == null || belongsToOtherAccount(existing, owner) ? null : existing;
             if (worker == null) {
                 // An overflowed counter means that the ids are exhausted; they are never reused.
-                if ((known == null && byName.size() >= maxWorkers) || nextId.get() < 0) {
+                if ((existing == null && byName.size() >= maxWorkers) || nextId.get() < 0) {
                     return null;
                 }
-                worker = new Worker(nextId.getAndIncrement(), n, owner, this);
+                worker = new Worker(nextId.getAndIncrement(), key, owner, this);
                 worker.fixDifficulty(fixedDifficulties.get(worker.displayName()));
-                Recalled before = recalled.get(n);
-                if (before != null) {
-                    worker.recall(before.state, before.atMillis);
+                SavedState saved = savedStates.get(key);
+                if (saved != null) {
+                    worker.restoreState(saved.state, saved.atMillis);
                 }
             }
-            worker.belongTo(owner);
+            worker.setOwner(owner);
             worker.retain();
             return worker;
         });
@@ -82,8 +82,9 @@ public final class WorkerTable {
      * Returns whether the worker belongs to another account. The ledger ties an id to one account permanently, so a
      * name needs a new id when its owner changes.
      */
-    private static boolean isSomebodyElses(Worker known, Owner owner) {
-        return (known.isJournaled() || known.isInUse()) && !known.account().equals(owner.account());
+    private static boolean belongsToOtherAccount(Worker existing, Owner owner) {
+        return (existing.isJournaled() || existing.isInUse())
+                && !existing.account().equals(owner.account());
     }
 
     /**
@@ -97,15 +98,15 @@ public final class WorkerTable {
 
     /** Evicts a batch of workers, so that not every new login has to scan the table. */
     private synchronized boolean makeRoom(long nowMillis) {
-        int tooMany = byName.size() - maxWorkers + 1;
-        if (tooMany > 0 && Math.abs(nowMillis - lookedMillis) >= LOOK_MS) {
+        int excess = byName.size() - maxWorkers + 1;
+        if (excess > 0 && Math.abs(nowMillis - lastFailedScanMillis) >= SCAN_INTERVAL_MS) {
             byName.values().stream()
-                    .filter(worker -> worker.isForgotten(nowMillis))
-                    .limit(tooMany + maxWorkers / 16)
+                    .filter(worker -> worker.isEvictable(nowMillis))
+                    .limit(excess + maxWorkers / 16)
                     .forEach(worker -> byName.computeIfPresent(
-                            worker.name(), (name, known) -> known.isForgotten(nowMillis) ? null : known));
+                            worker.name(), (name, existing) -> existing.isEvictable(nowMillis) ? null : existing));
             if (byName.size() >= maxWorkers) {
-                lookedMillis = nowMillis;
+                lastFailedScanMillis = nowMillis;
             }
         }
         return byName.size() < maxWorkers;
@@ -142,14 +143,14 @@ public final class WorkerTable {
      */
     public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
         String displayName = MergedName.worker(name);
-        List<Worker> logins = byName.values().stream()
+        List<Worker> matching = byName.values().stream()
                 .filter(worker -> worker.displayName().equals(displayName))
                 .toList();
-        if (logins.isEmpty()) {
+        if (matching.isEmpty()) {
             return false;
         }
-        fixedDifficulties.compute(displayName, (key, before) -> difficulty);
-        logins.forEach(worker -> worker.fixDifficulty(difficulty));
+        fixedDifficulties.compute(displayName, (key, previous) -> difficulty);
+        matching.forEach(worker -> worker.fixDifficulty(difficulty));
         return true;
     }
 
@@ -161,7 +162,8 @@ public final class WorkerTable {
     /** Removes a worker, unless it has been acquired again or journaled. */
     void removeUnused(Worker worker) {
         byName.computeIfPresent(
-                worker.name(), (n, known) -> known.uses.get() <= 0 && !known.isJournaled() ? null : known);
+                worker.name(),
+                (key, existing) -> existing.uses.get() <= 0 && !existing.isJournaled() ? null : existing);
     }
 
     /** Restores a worker from the journal. Called before the pool starts. */
@@ -175,21 +177,21 @@ public final class WorkerTable {
 
     /** Sets the owner of a restored worker. Called before the pool starts. */
     public void belong(String name, Owner owner) {
-        Worker known = byName.get(name);
-        if (known != null) {
-            known.belongTo(owner);
+        Worker existing = byName.get(name);
+        if (existing != null) {
+            existing.setOwner(owner);
         }
     }
 
     /**
      * Applies a worker's state from the session store. Called before the pool starts, after the last {@link #restore}.
      */
-    void recall(String name, WorkerState state, long nowMillis) {
-        Worker known = byName.get(name);
-        if (known == null) {
-            recalled.put(name, new Recalled(state, nowMillis));
+    void restoreState(String name, WorkerState state, long nowMillis) {
+        Worker existing = byName.get(name);
+        if (existing == null) {
+            savedStates.put(name, new SavedState(state, nowMillis));
         } else {
-            known.recall(state, nowMillis);
+            existing.restoreState(state, nowMillis);
         }
     }
 
@@ -210,5 +212,5 @@ public final class WorkerTable {
         return new ArrayList<>(byName.values());
     }
 
-    private record Recalled(WorkerState state, long atMillis) {}
+    private record SavedState(WorkerState state, long atMillis) {}
 }

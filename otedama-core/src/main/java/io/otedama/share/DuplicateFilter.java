@@ -21,7 +21,7 @@ public final class DuplicateFilter {
      * The number of slots (two kilobytes) of the spare set that are cleared per share. The shares that fill one set are
      * enough to clear it many times over.
      */
-    private static final int CLEARED_SLOTS = 256;
+    private static final int SLOTS_CLEARED_PER_SHARE = 256;
 
     /** An entry takes 8 bytes, in a table that may be only a third full. */
     private static final int MAX_ENTRY_BYTES = 24;
@@ -54,10 +54,10 @@ public final class DuplicateFilter {
      * Allocates the memory of all sets now. Otherwise each of the first five blocks allocates one set while all shares
      * wait, which takes a tenth of a second for a set of four million. Call before the first share arrives.
      *
-     * @param mostBytes the memory limit; nothing is allocated if the sets together might need more
+     * @param maxBytes the memory limit; nothing is allocated if the sets together might need more
      */
-    public void reserve(long mostBytes) {
-        if ((BLOCKS_KEPT + 1L) * initialCapacity * MAX_ENTRY_BYTES > mostBytes) {
+    public void reserve(long maxBytes) {
+        if ((BLOCKS_KEPT + 1L) * initialCapacity * MAX_ENTRY_BYTES > maxBytes) {
             return;
         }
         for (int i = 0; i < BLOCKS_KEPT; i++) {
@@ -70,17 +70,17 @@ public final class DuplicateFilter {
 
     /** Makes this previous block the current tip. A block that is already tracked keeps its set. */
     public void onPreviousBlock(Hash256 previousBlock) {
-        int known = find(previousBlock);
-        if (known == 0) {
+        int index = find(previousBlock);
+        if (index == 0) {
             return;
         }
-        int from = known > 0 ? known : BLOCKS_KEPT - 1;
+        int from = index > 0 ? index : BLOCKS_KEPT - 1;
         HashSegments set = sets[from];
-        if (known < 0) {
-            HashSegments forgotten = set;
+        if (index < 0) {
+            HashSegments evicted = set;
             set = spare;
             set.reset(initialCapacity);
-            spare = forgotten;
+            spare = evicted;
         }
         System.arraycopy(blocks, 0, blocks, 1, from);
         System.arraycopy(sets, 0, sets, 1, from);
@@ -99,7 +99,7 @@ public final class DuplicateFilter {
         if (i < 0) {
             return Result.BLOCK_FORGOTTEN;
         }
-        spare.clearSome(CLEARED_SLOTS);
+        spare.clearSome(SLOTS_CLEARED_PER_SHARE);
         return sets[i].add(headerHash);
     }
 

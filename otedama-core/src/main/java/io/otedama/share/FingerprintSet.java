@@ -15,7 +15,7 @@ final class FingerprintSet {
     private int size;
 
     /** The number of slots that {@link #clearSome} has cleared since the set was retired. */
-    private int cleared;
+    private int clearedSlots;
 
     /** Empties the set. It keeps its memory, and grows if that is too little for this many entries. */
     void reset(int capacity) {
@@ -26,7 +26,7 @@ final class FingerprintSet {
             clearSome(slots.length);
         }
         size = 0;
-        cleared = 0;
+        clearedSlots = 0;
     }
 
     /**
@@ -35,11 +35,11 @@ final class FingerprintSet {
      *
      * @return true once all slots are cleared
      */
-    boolean clearSome(int atMostSlots) {
-        int to = cleared + Math.min(atMostSlots, slots.length - cleared);
-        Arrays.fill(slots, cleared, to, EMPTY);
-        cleared = to;
-        return cleared == slots.length;
+    boolean clearSome(int maxSlots) {
+        int to = clearedSlots + Math.min(maxSlots, slots.length - clearedSlots);
+        Arrays.fill(slots, clearedSlots, to, EMPTY);
+        clearedSlots = to;
+        return clearedSlots == slots.length;
     }
 
     Result add(long fingerprint, boolean hasRoom) {
@@ -72,7 +72,7 @@ final class FingerprintSet {
         }
         int mask = slots.length - 1;
         for (int i = (hole + 1) & mask; slots[i] != EMPTY; i = (i + 1) & mask) {
-            if (((i - home(slots[i])) & mask) >= ((i - hole) & mask)) {
+            if (((i - homeSlot(slots[i])) & mask) >= ((i - hole) & mask)) {
                 slots[hole] = slots[i];
                 hole = i;
             }
@@ -94,14 +94,14 @@ final class FingerprintSet {
 
     /** Returns the fingerprint's slot, or the empty slot where it belongs. */
     private int find(long fingerprint) {
-        int i = home(fingerprint);
+        int i = homeSlot(fingerprint);
         while (slots[i] != EMPTY && slots[i] != fingerprint) {
             i = (i + 1) & (slots.length - 1);
         }
         return i;
     }
 
-    private int home(long fingerprint) {
+    private int homeSlot(long fingerprint) {
         return (int) ((fingerprint * 0x9e3779b97f4a7c15L) >>> 32) & (slots.length - 1);
     }
 

@@ -22,7 +22,7 @@ final class HashSegments {
     private final FingerprintSet[] segments = new FingerprintSet[SEGMENTS];
     private final int maxCapacity;
     private int size;
-    private int clearing;
+    private int nextSegmentToClear;
 
     HashSegments(int maxCapacity) {
         this.maxCapacity = maxCapacity;
@@ -32,24 +32,24 @@ final class HashSegments {
     /** Empties the set. It keeps its memory, and grows if that is too little for the given capacity. */
     void reset(int capacity) {
         for (FingerprintSet segment : segments) {
-            segment.reset(share(capacity));
+            segment.reset(segmentCapacity(capacity));
         }
         size = 0;
-        clearing = 0;
+        nextSegmentToClear = 0;
     }
 
     /**
      * Clears part of a set that is no longer needed; {@link #reset} does the rest. No other method may be called in
      * between.
      */
-    void clearSome(int atMostSlots) {
-        if (clearing < SEGMENTS && segments[clearing].clearSome(atMostSlots)) {
-            clearing++;
+    void clearSome(int maxSlots) {
+        if (nextSegmentToClear < SEGMENTS && segments[nextSegmentToClear].clearSome(maxSlots)) {
+            nextSegmentToClear++;
         }
     }
 
     /** Returns the capacity of one segment: an eighth above the mean, which is far more than segment sizes vary. */
-    private static int share(int capacity) {
+    private static int segmentCapacity(int capacity) {
         int mean = capacity / SEGMENTS;
         return capacity == 0 ? 0 : mean + mean / 8 + 1;
     }

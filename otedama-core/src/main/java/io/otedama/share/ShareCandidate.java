@@ -138,14 +138,16 @@ public final class ShareCandidate {
      * {@link #isSolution} is set. Allocates.
      */
     public Solution toSolution() {
-        Job solved = job;
-        JobVariant paid = variant;
-        if (solved == null || paid == null || !isSolution) {
+        Job solvedJob = job;
+        JobVariant solvedVariant = variant;
+        if (solvedJob == null || solvedVariant == null || !isSolution) {
             throw new IllegalStateException(
                     "cannot build a block from this share: it is not a solved candidate, meaning one that met the network target");
         }
-        byte[] coinbase = ByteArrays.concat(paid.coinbasePrefix(), extranonce(), paid.coinbaseSuffix());
-        return new Solution(solved, paid, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
+        byte[] coinbase =
+                ByteArrays.concat(solvedVariant.coinbasePrefix(), extranonce(), solvedVariant.coinbaseSuffix());
+        return new Solution(
+                solvedJob, solvedVariant, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
     }
 
     /** Returns extranonce1 followed by extranonce2. Allocates. */
@@ -156,15 +158,15 @@ public final class ShareCandidate {
     }
 
     /** Returns the header's version. By BIP 310, the rolled bits replace the job's inside the mask, and no others. */
-    public int version(Job of) {
-        return hasVersionBits ? (of.version() & ~versionMask) | (versionBits & versionMask) : of.version();
+    public int version(Job shareJob) {
+        return hasVersionBits ? (shareJob.version() & ~versionMask) | (versionBits & versionMask) : shareJob.version();
     }
 
     /** Writes extranonce1 and extranonce2, big-endian each. */
     void writeExtranonce(byte[] out, int offset) {
         ByteArrays.putBigEndian(out, offset, extranonce1Size, extranonce1);
-        int high = Math.max(0, extranonce2Size - Long.BYTES);
-        ByteArrays.putBigEndian(out, offset + extranonce1Size, high, extranonce2High);
-        ByteArrays.putBigEndian(out, offset + extranonce1Size + high, extranonce2Size - high, extranonce2);
+        int highBytes = Math.max(0, extranonce2Size - Long.BYTES);
+        ByteArrays.putBigEndian(out, offset + extranonce1Size, highBytes, extranonce2High);
+        ByteArrays.putBigEndian(out, offset + extranonce1Size + highBytes, extranonce2Size - highBytes, extranonce2);
     }
 }

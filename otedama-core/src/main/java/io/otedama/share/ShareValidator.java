@@ -29,39 +29,39 @@ import org.jspecify.annotations.Nullable;
 public final class ShareValidator {
     private final Sha256d sha = new Sha256d();
     private final PowHasher hasher;
-    private final PowHasher names;
+    private final PowHasher blockIdHasher;
     private final boolean powIsHeaderHash;
-    private final byte[] fold = new byte[2 * Hash256.BYTES];
+    private final byte[] merklePair = new byte[2 * Hash256.BYTES];
     /** The headers of the candidates that are hashed in one batch. */
     private byte[][] headers = new byte[0][];
 
     private byte[][] powHashes = new byte[0][];
-    private @Nullable JobVariant laidOut;
+    private @Nullable JobVariant bufferedVariant;
     private byte[] coinbase = new byte[0];
     private int extranonceOffset;
 
     public ShareValidator(ProofOfWork algorithm) {
         this.hasher = algorithm.newHasher();
-        this.names = algorithm.blockNames().newHasher();
+        this.blockIdHasher = algorithm.blockNames().newHasher();
         this.powIsHeaderHash = algorithm.name().equals(algorithm.blockNames().name());
     }
 
     /**
      * Validates a share, and fills in {@code headerHash}, {@code isBlock}, {@code isSolution} and {@code solvedAlong}.
      *
-     * @param c a candidate with its job and variant set
+     * @param candidate a candidate with its job and variant set
      * @param nowSeconds the wall-clock time, in seconds since 1970
      * @return {@link ShareVerdict#ACCEPTED} or the reason for rejection
      */
-    public ShareVerdict validate(ShareCandidate c, long nowSeconds) {
-        makeRoom(1);
-        buildHeader(c);
-        byte[] hash = c.headerHash;
+    public ShareVerdict validate(ShareCandidate candidate, long nowSeconds) {
+        ensureBatchCapacity(1);
+        buildHeader(candidate);
+        byte[] hash = candidate.headerHash;
         if (!powIsHeaderHash) {
             hash = powHashes[0];
-            hasher.hash(c.header, 0, hash, 0);
+            hasher.hash(candidate.header, 0, hash, 0);
         }
-        return compare(c, hash, nowSeconds);
+        return evaluate(candidate, hash, nowSeconds);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class ShareValidator {
      * @param count the number of entries used in both arrays
      */
     public void validate(ShareCandidate[] candidates, ShareVerdict[] verdicts, int count, long nowSeconds) {
-        makeRoom(count);
+        ensureBatchCapacity(count);
         for (int i = 0; i < count; i++) {
             buildHeader(candidates[i]);
             headers[i] = candidates[i].header;
@@ -80,8 +80,8 @@ public final class ShareValidator {
             hasher.hashAll(headers, powHashes, count);
         }
         for (int i = 0; i < count; i++) {
-            ShareCandidate c = candidates[i];
-            verdicts[i] = compare(c, powIsHeaderHash ? c.headerHash : powHashes[i], nowSeconds);
+            ShareCandidate candidate = candidates[i];
+            verdicts[i] = evaluate(candidate, powIsHeaderHash ? candidate.headerHash : powHashes[i], nowSeconds);
         }
     }
 
@@ -90,98 +90,98 @@ public final class ShareValidator {
         return hasher.lanes();
     }
 
-    private void makeRoom(int count) {
+    private void ensureBatchCapacity(int count) {
         if (headers.length < count) {
             headers = new byte[count][];
             powHashes = new byte[count][Hash256.BYTES];
         }
     }
 
-    private static Job jobOf(ShareCandidate c) {
-        Job job = c.job;
+    private static Job jobOf(ShareCandidate candidate) {
+        Job job = candidate.job;
         if (job == null) {
             throw new IllegalStateException("cannot validate a share candidate without a job");
         }
         return job;
     }
 
-    private static ShareVerdict compare(ShareCandidate c, byte[] hash, long nowSeconds) {
-        Job job = jobOf(c);
-        c.proofHigh = (long) LittleEndian.LONGS.get(hash, 24);
-        c.proofLow = (long) LittleEndian.LONGS.get(hash, 16);
-        c.isSolution = job.easiestTarget().isMetBy(hash, 0);
-        c.isBlock = c.isSolution && job.networkTarget().isMetBy(hash, 0);
-        if (c.isSolution || !c.solvedAlong.isEmpty()) {
-            MergedCommitment merged = c.isSolution ? job.merged() : null;
-            c.solvedAlong = merged == null ? List.of() : merged.solvedBy(hash);
+    private static ShareVerdict evaluate(ShareCandidate candidate, byte[] hash, long nowSeconds) {
+        Job job = jobOf(candidate);
+        candidate.proofHigh = (long) LittleEndian.LONGS.get(hash, 24);
+        candidate.proofLow = (long) LittleEndian.LONGS.get(hash, 16);
+        candidate.isSolution = job.easiestTarget().isMetBy(hash, 0);
+        candidate.isBlock = candidate.isSolution && job.networkTarget().isMetBy(hash, 0);
+        if (candidate.isSolution || !candidate.solvedAlong.isEmpty()) {
+            MergedCommitment merged = candidate.isSolution ? job.merged() : null;
+            candidate.solvedAlong = merged == null ? List.of() : merged.solvedBy(hash);
         }
-        return judge(c, job, hash, nowSeconds);
+        return checkShare(candidate, job, hash, nowSeconds);
     }
 
-    private static ShareVerdict judge(ShareCandidate c, Job job, byte[] hash, long nowSeconds) {
-        if (c.refusal != null) {
-            return c.refusal;
+    private static ShareVerdict checkShare(ShareCandidate candidate, Job job, byte[] hash, long nowSeconds) {
+        if (candidate.refusal != null) {
+            return candidate.refusal;
         }
-        if (c.hasVersionBits && (c.versionBits & ~c.versionMask) != 0) {
+        if (candidate.hasVersionBits && (candidate.versionBits & ~candidate.versionMask) != 0) {
             return ShareVerdict.BAD_VERSION_BITS;
         }
-        long time = c.ntime & 0xffffffffL;
+        long time = candidate.ntime & 0xffffffffL;
         if (time < job.minTime()) {
             return ShareVerdict.TIME_TOO_OLD;
         }
         if (time > job.maxTime(nowSeconds)) {
             return ShareVerdict.TIME_TOO_NEW;
         }
-        ShareTarget target = c.target;
+        ShareTarget target = candidate.target;
         if (target == null) {
             return ShareVerdict.JOB_NOT_FOUND;
         }
         return target.target().isMetBy(hash, 0) ? ShareVerdict.ACCEPTED : ShareVerdict.LOW_DIFFICULTY;
     }
 
-    private void buildHeader(ShareCandidate c) {
-        Job job = jobOf(c);
-        byte[] header = c.header;
-        FixedRoot fixed = c.fixedRoot;
-        if (fixed == null || !fixed.writeTo(header, job)) {
-            hashRoot(c, job);
-            if (fixed != null) {
-                fixed.readFrom(header, job);
+    private void buildHeader(ShareCandidate candidate) {
+        Job job = jobOf(candidate);
+        byte[] header = candidate.header;
+        FixedRoot fixedRoot = candidate.fixedRoot;
+        if (fixedRoot == null || !fixedRoot.writeTo(header, job)) {
+            computeMerkleRoot(candidate, job);
+            if (fixedRoot != null) {
+                fixedRoot.readFrom(header, job);
             }
         }
-        LittleEndian.INTS.set(header, 0, c.version(job));
+        LittleEndian.INTS.set(header, 0, candidate.version(job));
         job.previousBlock().writeTo(header, BlockHeader.PREVIOUS_OFFSET);
-        LittleEndian.INTS.set(header, BlockHeader.TIME_OFFSET, c.ntime);
+        LittleEndian.INTS.set(header, BlockHeader.TIME_OFFSET, candidate.ntime);
         LittleEndian.INTS.set(header, BlockHeader.BITS_OFFSET, job.bits());
-        LittleEndian.INTS.set(header, BlockHeader.NONCE_OFFSET, c.nonce);
-        names.hash(header, 0, c.headerHash, 0);
+        LittleEndian.INTS.set(header, BlockHeader.NONCE_OFFSET, candidate.nonce);
+        blockIdHasher.hash(header, 0, candidate.headerHash, 0);
     }
 
-    private void hashRoot(ShareCandidate c, Job job) {
-        JobVariant variant = c.variant;
+    private void computeMerkleRoot(ShareCandidate candidate, Job job) {
+        JobVariant variant = candidate.variant;
         if (variant == null) {
             throw new IllegalStateException("cannot validate a share candidate without a coinbase");
         }
-        layOut(variant, c.extranonce1Size + c.extranonce2Size);
-        c.writeExtranonce(coinbase, extranonceOffset);
-        sha.hash(coinbase, 0, coinbase.length, fold, 0);
+        bufferCoinbase(variant, candidate.extranonce1Size + candidate.extranonce2Size);
+        candidate.writeExtranonce(coinbase, extranonceOffset);
+        sha.hash(coinbase, 0, coinbase.length, merklePair, 0);
         byte[] branch = job.flatBranch();
         for (int i = 0; i < branch.length; i += Hash256.BYTES) {
-            System.arraycopy(branch, i, fold, Hash256.BYTES, Hash256.BYTES);
-            sha.hash(fold, 0, fold.length, fold, 0);
+            System.arraycopy(branch, i, merklePair, Hash256.BYTES, Hash256.BYTES);
+            sha.hash(merklePair, 0, merklePair.length, merklePair, 0);
         }
-        System.arraycopy(fold, 0, c.header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
+        System.arraycopy(merklePair, 0, candidate.header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
     }
 
     /**
      * Copies the coinbase into one buffer, which hashes faster than three parts. Consecutive shares usually have the
      * same coinbase, so the copy is mostly skipped.
      */
-    private void layOut(JobVariant variant, int extranonceSize) {
+    private void bufferCoinbase(JobVariant variant, int extranonceSize) {
         byte[] prefix = variant.coinbasePrefix();
         byte[] suffix = variant.coinbaseSuffix();
         int size = prefix.length + extranonceSize + suffix.length;
-        if (variant.equals(laidOut) && coinbase.length == size) {
+        if (variant.equals(bufferedVariant) && coinbase.length == size) {
             return;
         }
         if (coinbase.length != size) {
@@ -190,6 +190,6 @@ public final class ShareValidator {
         System.arraycopy(prefix, 0, coinbase, 0, prefix.length);
         System.arraycopy(suffix, 0, coinbase, prefix.length + extranonceSize, suffix.length);
         extranonceOffset = prefix.length;
-        laidOut = variant;
+        bufferedVariant = variant;
     }
 }

@@ -17,48 +17,51 @@ public final class BooksDifference {
 
     /** Describes the first difference, comparing balances, then credited work, then the raw state. */
     public static String first(LedgerSnapshot snapshot, Accounting recomputed) {
-        try (Accounting kept = new Accounting(new InMemoryJournal())) {
-            kept.restore(snapshot.state());
-            String accounts = inAccounts(kept, recomputed);
-            String found = accounts.isEmpty() ? inCredits(kept, recomputed) : accounts;
-            return found.isEmpty()
+        try (Accounting stored = new Accounting(new InMemoryJournal())) {
+            stored.restore(snapshot.state());
+            String accountDifference = compareAccounts(stored, recomputed);
+            String difference = accountDifference.isEmpty() ? compareCredits(stored, recomputed) : accountDifference;
+            return difference.isEmpty()
                     ? "first at byte " + Arrays.mismatch(snapshot.state(), recomputed.state())
                             + " of the serialised ledger state"
-                    : found;
+                    : difference;
         }
     }
 
-    private static String inAccounts(Accounting kept, Accounting recomputed) {
-        int both = Math.min(kept.accounts().size(), recomputed.accounts().size());
-        for (int account = 0; account < both; account++) {
+    private static String compareAccounts(Accounting stored, Accounting recomputed) {
+        int commonAccounts =
+                Math.min(stored.accounts().size(), recomputed.accounts().size());
+        for (int account = 0; account < commonAccounts; account++) {
             String name = recomputed.accounts().name(account);
-            if (!name.equals(kept.accounts().name(account))) {
-                return "account " + account + " is \"" + kept.accounts().name(account) + "\" in the snapshot, but \""
+            if (!name.equals(stored.accounts().name(account))) {
+                return "account " + account + " is \"" + stored.accounts().name(account) + "\" in the snapshot, but \""
                         + name + "\" after replaying the journal";
             }
             for (Bucket bucket : Bucket.values()) {
-                long there = kept.ledger().balance(account, bucket);
-                long here = recomputed.ledger().balance(account, bucket);
-                if (there != here) {
-                    return "\"" + name + "\" has " + there + " " + bucket + " in the snapshot, but " + here
+                long inSnapshot = stored.ledger().balance(account, bucket);
+                long replayed = recomputed.ledger().balance(account, bucket);
+                if (inSnapshot != replayed) {
+                    return "\"" + name + "\" has " + inSnapshot + " " + bucket + " in the snapshot, but " + replayed
                             + " after replaying the journal";
                 }
             }
         }
-        return kept.accounts().size() == recomputed.accounts().size()
+        return stored.accounts().size() == recomputed.accounts().size()
                 ? ""
-                : kept.accounts().size() + " accounts are in the snapshot, but "
+                : stored.accounts().size() + " accounts are in the snapshot, but "
                         + recomputed.accounts().size() + " after replaying the journal";
     }
 
-    private static String inCredits(Accounting kept, Accounting recomputed) {
+    private static String compareCredits(Accounting stored, Accounting recomputed) {
         for (int worker : recomputed.credits().workers()) {
-            long there = kept.credits().shares(worker);
-            long here = recomputed.credits().shares(worker);
-            if (there != here
-                    || !kept.credits().work(worker).equals(recomputed.credits().work(worker))) {
-                return "worker " + worker + " has " + there + " shares worth "
-                        + kept.credits().work(worker) + " in the snapshot, but " + here + " worth "
+            long inSnapshot = stored.credits().shares(worker);
+            long replayed = recomputed.credits().shares(worker);
+            if (inSnapshot != replayed
+                    || !stored.credits()
+                            .work(worker)
+                            .equals(recomputed.credits().work(worker))) {
+                return "worker " + worker + " has " + inSnapshot + " shares worth "
+                        + stored.credits().work(worker) + " in the snapshot, but " + replayed + " worth "
                         + recomputed.credits().work(worker) + " after replaying the journal";
             }
         }

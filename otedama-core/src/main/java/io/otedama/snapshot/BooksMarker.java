@@ -29,9 +29,9 @@ public final class BooksMarker {
      */
     public static void close(SharePipeline pipeline, long nowMillis) {
         try {
-            Claim books = pipeline.ask(Claim::of);
-            if (books.sequence() > 0) {
-                write(pipeline, nowMillis, books.sequence(), LedgerSnapshot.digest(books.state()));
+            Claim claim = pipeline.ask(Claim::of);
+            if (claim.sequence() > 0) {
+                write(pipeline, nowMillis, claim.sequence(), LedgerSnapshot.digest(claim.state()));
             }
         } catch (PoolException e) {
             LOG.atLevel(JournalEndedException.isCauseOf(e) ? Level.DEBUG : Level.WARN)

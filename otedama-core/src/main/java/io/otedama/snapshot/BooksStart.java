@@ -28,11 +28,11 @@ public final class BooksStart {
     private static final Logger LOG = LoggerFactory.getLogger(BooksStart.class);
 
     /** How many records are searched for a BOOT record. Every run begins with one. */
-    private static final int MOST_BEFORE_BOOT = 1_000;
+    private static final int MAX_RECORDS_BEFORE_BOOT = 1_000;
 
     private final ShareJournal journal;
     private final @Nullable LedgerStore store;
-    private final StoredSnapshots stored;
+    private final StoredSnapshots snapshots;
     private Optional<LedgerSnapshot> begin = Optional.empty();
 
     /**
@@ -43,28 +43,28 @@ public final class BooksStart {
     public BooksStart(ShareJournal journal, @Nullable LedgerStore store) {
         this.journal = journal;
         this.store = store;
-        this.stored = new StoredSnapshots(store, journal, LOG::warn);
+        this.snapshots = new StoredSnapshots(store, journal, LOG::warn);
     }
 
     /**
      * Restores the newest valid snapshot, if there is one. Damaged snapshots are logged and skipped.
      *
-     * @param books an empty ledger
+     * @param accounting an empty ledger
      * @return the sequence at which the replay starts
      * @throws JournalException if a snapshot belongs to another pool or chain, the journal ends before a snapshot, or
      *     its oldest records were deleted and no snapshot is valid
      */
-    public long restore(Accounting books, String poolName, Network chain) {
+    public long restore(Accounting accounting, String poolName, Network chain) {
         checkEnd();
-        Optional<LedgerSnapshot> newest = stored.newest();
+        Optional<LedgerSnapshot> newest = snapshots.newest();
         if (newest.isEmpty()) {
-            checkWhole();
+            checkJournalComplete();
             return journal.firstSequence();
         }
         LedgerSnapshot snapshot = newest.get();
-        String what = "the snapshot of record " + snapshot.sequence() + " in " + store;
-        checkOrigin(what, snapshot.genesis(), snapshot.poolName(), poolName, chain);
-        books.restore(snapshot.state());
+        String description = "the snapshot of record " + snapshot.sequence() + " in " + store;
+        checkOrigin(description, snapshot.genesis(), snapshot.poolName(), poolName, chain);
+        accounting.restore(snapshot.state());
         begin = newest;
         LOG.info(
                 "Restored the ledger from the snapshot of record {}; replaying the journal from record {} to" + " {}",
@@ -88,7 +88,7 @@ public final class BooksStart {
      */
     private static Optional<Network> chainOfFirstStart(JournalSource journal) {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
-            for (int i = 0; i < MOST_BEFORE_BOOT && cursor.next(); i++) {
+            for (int i = 0; i < MAX_RECORDS_BEFORE_BOOT && cursor.next(); i++) {
                 if (cursor.record().type() == RecordType.BOOT) {
                     BootRecord boot = new BootRecord();
                     boot.wrap(cursor.record());
@@ -111,7 +111,7 @@ public final class BooksStart {
      * @throws JournalException if the journal ends before a snapshot
      */
     public void checkEnd() {
-        List<Long> newestFirst = stored.sequences();
+        List<Long> newestFirst = snapshots.sequences();
         long end = journal.durableSequence();
         if (!newestFirst.isEmpty() && newestFirst.get(0) > end) {
             long sequence = newestFirst.get(0);
@@ -132,7 +132,7 @@ public final class BooksStart {
      * Verifies that the journal starts at record 1. An in-memory journal is exempt, because it keeps only share windows
      * and pays nobody after a restart.
      */
-    private void checkWhole() {
+    private void checkJournalComplete() {
         long first = journal.firstSequence();
         if (first != 1 && !(journal instanceof InMemoryJournal)) {
             throw new JournalException("the journal begins at record " + first + " and there is no valid snapshot"
@@ -147,22 +147,23 @@ public final class BooksStart {
      *
      * @throws JournalException if it does not
      */
-    public static void checkOrigin(Accounting books, String poolName, Network chain) {
-        if (books.bootNumber() != 0) {
-            checkOrigin("the journal", books.genesis(), books.poolName(), poolName, chain);
+    public static void checkOrigin(Accounting accounting, String poolName, Network chain) {
+        if (accounting.bootNumber() != 0) {
+            checkOrigin("the journal", accounting.genesis(), accounting.poolName(), poolName, chain);
         }
     }
 
-    private static void checkOrigin(String what, Hash256 genesis, String owner, String poolName, Network chain) {
+    private static void checkOrigin(
+            String description, Hash256 genesis, String storedPoolName, String poolName, Network chain) {
         if (!genesis.equals(chain.id())) {
-            String other =
+            String storedChain =
                     Network.ofGenesis(genesis).map(Network::name).orElse("the chain with genesis block " + genesis);
-            throw new JournalException(what + " belongs to " + other + ", but the node is on " + chain.name()
-                    + ": give this pool a data directory of its own");
+            throw new JournalException(description + " belongs to " + storedChain + ", but the node is on "
+                    + chain.name() + ": give this pool a data directory of its own");
         }
-        if (!owner.equals(poolName)) {
-            throw new JournalException(what + " belongs to pool \"" + owner + "\", but this pool is \"" + poolName
-                    + "\": give it a data directory of its own, or its old name");
+        if (!storedPoolName.equals(poolName)) {
+            throw new JournalException(description + " belongs to pool \"" + storedPoolName + "\", but this pool is \""
+                    + poolName + "\": give it a data directory of its own, or its old name");
         }
     }
 }

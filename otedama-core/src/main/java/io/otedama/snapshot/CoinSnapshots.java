@@ -9,7 +9,7 @@ import java.util.List;
 /** A read-only view of the pool's snapshots as the snapshots of one merge-mined coin. */
 @Internal
 public final class CoinSnapshots implements LedgerStore {
-    private final LedgerStore pool;
+    private final LedgerStore poolStore;
     private final String chain;
 
     /**
@@ -17,8 +17,8 @@ public final class CoinSnapshots implements LedgerStore {
      *
      * @param pool the pool's snapshot store, which this view does not close
      */
-    public CoinSnapshots(LedgerStore pool, String chain) {
-        this.pool = pool;
+    public CoinSnapshots(LedgerStore poolStore, String chain) {
+        this.poolStore = poolStore;
         this.chain = chain;
     }
 
@@ -27,20 +27,20 @@ public final class CoinSnapshots implements LedgerStore {
      * the coin's whole history.
      */
     public boolean areYounger() {
-        List<Long> all = pool.sequences();
-        return withCoin(all) < all.size();
+        List<Long> all = poolStore.sequences();
+        return countWithCoin(all) < all.size();
     }
 
     /**
      * Returns how many of the newest snapshots do not predate this coin. Uses binary search, because there may be
      * thousands.
      */
-    private int withCoin(List<Long> newestFirst) {
+    private int countWithCoin(List<Long> newestFirst) {
         int from = 0;
         int to = newestFirst.size();
         while (from < to) {
             int middle = (from + to) / 2;
-            if (isBefore(newestFirst.get(middle))) {
+            if (predatesCoin(newestFirst.get(middle))) {
                 to = middle;
             } else {
                 from = middle + 1;
@@ -49,9 +49,9 @@ public final class CoinSnapshots implements LedgerStore {
         return from;
     }
 
-    private boolean isBefore(long sequence) {
+    private boolean predatesCoin(long sequence) {
         try {
-            return pool.load(sequence).of(chain).isEmpty();
+            return poolStore.load(sequence).of(chain).isEmpty();
         } catch (LedgerStoreException e) {
             return false; // A damaged snapshot may have included the coin.
         }
@@ -59,16 +59,17 @@ public final class CoinSnapshots implements LedgerStore {
 
     @Override
     public List<Long> sequences() {
-        List<Long> all = pool.sequences();
-        return all.subList(0, withCoin(all));
+        List<Long> all = poolStore.sequences();
+        return all.subList(0, countWithCoin(all));
     }
 
     @Override
     public LedgerSnapshot load(long sequence) {
-        return pool.load(sequence)
+        return poolStore
+                .load(sequence)
                 .of(chain)
                 .orElseThrow(() -> new LedgerStoreException(
-                        "the snapshot of record " + sequence + " in " + pool + " has no ledger for " + chain));
+                        "the snapshot of record " + sequence + " in " + poolStore + " has no ledger for " + chain));
     }
 
     @Override
@@ -89,6 +90,6 @@ public final class CoinSnapshots implements LedgerStore {
 
     @Override
     public String toString() {
-        return pool.toString();
+        return poolStore.toString();
     }
 }

@@ -25,46 +25,47 @@ import java.util.TreeSet;
 @Internal
 public final class CoinsStart {
     private final JournalSource journal;
-    private final JournalSource told;
+    private final JournalSource progressJournal;
     private final Map<String, MergedBooks> coins = new LinkedHashMap<>();
     private final Set<String> unknown = new TreeSet<>();
 
     /**
      * Creates a start-up helper for a journal.
      *
-     * @param wanted empty ledgers of the coins that are currently merge-mined
+     * @param configured empty ledgers of the coins that are currently merge-mined
      */
-    public CoinsStart(JournalSource journal, List<MergedBooks> wanted) {
+    public CoinsStart(JournalSource journal, List<MergedBooks> configured) {
         this.journal = journal;
-        this.told = ProgressJournal.logged(journal, "merged mining");
-        wanted.forEach(coin -> coins.put(coin.chain(), coin));
+        this.progressJournal = ProgressJournal.logged(journal, "merged mining");
+        configured.forEach(coin -> coins.put(coin.chain(), coin));
     }
 
     /**
      * Replays the ledgers of the merge-mined coins to the end of the journal.
      *
-     * @param begin the snapshot that the primary ledger was restored from
-     * @param all whether to include coins that are no longer configured, as future snapshots require
+     * @param base the snapshot that the primary ledger was restored from
+     * @param includeUnconfigured whether to include coins that are no longer configured, as future snapshots require
      * @return the ledgers; empty without a search if no coin is configured and none appears in the snapshot or after
      *     it
      */
-    public List<MergedBooks> run(Optional<LedgerSnapshot> begin, boolean all) {
-        List<CoinState> known = begin.map(LedgerSnapshot::coins).orElse(List.of());
-        for (CoinState coin : known) {
-            if (all || coins.containsKey(coin.chain())) {
+    public List<MergedBooks> run(Optional<LedgerSnapshot> base, boolean includeUnconfigured) {
+        List<CoinState> inSnapshot = base.map(LedgerSnapshot::coins).orElse(List.of());
+        for (CoinState coin : inSnapshot) {
+            if (includeUnconfigured || coins.containsKey(coin.chain())) {
                 add(coin.chain(), coin.ticker()).books().restore(coin.state());
             }
         }
-        long tail = begin.map(snapshot -> snapshot.sequence() + 1).orElse(journal.firstSequence());
-        if (all && !(coins.isEmpty() && chains(journal, tail).isEmpty())) {
-            long from = known.isEmpty() ? journal.firstSequence() : tail;
-            for (String chain : chains(told, from)) {
+        long afterSnapshot = base.map(snapshot -> snapshot.sequence() + 1).orElse(journal.firstSequence());
+        if (includeUnconfigured
+                && !(coins.isEmpty() && chains(journal, afterSnapshot).isEmpty())) {
+            long from = inSnapshot.isEmpty() ? journal.firstSequence() : afterSnapshot;
+            for (String chain : chains(progressJournal, from)) {
                 Network.named(chain)
                         .ifPresentOrElse(network -> add(chain, network.rules().ticker()), () -> unknown.add(chain));
             }
             unknown.removeAll(coins.keySet());
         }
-        coins.values().forEach(coin -> coin.replay(told));
+        coins.values().forEach(coin -> coin.replay(progressJournal));
         return List.copyOf(coins.values());
     }
 

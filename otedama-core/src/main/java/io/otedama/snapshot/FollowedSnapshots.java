@@ -34,13 +34,13 @@ public final class FollowedSnapshots {
 
     private final ShareJournal journal;
     private final LedgerStore store;
-    private final StoredSnapshots stored;
+    private final StoredSnapshots snapshots;
 
     /** The tickers of the coins that are or were merge-mined, by chain. */
     private final Map<String, String> coins = new TreeMap<>();
 
     private @Nullable Mark newest;
-    private long next;
+    private long nextSequence;
 
     private record Mark(long sequence, Hash256 digest) {}
 
@@ -53,8 +53,8 @@ public final class FollowedSnapshots {
     public FollowedSnapshots(ShareJournal journal, LedgerStore store) {
         this.journal = journal;
         this.store = store;
-        this.stored = new StoredSnapshots(store, journal, LOG::warn);
-        this.next = journal.firstSequence();
+        this.snapshots = new StoredSnapshots(store, journal, LOG::warn);
+        this.nextSequence = journal.firstSequence();
     }
 
     /**
@@ -66,36 +66,36 @@ public final class FollowedSnapshots {
      * @throws IllegalStateException if the replayed ledger differs from the leader's
      */
     public boolean take() {
-        look();
+        scanJournal();
         Mark mark = newest;
-        List<Long> there = stored.sequences();
-        if (mark == null || (!there.isEmpty() && there.get(0) >= mark.sequence)) {
+        List<Long> existing = snapshots.sequences();
+        if (mark == null || (!existing.isEmpty() && existing.get(0) >= mark.sequence)) {
             return false;
         }
-        Optional<LedgerSnapshot> base = stored.newest();
-        LedgerSnapshot own = new SnapshotProof(journal).compute(mark.sequence, base);
-        if (!own.digest().equals(mark.digest)) {
+        Optional<LedgerSnapshot> base = snapshots.newest();
+        LedgerSnapshot primary = new SnapshotProof(journal).compute(mark.sequence, base);
+        if (!primary.digest().equals(mark.digest)) {
             throw new IllegalStateException("the replayed ledger at record " + mark.sequence
-                    + " differs from the leader's: digest " + own.digest() + ", not " + mark.digest);
+                    + " differs from the leader's: digest " + primary.digest() + ", not " + mark.digest);
         }
-        LedgerSnapshot whole = withCoins(own, base);
+        LedgerSnapshot complete = withCoins(primary, base);
         journal.force();
-        store.save(whole);
+        store.save(complete);
         LOG.info("Took the snapshot of record {}, matching the leader's", mark.sequence);
-        base.ifPresent(before -> {
-            stored.dropOlder(whole, before, SnapshotPolicy.DEFAULT.records(), journal.dropsOldRecords());
-            journal.archiveBefore(Math.min(whole.replayFrom(), before.replayFrom()));
+        base.ifPresent(previous -> {
+            snapshots.dropOlder(complete, previous, SnapshotPolicy.DEFAULT.records(), journal.dropsOldRecords());
+            journal.archiveBefore(Math.min(complete.replayFrom(), previous.replayFrom()));
         });
         return true;
     }
 
-    private void look() {
+    private void scanJournal() {
         long end = journal.durableSequence();
-        JournalScan.withoutShares(journal, next, end, this::note);
-        next = Math.max(next, end + 1);
+        JournalScan.withoutShares(journal, nextSequence, end, this::onRecord);
+        nextSequence = Math.max(nextSequence, end + 1);
     }
 
-    private void note(RecordView record) {
+    private void onRecord(RecordView record) {
         if (record.type() == RecordType.SNAPSHOT) {
             SnapshotRecord snapshot = (SnapshotRecord) new SnapshotRecord().wrap(record);
             newest = new Mark(snapshot.stateSequence(), snapshot.digest());
@@ -111,14 +111,14 @@ public final class FollowedSnapshots {
                         "the journal has a ledger for " + chain + ", whose definition is missing here"));
     }
 
-    private LedgerSnapshot withCoins(LedgerSnapshot own, Optional<LedgerSnapshot> base) {
-        base.ifPresent(before -> before.coins().forEach(coin -> coins.putIfAbsent(coin.chain(), coin.ticker())));
-        LedgerSnapshot all = own;
+    private LedgerSnapshot withCoins(LedgerSnapshot primary, Optional<LedgerSnapshot> base) {
+        base.ifPresent(previous -> previous.coins().forEach(coin -> coins.putIfAbsent(coin.chain(), coin.ticker())));
+        LedgerSnapshot combined = primary;
         for (Map.Entry<String, String> coin : coins.entrySet()) {
-            LedgerSnapshot its = new SnapshotProof(new MergedJournal(journal, coin.getKey(), coin.getValue()))
-                    .compute(own.sequence(), base.flatMap(before -> before.of(coin.getKey())));
-            all = SnapshotProof.withCoin(all, coin.getKey(), coin.getValue(), its);
+            LedgerSnapshot coinSnapshot = new SnapshotProof(new MergedJournal(journal, coin.getKey(), coin.getValue()))
+                    .compute(primary.sequence(), base.flatMap(previous -> previous.of(coin.getKey())));
+            combined = SnapshotProof.withCoin(combined, coin.getKey(), coin.getValue(), coinSnapshot);
         }
-        return all;
+        return combined;
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.LongConsumer;
 public final class MergedRetention implements LongConsumer {
     private final ShareJournal journal;
     private final BooleanSupplier inSnapshots;
-    private long searched;
-    private boolean hasCoins;
+    private long searchedUpTo;
+    private boolean hasMergedRecords;
 
     /**
      * Creates a retention policy for a journal.
@@ -31,9 +31,9 @@ public final class MergedRetention implements LongConsumer {
 
     @Override
     public void accept(long retainFrom) {
-        boolean hasAll = inSnapshots.getAsBoolean();
-        hasCoins = !hasAll && (hasCoins || findCoins());
-        if (!hasCoins) {
+        boolean allInSnapshots = inSnapshots.getAsBoolean();
+        hasMergedRecords = !allInSnapshots && (hasMergedRecords || findMergedRecords());
+        if (!hasMergedRecords) {
             journal.retain(retainFrom);
         }
     }
@@ -42,11 +42,11 @@ public final class MergedRetention implements LongConsumer {
      * Returns whether the journal has records of a merge-mined coin. Records after the retention point count too,
      * because they depend on older records for the workers' ids and addresses.
      */
-    private boolean findCoins() {
+    private boolean findMergedRecords() {
         long end = journal.durableSequence();
-        boolean found = !CoinsStart.chains(journal, Math.max(journal.firstSequence(), searched + 1))
+        boolean found = !CoinsStart.chains(journal, Math.max(journal.firstSequence(), searchedUpTo + 1))
                 .isEmpty();
-        searched = found ? searched : end;
+        searchedUpTo = found ? searchedUpTo : end;
         return found;
     }
 }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("removal")
 public record ProgressJournal(JournalSource journal, long intervalNanos, LongConsumer told) implements JournalSource {
     /** The number of records between two checks of the clock. */
-    static final int STEP = 1_024;
+    static final int CLOCK_CHECK_RECORDS = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProgressJournal.class);
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -27,13 +27,13 @@ public record ProgressJournal(JournalSource journal, long intervalNanos, LongCon
     /**
      * Returns a wrapper that logs its progress.
      *
-     * @param why the purpose of the replay, in a few words
+     * @param purpose the purpose of the replay, in a few words
      */
-    public static ProgressJournal logged(JournalSource journal, String why) {
+    public static ProgressJournal logged(JournalSource journal, String purpose) {
         return new ProgressJournal(
                 journal,
                 LOG_INTERVAL_NS,
-                sequence -> LOG.info("Replaying the journal for {}, at record {}", why, sequence));
+                sequence -> LOG.info("Replaying the journal for {}, at record {}", purpose, sequence));
     }
 
     @Override
@@ -62,32 +62,34 @@ public record ProgressJournal(JournalSource journal, long intervalNanos, LongCon
     }
 
     private final class Cursor implements JournalCursor {
-        private final JournalCursor records;
-        private long toldNanos = System.nanoTime();
-        private int read;
+        private final JournalCursor delegate;
+        private long lastReportNanos = System.nanoTime();
+        private int recordsRead;
 
-        Cursor(JournalCursor records) {
-            this.records = records;
+        Cursor(JournalCursor delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public boolean next() {
-            boolean found = records.next();
-            if (found && ++read % STEP == 0 && System.nanoTime() - toldNanos >= intervalNanos) {
-                toldNanos = System.nanoTime();
-                told.accept(records.record().sequence());
+            boolean found = delegate.next();
+            if (found
+                    && ++recordsRead % CLOCK_CHECK_RECORDS == 0
+                    && System.nanoTime() - lastReportNanos >= intervalNanos) {
+                lastReportNanos = System.nanoTime();
+                told.accept(delegate.record().sequence());
             }
             return found;
         }
 
         @Override
         public RecordView record() {
-            return records.record();
+            return delegate.record();
         }
 
         @Override
         public void close() {
-            records.close();
+            delegate.close();
         }
     }
 }

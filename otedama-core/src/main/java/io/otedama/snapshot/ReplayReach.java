@@ -21,8 +21,8 @@ import java.util.Map;
  * <p>The replay also reaches back {@link Worker#REMEMBER_MILLIS}, for the workers' last difficulties and hashrates.
  */
 final class ReplayReach {
-    private static final long MARK_MS = 60_000;
-    private static final int MAX_MARKS = (int) (Worker.REMEMBER_MILLIS / MARK_MS) + 1;
+    private static final long MARK_INTERVAL_MS = 60_000;
+    private static final int MAX_MARKS = (int) (Worker.REMEMBER_MILLIS / MARK_INTERVAL_MS) + 1;
 
     private final JobRecord job = new JobRecord();
 
@@ -30,13 +30,13 @@ final class ReplayReach {
      * The sequence of the job record with which each previous block entered the duplicate filter. Entries are evicted
      * in the same order as there.
      */
-    private final Map<Hash256, Long> entered = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
+    private final Map<Hash256, Long> firstJobByTip = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
 
     private final ArrayDeque<Mark> marks = new ArrayDeque<>(MAX_MARKS + 1);
 
     /**
      * Observes a record. Records must arrive in journal order, starting at the first record or at a sequence that
-     * {@link #from} returned earlier.
+     * {@link #replayFrom} returned earlier.
      */
     void onRecord(RecordView record) {
         if (record.type() != RecordType.JOB) {
@@ -44,9 +44,9 @@ final class ReplayReach {
         }
         job.wrap(record);
         // This counts as a use even if the block is already present.
-        entered.putIfAbsent(job.previousBlock(), record.sequence());
+        firstJobByTip.putIfAbsent(job.previousBlock(), record.sequence());
         Mark last = marks.peekLast();
-        if (last == null || record.epochMillis() - last.epochMillis >= MARK_MS) {
+        if (last == null || record.epochMillis() - last.epochMillis >= MARK_INTERVAL_MS) {
             marks.add(new Mark(record.epochMillis(), record.sequence()));
             if (marks.size() > MAX_MARKS) {
                 marks.remove();
@@ -60,8 +60,8 @@ final class ReplayReach {
      * @param sequence the sequence of the last record so far
      * @param epochMillis the time of that record
      */
-    long from(long sequence, long epochMillis) {
-        long first = entered.values().stream().reduce(sequence + 1, Math::min);
+    long replayFrom(long sequence, long epochMillis) {
+        long first = firstJobByTip.values().stream().reduce(sequence + 1, Math::min);
         for (Mark mark : marks) {
             if (epochMillis - mark.epochMillis <= Worker.REMEMBER_MILLIS) {
                 first = Math.min(first, mark.sequence);

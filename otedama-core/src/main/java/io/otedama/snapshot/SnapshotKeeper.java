@@ -46,12 +46,12 @@ public final class SnapshotKeeper implements AutoCloseable {
     /** The number of snapshots that a start-up may need: the newest, and the one that it was verified against. */
     public static final int KEPT = 2;
 
-    private static final long LOOK_MS = 1_000;
+    private static final long POLL_MS = 1_000;
 
     /** The delay before a failed snapshot is retried. */
     static final long RETRY_MS = 60_000;
 
-    private static final long WAIT_MS = 30_000;
+    private static final long STOP_TIMEOUT_MS = 30_000;
     private static final String NAME = "ledger snapshots";
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotKeeper.class);
 
@@ -59,21 +59,21 @@ public final class SnapshotKeeper implements AutoCloseable {
     private final SnapshotPolicy policy;
     private final ShareJournal journal;
     private final LongConsumer retain;
-    private final SharePipeline ring;
+    private final SharePipeline pipeline;
     private final PoolClock clock;
     private final ErrorHandler errors;
 
-    private final StoredSnapshots stored;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-snapshots");
+    private final StoredSnapshots snapshots;
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-snapshots");
 
     private List<MergedBooks> coins = List.of();
-    private volatile boolean holdsOff;
+    private volatile boolean suspended;
     private volatile ComponentHealth health = ComponentHealth.up(NAME, "no snapshot taken yet");
-    private volatile boolean differs;
+    private volatile boolean ledgerMismatch;
     private volatile boolean closing;
     private volatile long lastSequence;
     private volatile long lastMillis;
-    private volatile long tryFromMillis;
+    private volatile long retryAtMillis;
 
     /**
      * Creates a keeper that is not yet started.
@@ -86,19 +86,19 @@ public final class SnapshotKeeper implements AutoCloseable {
             SnapshotPolicy policy,
             ShareJournal journal,
             LongConsumer retain,
-            SharePipeline ring,
+            SharePipeline pipeline,
             PoolClock clock,
             ErrorHandler errors) {
         this.store = store;
         this.policy = policy;
         this.journal = journal;
         this.retain = retain;
-        this.ring = ring;
+        this.pipeline = pipeline;
         this.clock = clock;
         this.errors = errors;
         this.lastMillis = clock.epochMillis();
 
-        this.stored = new StoredSnapshots(store, journal, LOG::warn);
+        this.snapshots = new StoredSnapshots(store, journal, LOG::warn);
     }
 
     /**
@@ -108,19 +108,19 @@ public final class SnapshotKeeper implements AutoCloseable {
      */
     public void start(long startedFrom) {
         lastSequence = startedFrom;
-        var unused = thread.scheduleWithFixedDelay(this::round, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(this::snapshotIfDue, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
      * Includes the ledgers of merge-mined coins in the snapshots. Call it before {@link #start}.
      *
-     * @param others the ledgers of all coins ever merge-mined; the pipeline updates them
+     * @param mergedLedgers the ledgers of all coins ever merge-mined; the pipeline updates them
      * @param unknown chains without a definition; snapshots are suspended, because they would drop those ledgers
      */
-    public void keep(List<MergedBooks> others, Set<String> unknown) {
-        coins = others;
+    public void keep(List<MergedBooks> mergedLedgers, Set<String> unknown) {
+        coins = mergedLedgers;
         if (!unknown.isEmpty()) {
-            holdsOff = true;
+            suspended = true;
             health = ComponentHealth.degraded(
                             NAME,
                             "snapshots are suspended: the journal has a ledger for " + String.join(", ", unknown)
@@ -133,27 +133,27 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     /** Takes a snapshot if one is due. Runs on the keeper's thread. */
-    void round() {
+    void snapshotIfDue() {
         long now = clock.epochMillis();
         long records = journal.durableSequence() - lastSequence;
         boolean due = records >= policy.records()
                 || (records > 0 && now - lastMillis >= TimeUnit.MILLISECONDS.convert(policy.interval()));
-        if (due && !holdsOff && now >= tryFromMillis) {
-            attempt();
+        if (due && !suspended && now >= retryAtMillis) {
+            trySnapshot();
         }
     }
 
     /** Tries to take a snapshot. Returns false after a failure that does not indicate a wrong ledger. */
-    private boolean attempt() {
-        if (differs) {
+    private boolean trySnapshot() {
+        if (ledgerMismatch) {
             return true;
         }
         try {
-            take();
+            takeSnapshot();
             return true;
         } catch (IllegalStateException
                 | ArithmeticException e) { // The ledger also throws these for an impossible record.
-            differs = true;
+            ledgerMismatch = true;
             health = ComponentHealth.down(
                             NAME,
                             "the ledger differs from the journal, so snapshots and journal pruning have stopped; stop the"
@@ -179,35 +179,36 @@ public final class SnapshotKeeper implements AutoCloseable {
                     .because(
                             "ledger snapshots are failing",
                             "Check that the data directory is writable and has free space.");
-            tryFromMillis = clock.epochMillis() + RETRY_MS;
+            retryAtMillis = clock.epochMillis() + RETRY_MS;
             return false;
         }
     }
 
-    private void take() {
-        List<Claim> claims = ask();
+    private void takeSnapshot() {
+        List<Claim> claims = captureClaims();
         if (claims.get(0).sequence() <= lastSequence) {
             return;
         }
-        Optional<LedgerSnapshot> base = stored.newest();
-        LedgerSnapshot snapshot = prove(claims, base);
+        Optional<LedgerSnapshot> base = snapshots.newest();
+        LedgerSnapshot snapshot = verify(claims, base);
         journal.force(); // A snapshot that survives a crash without its records would prevent the pool from starting.
         store.save(snapshot);
-        LedgerSnapshot read = readBack(snapshot);
-        BooksMarker.write(ring, clock.epochMillis(), snapshot.sequence(), snapshot.digest());
+        LedgerSnapshot reloaded = readBack(snapshot);
+        BooksMarker.write(pipeline, clock.epochMillis(), snapshot.sequence(), snapshot.digest());
         lastSequence = snapshot.sequence();
         lastMillis = clock.epochMillis();
         health = ComponentHealth.up(NAME, "the latest snapshot is at record " + lastSequence + ", verified");
         LOG.info("snapshot of record {} taken and verified, {} bytes", lastSequence, snapshot.state().length);
-        base.ifPresent(before -> dropOlder(read, before));
+        base.ifPresent(previous -> dropOlder(reloaded, previous));
     }
 
     /**
      * Captures the state of all ledgers. This is the only step that occupies the ledger's thread: the ledger is
      * serialised into memory, and nothing is hashed. {@code SnapshotStallMeasurement} prints how long that takes.
      */
-    private List<Claim> ask() {
-        return ring.ask(own -> Stream.concat(Stream.of(own), coins.stream().map(MergedBooks::books))
+    private List<Claim> captureClaims() {
+        return pipeline.ask(accounting -> Stream.concat(
+                        Stream.of(accounting), coins.stream().map(MergedBooks::books))
                 .map(Claim::of)
                 .toList());
     }
@@ -216,45 +217,45 @@ public final class SnapshotKeeper implements AutoCloseable {
      * Verifies the primary ledger, then that of each merge-mined coin. A coin that the older snapshot lacks is
      * recomputed from the journal's first record, because none of its records has been deleted yet.
      */
-    private LedgerSnapshot prove(List<Claim> claims, Optional<LedgerSnapshot> base) {
+    private LedgerSnapshot verify(List<Claim> claims, Optional<LedgerSnapshot> base) {
         Iterator<Claim> claim = claims.iterator();
-        LedgerSnapshot all = new SnapshotProof(journal, this::pause).prove(claim.next(), base);
+        LedgerSnapshot combined = new SnapshotProof(journal, this::pause).verify(claim.next(), base);
         for (MergedBooks coin : coins) {
-            LedgerSnapshot its = new SnapshotProof(coin.journal(), this::pause)
+            LedgerSnapshot coinSnapshot = new SnapshotProof(coin.journal(), this::pause)
                     .recompute(claim.next(), base.flatMap(older -> older.of(coin.chain())));
-            all = SnapshotProof.withCoin(all, coin.chain(), coin.ticker(), its);
+            combined = SnapshotProof.withCoin(combined, coin.chain(), coin.ticker(), coinSnapshot);
         }
-        return all;
+        return combined;
     }
 
     private LedgerSnapshot readBack(LedgerSnapshot snapshot) {
         try {
-            LedgerSnapshot read = store.load(snapshot.sequence());
-            StoredSnapshots.checkRestores(read, journal);
-            if (!read.digest().equals(snapshot.digest())) {
+            LedgerSnapshot reloaded = store.load(snapshot.sequence());
+            StoredSnapshots.checkRestores(reloaded, journal);
+            if (!reloaded.digest().equals(snapshot.digest())) {
                 throw new LedgerStoreException(
                         "the snapshot of record " + snapshot.sequence() + " has a different digest when read back");
             }
-            return read;
+            return reloaded;
         } catch (LedgerStoreException e) {
             store.delete(snapshot.sequence());
             throw e;
         }
     }
 
-    private void dropOlder(LedgerSnapshot newest, LedgerSnapshot before) {
-        stored.dropOlder(newest, before, policy.records(), journal.dropsOldRecords());
-        if (hasCoins(newest) && hasCoins(before)) {
-            retain.accept(Math.min(newest.retainFrom(), before.retainFrom()));
+    private void dropOlder(LedgerSnapshot newest, LedgerSnapshot previous) {
+        snapshots.dropOlder(newest, previous, policy.records(), journal.dropsOldRecords());
+        if (includesAllCoins(newest) && includesAllCoins(previous)) {
+            retain.accept(Math.min(newest.retainFrom(), previous.retainFrom()));
         }
-        journal.archiveBefore(Math.min(newest.replayFrom(), before.replayFrom()));
+        journal.archiveBefore(Math.min(newest.replayFrom(), previous.replayFrom()));
     }
 
     /**
      * Returns whether the snapshot includes every merge-mined coin. The ledger of a missing coin must be recomputed
      * from the journal's first record.
      */
-    private boolean hasCoins(LedgerSnapshot snapshot) {
+    private boolean includesAllCoins(LedgerSnapshot snapshot) {
         return coins.stream().allMatch(coin -> snapshot.of(coin.chain()).isPresent());
     }
 
@@ -265,7 +266,7 @@ public final class SnapshotKeeper implements AutoCloseable {
      * @return false if the ledger's digest could not be journaled; the caller may try without a snapshot
      */
     public boolean finish() {
-        return end() && !holdsOff && attempt();
+        return stopScheduler() && !suspended && trySnapshot();
     }
 
     /**
@@ -279,23 +280,24 @@ public final class SnapshotKeeper implements AutoCloseable {
     /** Stops the keeper's thread once its current work is done. */
     @Override
     public void close() {
-        end();
+        stopScheduler();
     }
 
     /** Yields the CPU to miners, except at shutdown, when they are waiting for the restart. */
     private void pause() {
         if (!closing) {
-            BackgroundPause.rest();
+            BackgroundPause.sleepBriefly();
         }
     }
 
-    private boolean end() {
+    private boolean stopScheduler() {
         closing = true;
-        boolean ended = Threads.end(thread, WAIT_MS); // Waits for a round in progress, but not for scheduled ones.
-        if (!ended) {
+        boolean stopped = Threads.shutdownOrInterrupt(
+                scheduler, STOP_TIMEOUT_MS); // Waits for a round in progress, but not for scheduled ones.
+        if (!stopped) {
             LOG.warn("Interrupted a ledger snapshot at shutdown; the next start replays more of the journal");
         }
-        return ended;
+        return stopped;
     }
 
     @Override

@@ -31,8 +31,8 @@ public record SnapshotPolicy(long records, Duration interval) {
         ConfigChecks checks = new ConfigChecks("snapshots.");
         checks.require(
                 records >= MIN_RECORDS, "records", records + " records are too few", "Use at least " + MIN_RECORDS);
-        boolean isLong = interval.compareTo(MIN_INTERVAL) >= 0;
-        checks.require(isLong, "interval", interval + " is too short", "Use at least " + MIN_INTERVAL);
+        boolean longEnough = interval.compareTo(MIN_INTERVAL) >= 0;
+        checks.require(longEnough, "interval", interval + " is too short", "Use at least " + MIN_INTERVAL);
         checks.throwIfAny();
     }
 }

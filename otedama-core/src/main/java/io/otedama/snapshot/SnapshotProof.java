@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class SnapshotProof {
     /** The number of records between two checks for interruption. */
-    private static final int INTERRUPT_STEP = 65_536;
+    private static final int INTERRUPT_CHECK_RECORDS = 65_536;
 
     private final JournalSource journal;
     private final Runnable pause;
@@ -32,15 +32,15 @@ final class SnapshotProof {
     }
 
     SnapshotProof(JournalSource journal) {
-        this(journal, BackgroundPause::rest);
+        this(journal, BackgroundPause::sleepBriefly);
     }
 
     /** The state of the live ledger between two records. */
     @SuppressWarnings("ArrayRecordComponent") // Claims are never compared with equals.
     record Claim(long sequence, long retainFrom, byte[] state) {
         /** Captures the ledger's current state. Call it on the ledger's thread. */
-        static Claim of(Accounting books) {
-            return new Claim(books.lastSequence(), books.retainFrom(), books.state());
+        static Claim of(Accounting accounting) {
+            return new Claim(accounting.lastSequence(), accounting.retainFrom(), accounting.state());
         }
     }
 
@@ -51,7 +51,7 @@ final class SnapshotProof {
      * @throws IllegalStateException if the ledger differs from the journal
      * @throws JournalException if the journal cannot be read, or does not begin at record 1 and there is no base
      */
-    LedgerSnapshot prove(Claim claim, Optional<LedgerSnapshot> base) {
+    LedgerSnapshot verify(Claim claim, Optional<LedgerSnapshot> base) {
         long first = journal.firstSequence();
         if (base.isEmpty() && first != 1) {
             throw new JournalException("the journal begins at record " + first
@@ -60,7 +60,7 @@ final class SnapshotProof {
         return recompute(claim, base);
     }
 
-    /** Like {@link #prove}, but without a base it starts at the journal's first record even if that is not record 1. */
+    /** Like {@link #verify}, but without a base it starts at the journal's first record even if that is not record 1. */
     LedgerSnapshot recompute(Claim claim, Optional<LedgerSnapshot> base) {
         LedgerSnapshot computed = compute(claim.sequence, base);
         if (!Arrays.equals(computed.state(), claim.state)) {
@@ -76,53 +76,54 @@ final class SnapshotProof {
     /** Returns the snapshot obtained by replaying the journal up to the given record. */
     LedgerSnapshot compute(long sequence, Optional<LedgerSnapshot> base) {
         long from = base.map(LedgerSnapshot::replayFrom).orElse(journal.firstSequence());
-        try (Accounting books = new Accounting(journal);
+        try (Accounting accounting = new Accounting(journal);
                 JournalCursor cursor = journal.readFrom(from)) {
-            base.ifPresent(b -> books.restore(b.state()));
+            base.ifPresent(b -> accounting.restore(b.state()));
             ReplayReach reach = new ReplayReach();
-            BackgroundPause courtesy = new BackgroundPause(pause);
+            BackgroundPause throttle = new BackgroundPause(pause);
             long lastMillis = 0;
-            long read = from - 1;
-            while (read < sequence) {
+            long lastRead = from - 1;
+            while (lastRead < sequence) {
                 if (!cursor.next()) {
                     throw new JournalException("the journal ends before record " + sequence);
                 }
-                read = cursor.record().sequence();
+                lastRead = cursor.record().sequence();
                 lastMillis = cursor.record().epochMillis();
                 reach.onRecord(cursor.record());
-                if (read > books.lastSequence()) {
-                    books.apply(cursor.record());
+                if (lastRead > accounting.lastSequence()) {
+                    accounting.apply(cursor.record());
                 }
-                checkInterrupted(read);
-                courtesy.afterRecord();
+                checkInterrupted(lastRead);
+                throttle.afterRecord();
             }
-            return snapshot(sequence, books, reach.from(sequence, lastMillis));
+            return snapshot(sequence, accounting, reach.replayFrom(sequence, lastMillis));
         }
     }
 
-    private static void checkInterrupted(long read) {
-        if (read % INTERRUPT_STEP == 0 && Thread.currentThread().isInterrupted()) {
-            throw new JournalException("interrupted at record " + read);
+    private static void checkInterrupted(long lastRead) {
+        if (lastRead % INTERRUPT_CHECK_RECORDS == 0 && Thread.currentThread().isInterrupted()) {
+            throw new JournalException("interrupted at record " + lastRead);
         }
     }
 
-    private static LedgerSnapshot snapshot(long sequence, Accounting books, long replayFrom) {
-        byte[] state = books.state();
+    private static LedgerSnapshot snapshot(long sequence, Accounting accounting, long replayFrom) {
+        byte[] state = accounting.state();
         return new LedgerSnapshot(
                 sequence,
-                books.stateFormat(),
-                books.poolName(),
-                books.genesis(),
+                accounting.stateFormat(),
+                accounting.poolName(),
+                accounting.genesis(),
                 LedgerSnapshot.digest(state),
                 replayFrom,
-                Math.min(replayFrom, books.retainFrom()),
+                Math.min(replayFrom, accounting.retainFrom()),
                 state);
     }
 
     /** Returns the pool's snapshot with the ledger of one more coin added, as of the same record. */
-    static LedgerSnapshot withCoin(LedgerSnapshot pool, String chain, String ticker, LedgerSnapshot its) {
-        List<CoinState> coins = new ArrayList<>(pool.coins());
-        coins.add(new CoinState(chain, ticker, its.format(), its.state()));
-        return pool.with(coins, its.retainFrom());
+    static LedgerSnapshot withCoin(
+            LedgerSnapshot poolSnapshot, String chain, String ticker, LedgerSnapshot coinSnapshot) {
+        List<CoinState> coins = new ArrayList<>(poolSnapshot.coins());
+        coins.add(new CoinState(chain, ticker, coinSnapshot.format(), coinSnapshot.state()));
+        return poolSnapshot.with(coins, coinSnapshot.retainFrom());
     }
 }

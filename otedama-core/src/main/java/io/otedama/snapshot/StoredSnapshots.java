@@ -29,7 +29,7 @@ public final class StoredSnapshots {
      * One in this many count-triggered snapshots is kept permanently, as a starting point for explaining the payouts of
      * old blocks.
      */
-    static final int ONE_STAYS_OF = 20;
+    static final int KEEP_ONE_IN = 20;
 
     private final @Nullable LedgerStore store;
     private final JournalSource journal;
@@ -49,12 +49,12 @@ public final class StoredSnapshots {
 
     /** Returns the newest usable snapshot; empty if there is none or the store fails. */
     public Optional<LedgerSnapshot> newest() {
-        return first(sequences());
+        return firstUsable(sequences());
     }
 
     /** Returns the oldest usable snapshot; empty if there is none or the store fails. */
     public Optional<LedgerSnapshot> oldest() {
-        return first(sequences().stream().sorted().toList());
+        return firstUsable(sequences().stream().sorted().toList());
     }
 
     /** Returns the sequences of all snapshots in the store, newest first; empty if the store fails. */
@@ -67,7 +67,7 @@ public final class StoredSnapshots {
         }
     }
 
-    private Optional<LedgerSnapshot> first(List<Long> sequences) {
+    private Optional<LedgerSnapshot> firstUsable(List<Long> sequences) {
         return sequences.stream().map(this::load).flatMap(Optional::stream).findFirst();
     }
 
@@ -96,16 +96,16 @@ public final class StoredSnapshots {
      * @param dropsOldRecords whether the journal deletes old records; if so, an older snapshot is kept only if a block
      *     that is recorded late may need it
      */
-    void dropOlder(LedgerSnapshot newest, LedgerSnapshot before, long records, boolean dropsOldRecords) {
-        boolean isWhole = journal.firstSequence() == 1 && !dropsOldRecords;
+    void dropOlder(LedgerSnapshot newest, LedgerSnapshot previous, long records, boolean dropsOldRecords) {
+        boolean keepsFullHistory = journal.firstSequence() == 1 && !dropsOldRecords;
         List<Long> ascending = sequences().stream().sorted().toList();
-        long stays = 0;
+        long lastKept = 0;
         for (long sequence : ascending) {
-            if (isWhole && period(sequence, records) > period(stays, records)) {
-                stays = sequence;
+            if (keepsFullHistory && period(sequence, records) > period(lastKept, records)) {
+                lastKept = sequence;
             } else if (sequence != newest.sequence()
-                    && sequence != before.sequence()
-                    && !(dropsOldRecords && precedesSuddenEnd(sequence, ascending))) {
+                    && sequence != previous.sequence()
+                    && !(dropsOldRecords && precedesUncleanShutdown(sequence, ascending))) {
                 Objects.requireNonNull(store).delete(sequence);
             }
         }
@@ -115,27 +115,27 @@ public final class StoredSnapshots {
      * Returns whether this is the last snapshot of a run that did not shut down cleanly, and the journal still has the
      * records after it. That run may have left a block whose weights are recomputed from this snapshot.
      */
-    private boolean precedesSuddenEnd(long sequence, List<Long> ascending) {
+    private boolean precedesUncleanShutdown(long sequence, List<Long> ascending) {
         if (sequence < journal.firstSequence()) {
             return false;
         }
         long next =
                 ascending.stream().filter(other -> other > sequence).findFirst().orElse(sequence);
-        long behindMark = 0;
+        long afterSnapshotRecord = 0;
         try (JournalCursor records = journal.readWithoutShares(sequence + 1)) {
             while (records.next() && records.record().sequence() <= next) {
                 RecordView record = records.record();
-                if (record.type() == RecordType.BOOT && record.sequence() != behindMark) {
+                if (record.type() == RecordType.BOOT && record.sequence() != afterSnapshotRecord) {
                     return true;
                 }
-                behindMark = record.type() == RecordType.SNAPSHOT ? record.sequence() + 1 : 0;
+                afterSnapshotRecord = record.type() == RecordType.SNAPSHOT ? record.sequence() + 1 : 0;
             }
         }
         return false;
     }
 
     private static long period(long sequence, long records) {
-        return sequence / records / ONE_STAYS_OF;
+        return sequence / records / KEEP_ONE_IN;
     }
 
     /**
@@ -149,12 +149,12 @@ public final class StoredSnapshots {
             throw new LedgerStoreException(name + " has ledger state format " + snapshot.format()
                     + ", which this version of Otedama does not support");
         }
-        try (Accounting books = new Accounting(journal)) {
-            books.restore(snapshot.state());
-            if (books.lastSequence() != snapshot.sequence()
-                    || !books.genesis().equals(snapshot.genesis())
-                    || !books.poolName().equals(snapshot.poolName())
-                    || !Arrays.equals(books.state(), snapshot.state())) {
+        try (Accounting accounting = new Accounting(journal)) {
+            accounting.restore(snapshot.state());
+            if (accounting.lastSequence() != snapshot.sequence()
+                    || !accounting.genesis().equals(snapshot.genesis())
+                    || !accounting.poolName().equals(snapshot.poolName())
+                    || !Arrays.equals(accounting.state(), snapshot.state())) {
                 throw new LedgerStoreException(name + " restores to a different ledger than was saved");
             }
         } catch (LedgerStoreException e) {
@@ -164,8 +164,8 @@ public final class StoredSnapshots {
             throw new LedgerStoreException(name + " cannot be restored: " + e.getMessage(), e);
         }
         for (CoinState coin : snapshot.coins()) {
-            JournalSource its = new MergedJournal(journal, coin.chain(), coin.ticker());
-            checkRestores(snapshot.of(coin.chain()).orElseThrow(), its);
+            JournalSource coinJournal = new MergedJournal(journal, coin.chain(), coin.ticker());
+            checkRestores(snapshot.of(coin.chain()).orElseThrow(), coinJournal);
         }
     }
 }

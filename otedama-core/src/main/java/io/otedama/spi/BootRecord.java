@@ -28,11 +28,11 @@ public final class BootRecord extends RecordView {
     public static final int MAX_NAME_CHARS = 63;
 
     private static final int NAME_OFFSET = 66;
-    private static final byte WEIGH_WHEN_FOUND = 2;
-    private static final byte FORGET_ORPHANS = 3;
-    private static final byte RECALL = 4;
-    private static final byte REVERSALS = 5;
-    private static final byte RESTORES = 6;
+    private static final byte FORMAT_WEIGH_WHEN_FOUND = 2;
+    private static final byte FORMAT_DROP_ORPHANS = 3;
+    private static final byte FORMAT_RETAIN_HISTORY = 4;
+    private static final byte FORMAT_REVERSALS = 5;
+    private static final byte FORMAT_RESTORES = 6;
 
     /**
      * Format 3.
@@ -41,13 +41,13 @@ public final class BootRecord extends RecordView {
      *     {@link #newestFormat()}
      */
     @Deprecated
-    public static final int NEWEST = FORGET_ORPHANS;
+    public static final int NEWEST = FORMAT_DROP_ORPHANS;
 
     public BootRecord() {}
 
     /** Returns the newest format that this version writes and reads. */
     public static int newestFormat() {
-        return RESTORES;
+        return FORMAT_RESTORES;
     }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
@@ -80,35 +80,35 @@ public final class BootRecord extends RecordView {
 
     /** Returns whether, from this record on, a block's reward is weighted by the shares at the time it was found. */
     public boolean weighsWhenFound() {
-        return format() >= WEIGH_WHEN_FOUND;
+        return format() >= FORMAT_WEIGH_WHEN_FOUND;
     }
 
     /** Returns whether, from this record on, the ledger drops deeply buried orphans. */
     public boolean forgetsOrphans() {
-        return format() >= FORGET_ORPHANS;
+        return format() >= FORMAT_DROP_ORPHANS;
     }
 
     /** Returns whether, from this record on, the ledger retains the history needed to handle late events. */
     public boolean recalls() {
-        return format() >= RECALL;
+        return format() >= FORMAT_RETAIN_HISTORY;
     }
 
     /** Returns whether {@link BestShareRecord}s may follow. */
     public boolean keepsBestShares() {
-        return format() >= RECALL;
+        return format() >= FORMAT_RETAIN_HISTORY;
     }
 
     /**
      * Returns whether {@link ReversalRecord}s, {@link WithdrawalRecord}s and the block status {@code LOST} may follow.
      */
     public boolean allowsReversals() {
-        return format() >= REVERSALS;
+        return format() >= FORMAT_REVERSALS;
     }
 
     /** Returns whether {@link OverpaymentRecord}s, {@link WriteOffRecord}s and the notes about a restore may follow. */
     @Internal
     public boolean tracksRestores() {
-        return format() >= RESTORES;
+        return format() >= FORMAT_RESTORES;
     }
 
     public long bootNumber() {

@@ -67,16 +67,16 @@ public record ComponentHealth(
 
     /** Returns a copy with an additional fact. */
     public ComponentHealth with(String fact, Object value) {
-        Map<String, String> more = new LinkedHashMap<>(facts);
-        more.put(fact, String.valueOf(value));
-        return new ComponentHealth(component, status, detail, more, parts, cause, remedy);
+        Map<String, String> extended = new LinkedHashMap<>(facts);
+        extended.put(fact, String.valueOf(value));
+        return new ComponentHealth(component, status, detail, extended, parts, cause, remedy);
     }
 
     /** Returns a copy with an additional subcomponent. */
     public ComponentHealth with(ComponentHealth part) {
-        List<ComponentHealth> more = new ArrayList<>(parts);
-        more.add(part);
-        return new ComponentHealth(component, status, detail, facts, more, cause, remedy);
+        List<ComponentHealth> extended = new ArrayList<>(parts);
+        extended.add(part);
+        return new ComponentHealth(component, status, detail, facts, extended, cause, remedy);
     }
 
     /** Returns a copy with the given remedy. */

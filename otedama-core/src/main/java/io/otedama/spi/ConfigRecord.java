@@ -28,7 +28,7 @@ public final class ConfigRecord extends RecordView {
 
     private static final int SCHEME_OFFSET = 32;
 
-    private static final byte KEEPS = 2;
+    private static final byte FORMAT_KEEP_UNPAID = 2;
 
     public ConfigRecord() {}
 
@@ -66,13 +66,13 @@ public final class ConfigRecord extends RecordView {
             int donationBasisPoints,
             String donationAccount) {
         encode(bytes, epochMillis, scheme, parameters, feeBasisPoints, donationBasisPoints, donationAccount);
-        bytes.put(FORMAT_OFFSET, KEEPS);
+        bytes.put(FORMAT_OFFSET, FORMAT_KEEP_UNPAID);
         return this;
     }
 
     /** Returns whether shares that are not yet paid for survive this change. */
     public boolean keepsUnpaidWork() {
-        return format() >= KEEPS;
+        return format() >= FORMAT_KEEP_UNPAID;
     }
 
     public int feeBasisPoints() {

@@ -47,10 +47,10 @@ public record Firmware(
      * Returns the extranonce2 size that this firmware sends. If it is smaller than the pool's, the difference is filled
      * with zeros at the end of extranonce1.
      *
-     * @param given the pool's extranonce2 size
+     * @param poolBytes the pool's extranonce2 size
      */
-    public int extranonce2Bytes(int given) {
-        return takesAnyExtranonce2 ? given : Math.min(leastExtranonce2Bytes, given);
+    public int extranonce2Bytes(int poolBytes) {
+        return takesAnyExtranonce2 ? poolBytes : Math.min(leastExtranonce2Bytes, poolBytes);
     }
 
     /** How a firmware uses version rolling (AsicBoost). */
@@ -66,10 +66,10 @@ public record Firmware(
     }
 
     /** Returns the number of characters of the user agent that this row matches, or 0 if it does not match. */
-    int fit(String lowerCaseName) {
+    int matchLength(String lowerCaseUserAgent) {
         if (userAgent.startsWith("*")) {
-            return lowerCaseName.contains(userAgent.substring(1)) ? userAgent.length() - 1 : 0;
+            return lowerCaseUserAgent.contains(userAgent.substring(1)) ? userAgent.length() - 1 : 0;
         }
-        return lowerCaseName.startsWith(userAgent) ? userAgent.length() : 0;
+        return lowerCaseUserAgent.startsWith(userAgent) ? userAgent.length() : 0;
     }
 }

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class FirmwareReader {
     private static final int COLUMNS = 8;
     private static final int MAX_EXTRANONCE2_BYTES = 8;
-    private static final String NOTHING = "-";
-    private static final String ONLY = "only ";
+    private static final String EMPTY_CELL = "-";
+    private static final String ONLY_PREFIX = "only ";
 
     /** Matches the non-standard spaces and invisible characters that web pages and editors insert. */
-    private static final Pattern UNSEEN = Pattern.compile("[\\h\u200b\ufeff]");
+    private static final Pattern INVISIBLE_CHARS = Pattern.compile("[\\h\u200b\ufeff]");
 
     /** Matches the tabs that a spreadsheet puts between columns. */
     private static final Pattern TABS = Pattern.compile("\t+");
@@ -30,7 +30,7 @@ final class FirmwareReader {
     private final String file;
     private final String algorithm;
     private final @Nullable Difficulty floor;
-    private int line;
+    private int lineNumber;
 
     FirmwareReader(String file, String algorithm, @Nullable Difficulty floor) {
         this.file = file;
@@ -46,24 +46,24 @@ final class FirmwareReader {
     List<Firmware> read(List<String> lines) {
         List<Firmware> rows = new ArrayList<>();
         List<ConfigProblem> problems = new ArrayList<>();
-        for (String written : lines) {
+        for (String rawLine : lines) {
             if (problems.size() >= SavedText.MAX_PROBLEMS) {
                 break;
             }
-            line++;
+            lineNumber++;
             String separated =
-                    written.indexOf('|') < 0 ? TABS.matcher(written.strip()).replaceAll("|") : written;
-            String text = UNSEEN.matcher(separated).replaceAll(" ").strip();
+                    rawLine.indexOf('|') < 0 ? TABS.matcher(rawLine.strip()).replaceAll("|") : rawLine;
+            String text = INVISIBLE_CHARS.matcher(separated).replaceAll(" ").strip();
             if (!text.isEmpty() && !text.startsWith("#")) {
                 try {
-                    rows.add(row(text));
+                    rows.add(parseRow(text));
                 } catch (ConfigurationException e) {
                     problems.addAll(e.problems());
                 }
             }
         }
         if (rows.size() > FirmwareTable.MAX_ROWS) {
-            throw wrong(rows.size() + " rows", "Keep at most " + FirmwareTable.MAX_ROWS);
+            throw lineError(rows.size() + " rows", "Keep at most " + FirmwareTable.MAX_ROWS);
         }
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
@@ -71,14 +71,14 @@ final class FirmwareReader {
         return rows;
     }
 
-    private Firmware row(String text) {
+    private Firmware parseRow(String text) {
         if (text.length() > SavedText.MAX_LINE_CHARS) {
-            throw wrong(
+            throw lineError(
                     "has " + text.length() + " characters", "Use at most " + SavedText.MAX_LINE_CHARS + " per line");
         }
         String[] cells = text.split("\\|", COLUMNS);
         if (cells.length < COLUMNS) {
-            throw wrong(
+            throw lineError(
                     "has " + cells.length + " columns of " + COLUMNS,
                     "Write: user agent | coinbase | lowest | first | version rolling | extranonce2 | reconnects |"
                             + " source");
@@ -88,59 +88,61 @@ final class FirmwareReader {
         }
         String userAgent = cells[0].toLowerCase(Locale.ROOT);
         if (userAgent.isEmpty() || userAgent.equals("*")) {
-            throw wrong("names no user agent", "Write the start of the user agent, such as `nerdminer`");
+            throw lineError("names no user agent", "Write the start of the user agent, such as `nerdminer`");
         }
-        Difficulty lowest = difficulty(cells[2]);
-        boolean only = cells[5].regionMatches(true, 0, ONLY, 0, ONLY.length());
-        String extranonce2 = only ? cells[5].substring(ONLY.length()).strip() : cells[5];
+        Difficulty lowest = parseDifficultyCell(cells[2]);
+        boolean fixedSize = cells[5].regionMatches(true, 0, ONLY_PREFIX, 0, ONLY_PREFIX.length());
+        String extranonce2 =
+                fixedSize ? cells[5].substring(ONLY_PREFIX.length()).strip() : cells[5];
         return new Firmware(
                 userAgent,
-                ClientClass.ofBytes(number(cells[1], "coinbase", smallestCoinbase(), Integer.MAX_VALUE)),
+                ClientClass.ofBytes(parseNumber(cells[1], "coinbase", smallestCoinbase(), Integer.MAX_VALUE)),
                 lowest == null || floor == null ? lowest : lowest.max(floor),
-                difficulty(cells[3]),
-                rolling(cells[4]),
-                number(extranonce2, "extranonce2", 1, MAX_EXTRANONCE2_BYTES),
-                reconnects(cells[6]),
+                parseDifficultyCell(cells[3]),
+                parseRolling(cells[4]),
+                parseNumber(extranonce2, "extranonce2", 1, MAX_EXTRANONCE2_BYTES),
+                parseReconnects(cells[6]),
                 cells[7],
-                !only);
+                !fixedSize);
     }
 
     private static int smallestCoinbase() {
         return ClientClass.all().get(0).maxCoinbaseBytes();
     }
 
-    private int number(String text, String column, int least, int most) {
+    private int parseNumber(String text, String column, int min, int max) {
         try {
             int number = Integer.parseInt(text);
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
             // Reported below, like a number that is out of range.
         }
-        String range = most == Integer.MAX_VALUE ? least + " or more" : least + " to " + most;
-        throw wrong(column + " is '" + text + "'", "Write a number of bytes, " + range);
+        String range = max == Integer.MAX_VALUE ? min + " or more" : min + " to " + max;
+        throw lineError(column + " is '" + text + "'", "Write a number of bytes, " + range);
     }
 
     /** Returns the cell's difficulty for this pool's algorithm, or null if it has none. */
-    private @Nullable Difficulty difficulty(String cell) {
+    private @Nullable Difficulty parseDifficultyCell(String cell) {
         Difficulty found = null;
-        if (!cell.equals(NOTHING)) {
-            for (String each : cell.split(",", -1)) {
-                int colon = each.indexOf(':');
-                Difficulty value =
-                        colon < 1 ? null : value(each.substring(colon + 1).strip());
+        if (!cell.equals(EMPTY_CELL)) {
+            for (String entry : cell.split(",", -1)) {
+                int colon = entry.indexOf(':');
+                Difficulty value = colon < 1
+                        ? null
+                        : parseDifficulty(entry.substring(colon + 1).strip());
                 if (value == null) {
-                    throw wrong(
+                    throw lineError(
                             "difficulty is '" + cell + "'", "Write ALGORITHM:DIFFICULTY, such as sha256d:1024, or -");
                 }
-                found = each.substring(0, colon).strip().equalsIgnoreCase(algorithm) ? value : found;
+                found = entry.substring(0, colon).strip().equalsIgnoreCase(algorithm) ? value : found;
             }
         }
         return found;
     }
 
-    private static @Nullable Difficulty value(String text) {
+    private static @Nullable Difficulty parseDifficulty(String text) {
         try {
             return text.length() > 24 ? null : Difficulty.of(text);
         } catch (IllegalArgumentException e) {
@@ -148,23 +150,23 @@ final class FirmwareReader {
         }
     }
 
-    private Rolling rolling(String text) {
-        for (Rolling known : Rolling.values()) {
-            if (known.name().equalsIgnoreCase(text)) {
-                return known;
+    private Rolling parseRolling(String text) {
+        for (Rolling candidate : Rolling.values()) {
+            if (candidate.name().equalsIgnoreCase(text)) {
+                return candidate;
             }
         }
-        throw wrong("version rolling is '" + text + "'", "Write no, asks, unasked or needs");
+        throw lineError("version rolling is '" + text + "'", "Write no, asks, unasked or needs");
     }
 
-    private boolean reconnects(String text) {
+    private boolean parseReconnects(String text) {
         if (text.equalsIgnoreCase("asked") || text.equalsIgnoreCase("ended")) {
             return text.equalsIgnoreCase("asked");
         }
-        throw wrong("reconnects is '" + text + "'", "Write asked or ended");
+        throw lineError("reconnects is '" + text + "'", "Write asked or ended");
     }
 
-    private ConfigurationException wrong(String problem, String remedy) {
-        return new ConfigurationException(file + " line " + line, problem, remedy);
+    private ConfigurationException lineError(String problem, String remedy) {
+        return new ConfigurationException(file + " line " + lineNumber, problem, remedy);
     }
 }

@@ -73,21 +73,20 @@ public final class FirmwareTable {
     /**
      * Like {@link #load(String, Difficulty)}, with one more file whose rows take precedence.
      *
-     * @param rows that file, or null
+     * @param file that file, or null
      */
-    public static FirmwareTable load(@Nullable Path rows, String algorithm, @Nullable Difficulty floor) {
-        String named = System.getProperty(PROPERTY);
-        FirmwareTable known = builtIn(algorithm, floor);
-        FirmwareTable all = named == null ? known : known.behind(path(named), algorithm, floor);
-        return rows == null ? all : all.behind(rows, algorithm, floor);
+    public static FirmwareTable load(@Nullable Path file, String algorithm, @Nullable Difficulty floor) {
+        String propertyPath = System.getProperty(PROPERTY);
+        FirmwareTable defaults = builtIn(algorithm, floor);
+        FirmwareTable table =
+                propertyPath == null ? defaults : defaults.overriddenBy(parsePath(propertyPath), algorithm, floor);
+        return file == null ? table : table.overriddenBy(file, algorithm, floor);
     }
 
     /** Parses a path, expanding a leading {@code ~/}, which shells do not expand after an equals sign. */
-    private static Path path(String typed) {
+    private static Path parsePath(String text) {
         try {
-            return typed.startsWith("~/")
-                    ? Path.of(System.getProperty("user.home"), typed.substring(2))
-                    : Path.of(typed);
+            return text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
         } catch (InvalidPathException e) {
             throw new ConfigurationException(
                     PROPERTY,
@@ -99,14 +98,14 @@ public final class FirmwareTable {
     /** Validates a firmware table file and returns its errors, each with its line. */
     public static List<ConfigProblem> problems(Path file) {
         try {
-            SIZES_ONLY.behind(file, "", null);
+            SIZES_ONLY.overriddenBy(file, "", null);
             return List.of();
         } catch (ConfigurationException e) {
             return e.problems();
         }
     }
 
-    FirmwareTable behind(Path file, String algorithm, @Nullable Difficulty floor) {
+    FirmwareTable overriddenBy(Path file, String algorithm, @Nullable Difficulty floor) {
         try {
             List<String> lines =
                     SavedText.decode(BoundedFile.readConfig(file)).lines().toList();
@@ -126,10 +125,10 @@ public final class FirmwareTable {
         Firmware found = null;
         int longest = 0;
         for (Firmware row : rows) {
-            int fit = row.fit(name);
-            if (fit > longest) {
+            int matchLength = row.matchLength(name);
+            if (matchLength > longest) {
                 found = row;
-                longest = fit;
+                longest = matchLength;
             }
         }
         if (found != null) {

@@ -42,7 +42,7 @@ public record FoundBlock(
     private static final int LOCK_TIME_BYTES = 4;
 
     /** The allowance for the transaction count, the coinbase's witness and the extension block's marker. */
-    private static final int OTHER_BYTES = 64;
+    private static final int OVERHEAD_BYTES = 64;
 
     public FoundBlock {
         transactions = List.copyOf(transactions);
@@ -65,13 +65,13 @@ public record FoundBlock(
             throw new IllegalArgumentException("the block is truncated after " + rawBlock.length + " bytes", e);
         }
         RawTransaction coinbase = RawTransaction.parse(rawBlock, in.position());
-        int at = in.position() + coinbase.length();
+        int position = in.position() + coinbase.length();
         Sha256d sha = new Sha256d();
         List<TemplateTransaction> transactions = new ArrayList<>();
         for (long i = 1; i != count; i++) { // A false count fails when the bytes run out.
-            RawTransaction transaction = RawTransaction.parse(rawBlock, at);
+            RawTransaction transaction = RawTransaction.parse(rawBlock, position);
             transactions.add(transaction.inBlock(sha));
-            at += transaction.length();
+            position += transaction.length();
         }
         byte[] header = Arrays.copyOf(rawBlock, headerBytes);
         return new FoundBlock(
@@ -81,7 +81,9 @@ public record FoundBlock(
                 coinbase.withoutWitness(),
                 coinbase.hasWitness(),
                 transactions,
-                at == rawBlock.length ? new byte[0] : Arrays.copyOfRange(rawBlock, at + 1, rawBlock.length));
+                position == rawBlock.length
+                        ? new byte[0]
+                        : Arrays.copyOfRange(rawBlock, position + 1, rawBlock.length));
     }
 
     /** Returns whether the transactions match the header's merkle root. */
@@ -109,7 +111,7 @@ public record FoundBlock(
      * differs between blocks with the same transactions.
      */
     public byte[] front() {
-        ByteArrayOutputStream front = new ByteArrayOutputStream(OTHER_BYTES + header.length + coinbase.length);
+        ByteArrayOutputStream front = new ByteArrayOutputStream(OVERHEAD_BYTES + header.length + coinbase.length);
         front.writeBytes(header);
         CompactSize.write(front, transactions.size() + 1L);
         writeCoinbase(front);
@@ -126,7 +128,7 @@ public record FoundBlock(
 
     /** Returns an upper bound for the serialised size. */
     public int sizeBytes() {
-        return OTHER_BYTES + header.length + coinbase.length + mweb.length + bytesOf(transactions);
+        return OVERHEAD_BYTES + header.length + coinbase.length + mweb.length + bytesOf(transactions);
     }
 
     private void writeCoinbase(ByteArrayOutputStream out) {

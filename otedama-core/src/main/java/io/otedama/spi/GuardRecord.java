@@ -36,7 +36,7 @@ public record GuardRecord(
     }
 
     /** Returns a copy with the given ban. */
-    public GuardRecord withBan(@Nullable Ban other) {
-        return new GuardRecord(subject, goodMilli, badMilli, step, atMillis, events, other);
+    public GuardRecord withBan(@Nullable Ban newBan) {
+        return new GuardRecord(subject, goodMilli, badMilli, step, atMillis, events, newBan);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A {@link GuardStore} in memory, for tests and for a pool that is restarted within one process. Thread-safe. */
 public final class InMemoryGuardStore implements GuardStore {
-    private List<GuardRecord> kept = List.of();
+    private List<GuardRecord> stored = List.of();
     private boolean closed;
 
     /** Creates an empty store. */
@@ -14,14 +14,14 @@ public final class InMemoryGuardStore implements GuardStore {
     @Override
     public synchronized List<GuardRecord> load() {
         requireOpen();
-        return kept;
+        return stored;
     }
 
     @Override
     public synchronized void replace(List<GuardRecord> records) {
         requireOpen();
         GuardStore.check(records);
-        kept = List.copyOf(records);
+        stored = List.copyOf(records);
     }
 
     /** Reopens the closed store with its records intact. */

@@ -26,7 +26,7 @@ public final class InMemoryJournal implements ShareJournal {
     private final int maxChunks;
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
     private long lastSequence;
-    private long retained = Long.MAX_VALUE;
+    private long retainFrom = Long.MAX_VALUE;
 
     public InMemoryJournal() {
         this(DEFAULT_CHUNKS);
@@ -50,32 +50,32 @@ public final class InMemoryJournal implements ShareJournal {
         record.requireLength();
         int length = record.length();
         Chunk chunk = chunks.getLast();
-        if (chunk.used + length > CHUNK_BYTES) {
+        if (chunk.usedBytes + length > CHUNK_BYTES) {
             chunk = nextChunk();
             chunks.addLast(chunk);
         }
-        record.copyTo(chunk.bytes, chunk.used, lastSequence + 1);
-        chunk.used += length;
+        record.copyTo(chunk.bytes, chunk.usedBytes, lastSequence + 1);
+        chunk.usedBytes += length;
         return ++lastSequence;
     }
 
     private Chunk nextChunk() {
-        Chunk free = null;
-        while (chunks.size() >= maxChunks && oldestMayGo()) {
-            free = chunks.removeFirst();
+        Chunk recycled = null;
+        while (chunks.size() >= maxChunks && canEvictOldest()) {
+            recycled = chunks.removeFirst();
         }
-        if (free == null) {
+        if (recycled == null) {
             return new Chunk(lastSequence + 1);
         }
-        free.first = lastSequence + 1;
-        free.used = 0;
-        return free;
+        recycled.firstSequence = lastSequence + 1;
+        recycled.usedBytes = 0;
+        return recycled;
     }
 
-    private boolean oldestMayGo() {
+    private boolean canEvictOldest() {
         Iterator<Chunk> oldest = chunks.iterator();
         oldest.next();
-        return oldest.next().first <= retained;
+        return oldest.next().firstSequence <= retainFrom;
     }
 
     @Override
@@ -90,12 +90,12 @@ public final class InMemoryJournal implements ShareJournal {
 
     @Override
     public synchronized long firstSequence() {
-        return chunks.getFirst().first;
+        return chunks.getFirst().firstSequence;
     }
 
     @Override
     public synchronized void retain(long sequence) {
-        retained = sequence;
+        retainFrom = sequence;
     }
 
     @Override
@@ -114,11 +114,11 @@ public final class InMemoryJournal implements ShareJournal {
 
     private static final class Chunk {
         private final ByteBuffer bytes = LittleEndian.bytes(CHUNK_BYTES);
-        private long first;
-        private int used;
+        private long firstSequence;
+        private int usedBytes;
 
-        private Chunk(long first) {
-            this.first = first;
+        private Chunk(long firstSequence) {
+            this.firstSequence = firstSequence;
         }
     }
 
@@ -142,11 +142,11 @@ public final class InMemoryJournal implements ShareJournal {
                 if (next > lastSequence) {
                     return false;
                 }
-                Chunk at = chunk;
-                if (at == null || at.first != chunkFirst || offset >= at.used) {
-                    at = seek();
+                Chunk active = chunk;
+                if (active == null || active.firstSequence != chunkFirst || offset >= active.usedBytes) {
+                    active = seek();
                 }
-                stored.wrap(at.bytes, offset);
+                stored.wrap(active.bytes, offset);
                 if (stored.length() > copy.capacity()) {
                     copy = LittleEndian.bytes(Math.max(stored.length(), 2 * copy.capacity()));
                 }
@@ -165,14 +165,14 @@ public final class InMemoryJournal implements ShareJournal {
             }
             Chunk found = chunks.getFirst();
             for (Chunk candidate : chunks) {
-                if (candidate.first <= next) {
+                if (candidate.firstSequence <= next) {
                     found = candidate;
                 }
             }
             chunk = found;
-            chunkFirst = found.first;
+            chunkFirst = found.firstSequence;
             offset = 0;
-            for (long s = found.first; s < next; s++) {
+            for (long s = found.firstSequence; s < next; s++) {
                 offset += stored.wrap(found.bytes, offset).length();
             }
             return found;

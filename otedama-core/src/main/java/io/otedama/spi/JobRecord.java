@@ -42,19 +42,23 @@ public final class JobRecord extends RecordView {
      * Creates the record of an upstream pool's job, in a buffer of its own.
      *
      * @param earningsAccount empty if earnings are not shared
-     * @param own the latest template of the pool's own node, or null
+     * @param ownTemplate the latest template of the pool's own node, or null
      * @param subsidy the block subsidy of that template, in base units
      */
     public static JobRecord ofUpstream(
-            long epochMillis, MiningJob job, String earningsAccount, @Nullable BlockTemplate own, long subsidy) {
+            long epochMillis,
+            MiningJob job,
+            String earningsAccount,
+            @Nullable BlockTemplate ownTemplate,
+            long subsidy) {
         ByteBuffer bytes = LittleEndian.bytes(ACCOUNT_OFFSET + textBytes(earningsAccount));
         JobRecord record = new JobRecord();
-        if (own == null) {
+        if (ownTemplate == null) {
             record.begin(bytes, RecordType.JOB, BYTES, epochMillis);
             bytes.putLong(24, job.number());
         } else {
-            record.encode(bytes, epochMillis, job.number(), own, subsidy);
-            record.putHash(BYTES, own.previousBlock());
+            record.encode(bytes, epochMillis, job.number(), ownTemplate, subsidy);
+            record.putHash(BYTES, ownTemplate.previousBlock());
         }
         record.putHash(32, job.previousBlock());
         record.putText(ACCOUNT_OFFSET, earningsAccount);
@@ -72,7 +76,7 @@ public final class JobRecord extends RecordView {
     public JobRecord encode(
             ByteBuffer bytes, long epochMillis, MiningJob job, long coinbaseValue, long subsidy, long splitId) {
         encode(bytes, epochMillis, job.number(), job.previousBlock(), job.height(), job.bits());
-        return value(coinbaseValue, subsidy, splitId);
+        return putRewards(coinbaseValue, subsidy, splitId);
     }
 
     /**
@@ -83,7 +87,7 @@ public final class JobRecord extends RecordView {
      */
     public JobRecord encode(ByteBuffer bytes, long epochMillis, long number, BlockTemplate template, long subsidy) {
         encode(bytes, epochMillis, number, template.previousBlock(), template.height(), template.bits());
-        return value(template.coinbaseValue(), subsidy, 0);
+        return putRewards(template.coinbaseValue(), subsidy, 0);
     }
 
     private void encode(ByteBuffer bytes, long epochMillis, long number, Hash256 previous, int height, int bits) {
@@ -95,7 +99,7 @@ public final class JobRecord extends RecordView {
         bytes.putLong(72, work.hi()).putLong(80, work.lo());
     }
 
-    private JobRecord value(long coinbaseValue, long subsidy, long splitId) {
+    private JobRecord putRewards(long coinbaseValue, long subsidy, long splitId) {
         buffer.putLong(88, coinbaseValue).putLong(96, splitId).putLong(104, subsidy);
         return this;
     }

@@ -63,7 +63,7 @@ public record LedgerSnapshot(
     }
 
     /** Returns a copy with these merge-mined ledgers, which need the journal from {@code coinsRetainFrom} on. */
-    public LedgerSnapshot with(List<CoinState> others, long theirRetainFrom) {
+    public LedgerSnapshot with(List<CoinState> coinStates, long coinsRetainFrom) {
         return new LedgerSnapshot(
                 sequence,
                 format,
@@ -71,9 +71,9 @@ public record LedgerSnapshot(
                 genesis,
                 digest,
                 replayFrom,
-                Math.min(retainFrom, theirRetainFrom),
+                Math.min(retainFrom, coinsRetainFrom),
                 state,
-                others);
+                coinStates);
     }
 
     /** Returns one merge-mined coin's ledger as a snapshot of its own; empty if it is not included. */

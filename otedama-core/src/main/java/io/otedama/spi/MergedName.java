@@ -31,13 +31,13 @@ public final class MergedName {
      * @return an empty string if the worker has no account there
      */
     public static String account(String worker, String ticker) {
-        String begin = SEPARATOR + ticker + "=";
-        int at = worker.indexOf(begin);
-        if (at < 0) {
+        String prefix = SEPARATOR + ticker + "=";
+        int start = worker.indexOf(prefix);
+        if (start < 0) {
             return "";
         }
-        int end = worker.indexOf(SEPARATOR, at + begin.length());
-        return worker.substring(at + begin.length(), end < 0 ? worker.length() : end);
+        int end = worker.indexOf(SEPARATOR, start + prefix.length());
+        return worker.substring(start + prefix.length(), end < 0 ? worker.length() : end);
     }
 
     /**

@@ -32,7 +32,7 @@ public interface MergedNode extends AutoCloseable {
     MergedWork work(String address);
 
     /** Blocks until the chain's tip differs from the given block, or the time has passed. */
-    void awaitChange(Hash256 previousBlock, Duration longest) throws InterruptedException;
+    void awaitChange(Hash256 previousBlock, Duration timeout) throws InterruptedException;
 
     /**
      * Submits a solution to the daemon that created the block. An accepted block can still be orphaned; check {@link

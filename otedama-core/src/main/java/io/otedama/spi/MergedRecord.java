@@ -27,13 +27,13 @@ public final class MergedRecord extends RecordView {
      * @param chain the name of the chain that the record belongs to
      */
     public static MergedRecord of(String chain, RecordView record) {
-        int at = CHAIN_OFFSET + textBytes(chain);
-        int length = at + record.length();
+        int innerOffset = CHAIN_OFFSET + textBytes(chain);
+        int length = innerOffset + record.length();
         ByteBuffer bytes = LittleEndian.bytes(length);
         MergedRecord merged = new MergedRecord();
         merged.begin(bytes, RecordType.MERGED, length, record.epochMillis());
         merged.putText(CHAIN_OFFSET, chain);
-        record.copyTo(bytes, at, 0);
+        record.copyTo(bytes, innerOffset, 0);
         return merged;
     }
 

@@ -58,11 +58,11 @@ public final class OverpaymentRecord extends RecordView {
         record.putHash(24, txid);
         bytes.putInt(56, timing.newestPaidBlock()).putInt(60, timing.chainHeight());
         bytes.putLong(64, timing.completeUntilMillis());
-        int at = PAYEES_OFFSET;
+        int position = PAYEES_OFFSET;
         for (Map.Entry<String, Long> payee : amounts.entrySet()) {
-            bytes.putLong(at, payee.getValue());
-            record.putText(at + Long.BYTES, payee.getKey());
-            at += Long.BYTES + textBytes(payee.getKey());
+            bytes.putLong(position, payee.getValue());
+            record.putText(position + Long.BYTES, payee.getKey());
+            position += Long.BYTES + textBytes(payee.getKey());
         }
         return record;
     }
@@ -90,8 +90,10 @@ public final class OverpaymentRecord extends RecordView {
     /** Returns base units by account name, in the stored order. */
     public Map<String, Long> amounts() {
         Map<String, Long> amounts = new LinkedHashMap<>();
-        for (int at = PAYEES_OFFSET; at < length(); at += Long.BYTES + textBytesAt(at + Long.BYTES)) {
-            amounts.put(text(at + Long.BYTES), buffer.getLong(offset + at));
+        for (int position = PAYEES_OFFSET;
+                position < length();
+                position += Long.BYTES + textBytesAt(position + Long.BYTES)) {
+            amounts.put(text(position + Long.BYTES), buffer.getLong(offset + position));
         }
         return amounts;
     }

@@ -21,8 +21,8 @@ public final class Owner {
 
     private Owner(String account, byte @Nullable [] script) {
         // The name ends up in journals and database tables.
-        boolean readable = account.chars().allMatch(c -> c >= ' ' && c <= '~');
-        if (account.isEmpty() || account.length() > MAX_ACCOUNT_CHARS || !readable) {
+        boolean printable = account.chars().allMatch(c -> c >= ' ' && c <= '~');
+        if (account.isEmpty() || account.length() > MAX_ACCOUNT_CHARS || !printable) {
             throw new IllegalArgumentException(
                     "an account is 1 to " + MAX_ACCOUNT_CHARS + " printable ASCII characters, not '" + account + "'");
         }

@@ -62,19 +62,19 @@ public final class PaymentIntentRecord extends RecordView {
         bytes.putLong(24, paymentId).putLong(64, fee);
         putHash(32, txid);
         bytes.putInt(72, inputs.size()).putInt(76, outputs.size()).putInt(80, transaction.length);
-        int at = INPUTS_OFFSET;
+        int position = INPUTS_OFFSET;
         for (Input input : inputs) {
-            putHash(at, input.txid());
-            bytes.putInt(at + Hash256.BYTES, input.index());
-            at += INPUT_BYTES;
+            putHash(position, input.txid());
+            bytes.putInt(position + Hash256.BYTES, input.index());
+            position += INPUT_BYTES;
         }
         for (Output output : outputs) {
-            bytes.putInt(at, output.account());
-            bytes.putLong(at + Integer.BYTES, output.debited());
-            bytes.putLong(at + Integer.BYTES + Long.BYTES, output.sent());
-            at += OUTPUT_BYTES;
+            bytes.putInt(position, output.account());
+            bytes.putLong(position + Integer.BYTES, output.debited());
+            bytes.putLong(position + Integer.BYTES + Long.BYTES, output.sent());
+            position += OUTPUT_BYTES;
         }
-        bytes.put(at, transaction);
+        bytes.put(position, transaction);
         return this;
     }
 
@@ -100,14 +100,16 @@ public final class PaymentIntentRecord extends RecordView {
     }
 
     public Input input(int index) {
-        int at = INPUTS_OFFSET + index * INPUT_BYTES;
-        return new Input(hash(at), buffer.getInt(offset + at + Hash256.BYTES));
+        int position = INPUTS_OFFSET + index * INPUT_BYTES;
+        return new Input(hash(position), buffer.getInt(offset + position + Hash256.BYTES));
     }
 
     public Output output(int index) {
-        int at = offset + outputsOffset() + index * OUTPUT_BYTES;
+        int position = offset + outputsOffset() + index * OUTPUT_BYTES;
         return new Output(
-                buffer.getInt(at), buffer.getLong(at + Integer.BYTES), buffer.getLong(at + Integer.BYTES + Long.BYTES));
+                buffer.getInt(position),
+                buffer.getLong(position + Integer.BYTES),
+                buffer.getLong(position + Integer.BYTES + Long.BYTES));
     }
 
     /** Returns a copy of the transaction as it is broadcast. */

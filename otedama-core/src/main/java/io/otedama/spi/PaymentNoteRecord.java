@@ -65,13 +65,13 @@ public final class PaymentNoteRecord extends RecordView {
     }
 
     /** Encodes a note that a node rejects payments to this account. */
-    public PaymentNoteRecord encodeRefused(ByteBuffer bytes, long epochMillis, int account, String why) {
-        return encode(bytes, epochMillis, Kind.PAYEE_REFUSED, account, Hash256.ZERO, why);
+    public PaymentNoteRecord encodeRefused(ByteBuffer bytes, long epochMillis, int account, String reason) {
+        return encode(bytes, epochMillis, Kind.PAYEE_REFUSED, account, Hash256.ZERO, reason);
     }
 
     /** Encodes a note that this wallet transaction is not a payment of the pool. */
-    public PaymentNoteRecord encodeIgnored(ByteBuffer bytes, long epochMillis, Hash256 txid, String why) {
-        return encode(bytes, epochMillis, Kind.SEND_IGNORED, 0, txid, why);
+    public PaymentNoteRecord encodeIgnored(ByteBuffer bytes, long epochMillis, Hash256 txid, String reason) {
+        return encode(bytes, epochMillis, Kind.SEND_IGNORED, 0, txid, reason);
     }
 
     /** Creates a {@link Kind#RESTORED} note in a buffer of its own. */
@@ -98,11 +98,11 @@ public final class PaymentNoteRecord extends RecordView {
 
     private PaymentNoteRecord encode(
             ByteBuffer bytes, long epochMillis, Kind kind, int account, Hash256 txid, String text) {
-        String cut = text.length() > MAX_TEXT_CHARS ? text.substring(0, MAX_TEXT_CHARS) : text;
-        begin(bytes, RecordType.PAYMENT_NOTE, TEXT_OFFSET + textBytes(cut), epochMillis);
+        String truncated = text.length() > MAX_TEXT_CHARS ? text.substring(0, MAX_TEXT_CHARS) : text;
+        begin(bytes, RecordType.PAYMENT_NOTE, TEXT_OFFSET + textBytes(truncated), epochMillis);
         bytes.put(24, (byte) kind.code).putInt(28, account);
         putHash(32, txid);
-        putText(TEXT_OFFSET, cut);
+        putText(TEXT_OFFSET, truncated);
         return this;
     }
 

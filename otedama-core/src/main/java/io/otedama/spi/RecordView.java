@@ -153,8 +153,8 @@ public class RecordView {
     }
 
     /** Reads the text with the given zero-based index from the consecutive texts at offset {@code at}. */
-    final String text(int at, int number) {
-        return number == 0 ? text(at) : text(at + textBytesAt(at), number - 1);
+    final String text(int at, int index) {
+        return index == 0 ? text(at) : text(at + textBytesAt(at), index - 1);
     }
 
     protected final void putHash(int at, Hash256 hash) {

@@ -23,5 +23,5 @@ public interface ReportStore {
     Optional<Report> newest(String name, long after);
 
     /** Blocks until a new report may be available, or the time has passed. */
-    void awaitReport(Duration most) throws InterruptedException;
+    void awaitReport(Duration timeout) throws InterruptedException;
 }

@@ -62,12 +62,12 @@ public final class ReversalRecord extends RecordView {
         record.beginWithTexts(bytes, RecordType.REVERSAL, epochMillis, reasonOffset, reason);
         record.putHash(24, block);
         bytes.putInt(56, credits.size());
-        int at = CREDITS_OFFSET;
+        int position = CREDITS_OFFSET;
         for (Credit credit : credits) {
-            bytes.putInt(at, credit.account())
-                    .putLong(at + 4, credit.credited())
-                    .putLong(at + 12, credit.unpaid());
-            at += CREDIT_BYTES;
+            bytes.putInt(position, credit.account())
+                    .putLong(position + 4, credit.credited())
+                    .putLong(position + 12, credit.unpaid());
+            position += CREDIT_BYTES;
         }
         return record;
     }
@@ -132,7 +132,8 @@ public final class ReversalRecord extends RecordView {
     private Stream<Credit> entries() {
         return IntStream.range(0, count())
                 .map(i -> offset + CREDITS_OFFSET + i * CREDIT_BYTES)
-                .mapToObj(at -> new Credit(buffer.getInt(at), buffer.getLong(at + 4), buffer.getLong(at + 12)));
+                .mapToObj(position -> new Credit(
+                        buffer.getInt(position), buffer.getLong(position + 4), buffer.getLong(position + 12)));
     }
 
     public String reason() {

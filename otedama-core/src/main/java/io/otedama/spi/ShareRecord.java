@@ -136,8 +136,8 @@ public final class ShareRecord extends RecordView {
 
     /** Returns false if the journal has truncated the header hash. */
     public boolean hasWholeHash() {
-        for (int at = KEPT_HASH_BYTES; at < Hash256.BYTES; at += Integer.BYTES) {
-            if (buffer.getInt(offset + HASH_OFFSET + at) != 0) {
+        for (int position = KEPT_HASH_BYTES; position < Hash256.BYTES; position += Integer.BYTES) {
+            if (buffer.getInt(offset + HASH_OFFSET + position) != 0) {
                 return true;
             }
         }
@@ -146,8 +146,8 @@ public final class ShareRecord extends RecordView {
 
     /** Truncates the header hash in place to {@link #KEPT_HASH_BYTES}, unless the share was a block. */
     public void cutHash() {
-        for (int at = KEPT_HASH_BYTES; at < Hash256.BYTES && !isBlock(); at += Integer.BYTES) {
-            buffer.putInt(offset + HASH_OFFSET + at, 0);
+        for (int position = KEPT_HASH_BYTES; position < Hash256.BYTES && !isBlock(); position += Integer.BYTES) {
+            buffer.putInt(offset + HASH_OFFSET + position, 0);
         }
     }
 
@@ -167,11 +167,11 @@ public final class ShareRecord extends RecordView {
      * Like {@link #difficulty()}, but returns {@code previous} if it is equal. That is usual within one worker's
      * shares, and avoids the most expensive step of decoding.
      */
-    public Difficulty difficulty(@Nullable Difficulty known) {
-        return known != null
-                        && known.unscaled() == buffer.getLong(offset + 88)
-                        && known.scale() == buffer.getInt(offset + 96)
-                ? known
+    public Difficulty difficulty(@Nullable Difficulty previous) {
+        return previous != null
+                        && previous.unscaled() == buffer.getLong(offset + 88)
+                        && previous.scale() == buffer.getInt(offset + 96)
+                ? previous
                 : difficulty();
     }
 

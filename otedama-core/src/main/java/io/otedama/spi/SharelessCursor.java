@@ -2,28 +2,28 @@ package io.otedama.spi;
 
 /** A journal cursor that wraps another and skips share records. */
 final class SharelessCursor implements JournalCursor {
-    private final JournalCursor all;
+    private final JournalCursor delegate;
 
-    SharelessCursor(JournalCursor all) {
-        this.all = all;
+    SharelessCursor(JournalCursor delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public boolean next() {
         boolean found;
         do {
-            found = all.next();
-        } while (found && all.record().type() == RecordType.SHARE);
+            found = delegate.next();
+        } while (found && delegate.record().type() == RecordType.SHARE);
         return found;
     }
 
     @Override
     public RecordView record() {
-        return all.record();
+        return delegate.record();
     }
 
     @Override
     public void close() {
-        all.close();
+        delegate.close();
     }
 }

@@ -65,12 +65,12 @@ public record TransactionPlan(
      * @throws IllegalArgumentException if an output would receive nothing
      */
     public List<PaymentOutput> afterFee(long fee) {
-        long[] cuts = Apportionment.divide(
+        long[] deductions = Apportionment.divide(
                 fee, outputs.stream().mapToLong(PaymentOutput::amount).toArray());
         List<PaymentOutput> reduced = new ArrayList<>();
-        for (int i = 0; i < cuts.length; i++) {
+        for (int i = 0; i < deductions.length; i++) {
             PaymentOutput planned = outputs.get(i);
-            reduced.add(new PaymentOutput(planned.script(), planned.amount() - cuts[i]));
+            reduced.add(new PaymentOutput(planned.script(), planned.amount() - deductions[i]));
         }
         return List.copyOf(reduced);
     }

@@ -46,7 +46,7 @@ public record TransactionState(
         return new TransactionState(Status.CONFLICTED, confirmations, null, -1, null);
     }
 
-    public static TransactionState conflicted(@Nullable Hash256 by) {
-        return new TransactionState(Status.CONFLICTED, 0, null, -1, by);
+    public static TransactionState conflicted(@Nullable Hash256 conflictingTxid) {
+        return new TransactionState(Status.CONFLICTED, 0, null, -1, conflictingTxid);
     }
 }

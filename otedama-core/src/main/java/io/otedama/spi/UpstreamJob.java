@@ -30,7 +30,7 @@ public record UpstreamJob(
         Submitter submitter) {
 
     /** Returns the same work at another target, as a job that leaves the earlier ones valid. */
-    public UpstreamJob withTarget(Target other) {
+    public UpstreamJob withTarget(Target newTarget) {
         return new UpstreamJob(
                 header,
                 coinbasePrefix,
@@ -38,7 +38,7 @@ public record UpstreamJob(
                 coinbaseSuffix,
                 merkleBranch,
                 versionMask,
-                other,
+                newTarget,
                 false,
                 submitter);
     }

@@ -250,7 +250,7 @@ public interface Wallet {
     }
 
     /** Returns false if any of these outputs, spent or not, never belonged to this wallet; true if it cannot tell. */
-    default boolean owns(List<TxOutPoint> coins) {
+    default boolean owns(List<TxOutPoint> outPoints) {
         return true;
     }
 

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  */
 public record CoinbaseExpectation(String address, int basisPoints) {
 
-    private static final int WHOLE = 10_000;
-    private static final Pattern FORM = Pattern.compile("\\s*([^,\\s]+)\\s*,\\s*(\\d{1,3}(?:\\.\\d{1,2})?)\\s*%\\s*");
+    private static final int FULL_BASIS_POINTS = 10_000;
+    private static final Pattern SYNTAX = Pattern.compile("\\s*([^,\\s]+)\\s*,\\s*(\\d{1,3}(?:\\.\\d{1,2})?)\\s*%\\s*");
 
     /**
      * Validates the percentage.
@@ -22,7 +22,7 @@ public record CoinbaseExpectation(String address, int basisPoints) {
      * @throws ConfigurationException if it is out of range
      */
     public CoinbaseExpectation {
-        if (basisPoints < 1 || basisPoints > WHOLE) {
+        if (basisPoints < 1 || basisPoints > FULL_BASIS_POINTS) {
             throw new ConfigurationException("expect", "has a percentage out of range", "Use 0.01% to 100%");
         }
     }
@@ -33,7 +33,7 @@ public record CoinbaseExpectation(String address, int basisPoints) {
      * @throws ConfigurationException if the text has another form
      */
     public static CoinbaseExpectation parse(String text) {
-        Matcher parts = FORM.matcher(text);
+        Matcher parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
             throw new ConfigurationException("expect", "is not an address with a percentage", "Write ADDRESS,98%");
         }
@@ -43,8 +43,11 @@ public record CoinbaseExpectation(String address, int basisPoints) {
 
     /** Returns whether {@code paid} is at least the expected share of {@code total}, both in base units. */
     boolean isMetBy(long paid, long total) {
-        BigInteger least = BigInteger.valueOf(total).multiply(BigInteger.valueOf(basisPoints));
+        BigInteger required = BigInteger.valueOf(total).multiply(BigInteger.valueOf(basisPoints));
         return paid > 0
-                && BigInteger.valueOf(paid).multiply(BigInteger.valueOf(WHOLE)).compareTo(least) >= 0;
+                && BigInteger.valueOf(paid)
+                                .multiply(BigInteger.valueOf(FULL_BASIS_POINTS))
+                                .compareTo(required)
+                        >= 0;
     }
 }

@@ -47,30 +47,31 @@ final class DifficultyDemand {
     }
 
     private final SourceContext context;
-    private final Work opening;
+    private final Work startWork;
     private final HashrateEstimate uncredited = new HashrateEstimate();
     private volatile Request request = new Request(BigInteger.ZERO, null);
-    private long acceptedNs;
+    private long lastUpdatedNs;
 
     DifficultyDemand(SourceContext context) {
         this.context = context;
-        this.opening = targetOf(context.startDifficulty()).work();
+        this.startWork = targetOf(context.startDifficulty()).work();
         update(context.clock().nanoTime());
     }
 
     /** Records a share that was credited with less than its work. Pipeline thread only; does not allocate. */
-    void onCapped(Work done, Work credited) {
-        long borrow = Long.compareUnsigned(done.lo(), credited.lo()) < 0 ? 1 : 0;
-        uncredited.add(context.clock().epochMillis(), done.hi() - credited.hi() - borrow, done.lo() - credited.lo());
+    void onCapped(Work actual, Work credited) {
+        long borrow = Long.compareUnsigned(actual.lo(), credited.lo()) < 0 ? 1 : 0;
+        uncredited.add(
+                context.clock().epochMillis(), actual.hi() - credited.hi() - borrow, actual.lo() - credited.lo());
     }
 
     void update(long nowNs) {
         ShareTarget minimum = highestMinimum();
-        BigInteger hashrate = measuredHashrate().max(hashrateFor(minimum == null ? opening : minimum.work()));
-        if (isAtMostHalf(hashrate, request.hashrate()) && nowNs - acceptedNs < FALL_DELAY_NS) {
+        BigInteger hashrate = measuredHashrate().max(hashrateFor(minimum == null ? startWork : minimum.work()));
+        if (isAtMostHalf(hashrate, request.hashrate()) && nowNs - lastUpdatedNs < FALL_DELAY_NS) {
             hashrate = request.hashrate();
         } else {
-            acceptedNs = nowNs;
+            lastUpdatedNs = nowNs;
         }
         request = new Request(hashrate, minimum);
     }
@@ -82,11 +83,11 @@ final class DifficultyDemand {
 
     private @Nullable ShareTarget highestMinimum() {
         Difficulty highest = context.highestMinimum().get();
-        ShareTarget known = request.minimum();
+        ShareTarget cached = request.minimum();
         if (highest == null) {
             return null;
         }
-        return known != null && known.difficulty().equals(highest) ? known : targetOf(highest);
+        return cached != null && cached.difficulty().equals(highest) ? cached : targetOf(highest);
     }
 
     private ShareTarget targetOf(Difficulty difficulty) {
@@ -94,20 +95,20 @@ final class DifficultyDemand {
     }
 
     private BigInteger measuredHashrate() {
-        double unpaid = uncredited.hashesPerSecond(
+        double uncreditedRate = uncredited.hashesPerSecond(
                 HashrateWindow.FIVE_MINUTES, context.clock().epochMillis());
-        return context.hashrate().get().add(BigDecimal.valueOf(unpaid).toBigInteger());
+        return context.hashrate().get().add(BigDecimal.valueOf(uncreditedRate).toBigInteger());
     }
 
     /** Returns the hashrate for which an upstream sets the difficulty of this share. */
-    private static BigInteger hashrateFor(Work share) {
-        BigInteger hashes = share.toBigInteger();
+    private static BigInteger hashrateFor(Work shareWork) {
+        BigInteger hashes = shareWork.toBigInteger();
         return hashes.add(hashes.shiftRight(MARGIN_SHIFT))
                 .divide(BigInteger.valueOf(UpstreamPool.SECONDS_PER_SHARE))
                 .add(BigInteger.ONE);
     }
 
-    private static boolean isAtMostHalf(BigInteger value, BigInteger of) {
-        return value.shiftLeft(1).compareTo(of) <= 0;
+    private static boolean isAtMostHalf(BigInteger value, BigInteger reference) {
+        return value.shiftLeft(1).compareTo(reference) <= 0;
     }
 }

@@ -39,12 +39,12 @@ record ForeignCoinbase(int height, long total, long paid) {
             }
             in.position(in.position() + OUTPOINT_BYTES);
             byte[] script = readScript(in);
-            boolean inInput = holdsExtranonce(job, in.position() - script.length, in.position());
+            boolean extranonceInInput = holdsExtranonce(job, in.position() - script.length, in.position());
             in.position(in.position() + Integer.BYTES);
             int height = Math.max(0, CoinbaseHeight.read(script));
             Outputs outputs = readOutputs(in, job, payee);
             // Anywhere else, the miners' extranonce could change what the outputs pay.
-            return inInput || outputs.extranonceIsInert()
+            return extranonceInInput || outputs.extranonceIsInert()
                     ? new ForeignCoinbase(height, outputs.total(), outputs.paid())
                     : new ForeignCoinbase(height, 0, 0);
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -64,7 +64,7 @@ record ForeignCoinbase(int height, long total, long paid) {
         long total = 0;
         long paid = 0;
         boolean inert = false;
-        for (long left = CompactSize.read(in); left > 0; left--) {
+        for (long remaining = CompactSize.read(in); remaining > 0; remaining--) {
             long value = in.getLong();
             if (value < 0) {
                 throw new IllegalArgumentException("an output has a negative value");
@@ -78,8 +78,8 @@ record ForeignCoinbase(int height, long total, long paid) {
     }
 
     private static boolean holdsExtranonce(UpstreamJob job, int from, int to) {
-        int at = job.coinbasePrefix().length;
-        return at >= from && at + job.extranonceBytes() <= to;
+        int extranonceOffset = job.coinbasePrefix().length;
+        return extranonceOffset >= from && extranonceOffset + job.extranonceBytes() <= to;
     }
 
     /** Reads a length-prefixed script. The transaction has already been parsed, so the length is within the buffer. */

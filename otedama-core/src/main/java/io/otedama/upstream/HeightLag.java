@@ -29,7 +29,7 @@ final class HeightLag {
     private static final BigInteger SIMILAR_FACTOR = BigInteger.valueOf(4);
 
     /** A tip to compare against: that of a source's newest work, or of the template of the pool's nodes. */
-    record Witness(String name, Source.Tip tip) {}
+    record ReferenceTip(String name, Source.Tip tip) {}
 
     /** The height that the source must reach, and the time since which it has been behind. */
     private record Goal(int height, long sinceNs) {}
@@ -40,11 +40,11 @@ final class HeightLag {
      * Returns a description of the source's lag for the operator, or null if it does not lag.
      *
      * @param tip the source's tip, or null if it has no work
-     * @param witnesses the tips to compare it with
+     * @param references the tips to compare it with
      */
     @Nullable
-    String update(long nowNs, Source.@Nullable Tip tip, List<Witness> witnesses) {
-        Witness leader = tip == null ? null : leader(tip, witnesses);
+    String update(long nowNs, Source.@Nullable Tip tip, List<ReferenceTip> references) {
+        ReferenceTip leader = tip == null ? null : leader(tip, references);
         if (tip == null || leader == null) {
             goal = null;
             return null;
@@ -58,8 +58,8 @@ final class HeightLag {
                         + leader.tip().height();
     }
 
-    private static @Nullable Witness leader(Source.Tip tip, List<Witness> witnesses) {
-        return witnesses.stream()
+    private static @Nullable ReferenceTip leader(Source.Tip tip, List<ReferenceTip> references) {
+        return references.stream()
                 .filter(other -> tip.height() > 0 && other.tip().height() > tip.height())
                 .filter(other -> !other.tip()
                         .block()

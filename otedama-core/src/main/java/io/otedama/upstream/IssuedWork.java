@@ -32,12 +32,12 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
 
     private final UpstreamSource source;
     private final ReceivedWork work;
-    private final byte[] head;
+    private final byte[] extranonce2Prefix;
 
-    IssuedWork(UpstreamSource source, ReceivedWork work, byte[] head) {
+    IssuedWork(UpstreamSource source, ReceivedWork work, byte[] extranonce2Prefix) {
         this.source = source;
         this.work = work;
-        this.head = head;
+        this.extranonce2Prefix = extranonce2Prefix;
     }
 
     /** Builds the job that miners receive. */
@@ -45,10 +45,10 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
         UpstreamJob job = work.job();
         BlockHeader header = job.header();
         ClientClass smallest = ClientClass.all().stream()
-                .filter(kind -> kind.maxUpstreamCoinbaseBytes() >= work.coinbaseBytes())
+                .filter(clientClass -> clientClass.maxUpstreamCoinbaseBytes() >= work.coinbaseBytes())
                 .findFirst()
                 .orElseThrow();
-        byte[] prefix = ByteArrays.concat(job.coinbasePrefix(), head);
+        byte[] prefix = ByteArrays.concat(job.coinbasePrefix(), extranonce2Prefix);
         return Job.builder()
                 .number(number)
                 .purpose(purpose)
@@ -112,7 +112,7 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
         if (credited.compareTo(minerTarget.work()) < 0) {
             source.onCapped(worker, minerTarget.work(), credited);
         }
-        Threshold required = source.requiredOf(work);
+        Threshold required = source.requiredThreshold(work);
         boolean met = required.isMetBy(proofHigh, proofLow);
         source.audit().onCredited(worker, Math.min(1, Hashes.of(credited) / Hashes.toMeet(required)), met);
         return met || source.meetsNewerTarget(proofHigh, proofLow);
@@ -121,25 +121,27 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
     @Override
     public void forward(byte[] extranonce, int version, int time, int nonce, long proofHigh, long proofLow) {
         boolean onNewerTarget = !work.threshold().isMetBy(proofHigh, proofLow);
-        work.job().submitter().submit(ByteArrays.concat(head, extranonce), version, time, nonce, verdict -> {
-            // The rejection of a share for an expired job is not informative.
-            if (verdict.isRejection() && work.isLive()) {
-                if (onNewerTarget) {
-                    source.onNewerTargetRejected();
-                } else if (verdict != UpstreamVerdict.STALE && verdict != UpstreamVerdict.DUPLICATE) {
-                    source.onJobTargetRejected(proofHigh, proofLow);
-                }
-            }
-            source.onVerdict(verdict, onNewerTarget || isOvertaken());
-        });
+        work.job()
+                .submitter()
+                .submit(ByteArrays.concat(extranonce2Prefix, extranonce), version, time, nonce, verdict -> {
+                    // The rejection of a share for an expired job is not informative.
+                    if (verdict.isRejection() && work.isLive()) {
+                        if (onNewerTarget) {
+                            source.onNewerTargetRejected();
+                        } else if (verdict != UpstreamVerdict.STALE && verdict != UpstreamVerdict.DUPLICATE) {
+                            source.onJobTargetRejected(proofHigh, proofLow);
+                        }
+                    }
+                    source.onVerdict(verdict, onNewerTarget || isSuperseded());
+                });
     }
 
     /**
      * Returns whether the job has expired or the upstream has raised its difficulty since, which excuses a rejection.
      * The rejection reason is not used, because many pools send no standard error code.
      */
-    private boolean isOvertaken() {
-        return !work.isLive() || source.isHarderThan(work);
+    private boolean isSuperseded() {
+        return !work.isLive() || source.hasRaisedDifficultySince(work);
     }
 
     /** Forwards a block at once, before the stale, time and duplicate checks that a share must pass. */
@@ -149,14 +151,14 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
         int version = header.getInt(0);
         int time = header.getInt(BlockHeader.TIME_OFFSET);
         UpstreamJob job = work.job();
-        boolean expressible = ((version ^ job.header().version()) & ~job.versionMask()) == 0;
-        if (!expressible || !source.isNewBlock(solution.blockHash())) {
+        boolean versionAllowed = ((version ^ job.header().version()) & ~job.versionMask()) == 0;
+        if (!versionAllowed || !source.isNewBlock(solution.blockHash())) {
             return;
         }
         int from = job.coinbasePrefix().length;
         byte[] extranonce2 = Arrays.copyOfRange(solution.coinbase(), from, from + job.extranonceBytes());
         long seconds = Integer.toUnsignedLong(time);
-        boolean timely = seconds >= work.minTime() && seconds <= work.maxTime(source.nowSeconds());
+        boolean timeInRange = seconds >= work.minTime() && seconds <= work.maxTime(source.nowSeconds());
         // On a test network, a block may be easier than the upstream's shares.
         boolean hardEnough = solution.job().networkTarget().compareTo(job.target()) <= 0;
         job.submitter()
@@ -165,7 +167,7 @@ final class IssuedWork implements UpstreamWork, SolutionSink {
                         version,
                         time,
                         header.getInt(BlockHeader.NONCE_OFFSET),
-                        verdict -> source.onVerdict(verdict, !timely || !hardEnough || isOvertaken()));
+                        verdict -> source.onVerdict(verdict, !timeInRange || !hardEnough || isSuperseded()));
         source.onBlock(solution);
     }
 }

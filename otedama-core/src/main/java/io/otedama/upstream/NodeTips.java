@@ -16,9 +16,9 @@ final class NodeTips {
     /** How long an upstream may differ from the nodes. */
     static final long GRACE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final int REMEMBERED = 1_024;
+    private static final int MAX_TRACKED_TIPS = 1_024;
 
-    private final Map<Hash256, Long> replacedAtNs = RecentMap.byAge(REMEMBERED);
+    private final Map<Hash256, Long> replacedAtNs = RecentMap.byAge(MAX_TRACKED_TIPS);
     private @Nullable Hash256 tip;
 
     synchronized void onTip(long nowNs, Hash256 block) {

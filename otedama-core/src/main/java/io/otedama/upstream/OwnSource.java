@@ -22,7 +22,7 @@ final class OwnSource extends Source {
 
     @Override
     @Nullable
-    Fault examine(long nowNs) {
+    Fault poll(long nowNs) {
         if (expiring && nowNs - turnEndNs >= UpstreamSource.JOB_OVERLAP_NS) {
             // Otherwise a miner could earn credit on this work for as long as the nodes are down.
             expiring = false;

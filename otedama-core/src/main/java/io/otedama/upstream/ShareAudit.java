@@ -32,14 +32,14 @@ final class ShareAudit {
     private static final double STANDARD_DEVIATIONS = 5;
 
     /** The number of shares that may still be unacknowledged, because Stratum V2 acknowledges in batches. */
-    private static final double IN_FLIGHT = 32;
+    private static final double MAX_IN_FLIGHT = 32;
 
     /** The comparison restarts after this many shares, so that a long good history cannot hide a new loss. */
-    private static final double PERIOD = 20_000;
+    private static final double PERIOD_SHARES = 20_000;
 
     private final String source;
     private final SourceObserver observer;
-    private final Map<String, WithholdingTest> workers = RecentMap.byUse(MAX_WORKERS);
+    private final Map<String, WithholdingTest> testsByWorker = RecentMap.byUse(MAX_WORKERS);
     private double expected;
     private long accepted;
 
@@ -51,21 +51,21 @@ final class ShareAudit {
     /**
      * Records a credited share.
      *
-     * @param chance the probability that such a share meets the upstream's target
+     * @param probability the probability that such a share meets the upstream's target
      * @param met whether this one did
      */
-    synchronized void onCredited(String worker, double chance, boolean met) {
-        WithholdingTest test = workers.computeIfAbsent(worker, name -> new WithholdingTest(BOUNDS, 1, 0.5));
-        if (test.observe(chance, met ? 1 : 0) != WithholdingTest.NONE) {
+    synchronized void onCredited(String worker, double probability, boolean met) {
+        WithholdingTest test = testsByWorker.computeIfAbsent(worker, name -> new WithholdingTest(BOUNDS, 1, 0.5));
+        if (test.observe(probability, met ? 1 : 0) != WithholdingTest.NONE) {
             observer.onAlarm(
                     AlarmKind.UPSTREAM_WITHHOLDING,
                     worker,
                     test.foundBlocks() + " of its shares met the target of upstream " + source + ", where "
                             + Math.round(test.expectedBlocks()) + " were expected");
         }
-        expected += chance;
+        expected += probability;
         boolean shortfall =
-                accepted + IN_FLIGHT < (1 - NORMAL_LOSS) * expected - STANDARD_DEVIATIONS * Math.sqrt(expected);
+                accepted + MAX_IN_FLIGHT < (1 - NORMAL_LOSS) * expected - STANDARD_DEVIATIONS * Math.sqrt(expected);
         if (shortfall) {
             observer.onAlarm(
                     AlarmKind.UPSTREAM_SHORTFALL,
@@ -73,7 +73,7 @@ final class ShareAudit {
                     "it accepted " + accepted + " shares, while miners were credited with the work of "
                             + Math.round(expected));
         }
-        if (shortfall || expected >= PERIOD) {
+        if (shortfall || expected >= PERIOD_SHARES) {
             expected = 0;
             accepted = 0;
         }

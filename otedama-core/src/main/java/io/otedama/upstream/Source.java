@@ -28,8 +28,8 @@ abstract class Source implements SourceRotation.Candidate {
     private final WorkSource config;
     private final SourceHealth health = new SourceHealth();
     private final HeightLag heightLag = new HeightLag();
-    private @Nullable Fault examined;
-    private @Nullable String lag;
+    private @Nullable Fault polledFault;
+    private @Nullable String lagDescription;
     private boolean needsAttention;
     private double activeNs;
 
@@ -46,7 +46,7 @@ abstract class Source implements SourceRotation.Candidate {
     }
 
     /** Processes what has arrived since the last call, and returns the current fault, or null if there is none. */
-    abstract @Nullable Fault examine(long nowNs);
+    abstract @Nullable Fault poll(long nowNs);
 
     /** Returns the tip of the source's newest work, or null if it has no work. */
     abstract @Nullable Tip tip();
@@ -66,13 +66,13 @@ abstract class Source implements SourceRotation.Candidate {
 
     /** Returns a health issue that needs the operator's attention although the source works, or null. */
     @Nullable
-    ComponentHealth issue() {
+    ComponentHealth healthIssue() {
         return null;
     }
 
     /** Returns whether the source is stuck at a lower height than another source or the nodes. */
     final boolean isLagging() {
-        return lag != null;
+        return lagDescription != null;
     }
 
     @Nullable
@@ -97,35 +97,35 @@ abstract class Source implements SourceRotation.Candidate {
 
     /** Processes what has arrived since the last call. Called for every source before any {@link #compareHeight}. */
     final void refresh(long nowNs) {
-        examined = examine(nowNs);
+        polledFault = poll(nowNs);
     }
 
     /**
      * Checks whether this source lags behind the others.
      *
-     * @param witnesses the tips whose heights this source must keep up with
+     * @param references the tips whose heights this source must keep up with
      */
-    final void compareHeight(long nowNs, List<HeightLag.Witness> witnesses) {
-        lag = heightLag.update(nowNs, tip(), witnesses);
+    final void compareHeight(long nowNs, List<HeightLag.ReferenceTip> references) {
+        lagDescription = heightLag.update(nowNs, tip(), references);
     }
 
     /** Updates the health, and the moving average of the time in use. */
     void update(long nowNs, long elapsedNs, boolean inUse) {
-        Fault behind = config.isOwn() ? Fault.NODES_BEHIND : Fault.BEHIND;
-        health.update(nowNs, examined == null && lag != null ? behind : examined, inUse);
+        Fault lagFault = config.isOwn() ? Fault.NODES_BEHIND : Fault.BEHIND;
+        health.update(nowNs, polledFault == null && lagDescription != null ? lagFault : polledFault, inUse);
         activeNs = activeNs * Math.exp(-elapsedNs / AVERAGING_NS) + (inUse ? (double) elapsedNs : 0);
-        boolean before = needsAttention;
+        boolean neededAttention = needsAttention;
         needsAttention = health.needsAttention(nowNs, IDLE_GRACE_NS);
         Fault problem = health.problem();
-        if (needsAttention && !before && problem != null) {
+        if (needsAttention && !neededAttention && problem != null) {
             LOG.warn("Work source {} is down: {}. {}", config.name(), describe(problem), problem.remedy());
-        } else if (before && isHealthy()) {
+        } else if (neededAttention && isHealthy()) {
             LOG.info("Work source {} is healthy again", config.name());
         }
     }
 
     private String describe(Fault problem) {
-        String detail = lag != null && examined == null ? lag : detail(problem);
+        String detail = lagDescription != null && polledFault == null ? lagDescription : detail(problem);
         return detail.isEmpty() ? problem.cause() : problem.cause() + " (" + detail + ")";
     }
 
@@ -133,7 +133,7 @@ abstract class Source implements SourceRotation.Candidate {
         return activeNs;
     }
 
-    final SourceStatus status(boolean inUse, double allActiveNs) {
+    final SourceStatus status(boolean inUse, double totalActiveNs) {
         Fault problem = health.problem();
         return new SourceStatus(
                 config.name(),
@@ -141,7 +141,7 @@ abstract class Source implements SourceRotation.Candidate {
                 problem == null ? "" : problem.cause(),
                 config.priority(),
                 config.weight(),
-                allActiveNs > 0 ? activeNs / allActiveNs : 0,
+                totalActiveNs > 0 ? activeNs / totalActiveNs : 0,
                 difficulty(),
                 verdicts());
     }
@@ -158,7 +158,7 @@ abstract class Source implements SourceRotation.Candidate {
 
     final ComponentHealth health(boolean inUse) {
         Fault problem = health.problem();
-        ComponentHealth issue = issue();
+        ComponentHealth issue = healthIssue();
         if (issue != null && !needsAttention) {
             return issue;
         }
@@ -168,12 +168,12 @@ abstract class Source implements SourceRotation.Candidate {
         if (!needsAttention) {
             return ComponentHealth.up(config.name(), describe(problem));
         }
-        ComponentHealth found = health.fault() == null
+        ComponentHealth result = health.fault() == null
                 ? ComponentHealth.degraded(config.name(), "waiting for failback after: " + problem.cause())
                 : ComponentHealth.down(config.name(), describe(problem));
         if (issue != null) {
-            found = found.saying(found.status(), found.detail() + "; " + issue.detail());
+            result = result.saying(result.status(), result.detail() + "; " + issue.detail());
         }
-        return found.because(problem.cause(), problem.remedy());
+        return result.because(problem.cause(), problem.remedy());
     }
 }

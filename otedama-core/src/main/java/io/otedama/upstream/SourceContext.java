@@ -69,8 +69,8 @@ public record SourceContext(
      */
     Purpose purposeOfJobOn(Hash256 previousBlock) {
         Job last = jobs.newest();
-        boolean worthless =
+        boolean obsolete =
                 last == null || !jobs.isCurrent(last) || !last.previousBlock().equals(previousBlock);
-        return worthless ? Purpose.NEW_BLOCK : Purpose.REFRESH;
+        return obsolete ? Purpose.NEW_BLOCK : Purpose.REFRESH;
     }
 }

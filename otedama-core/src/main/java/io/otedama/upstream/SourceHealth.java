@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceHealth {
 
-    static final long FIRST_WAIT_NS = TimeUnit.SECONDS.toNanos(60);
+    static final long FIRST_FAILBACK_DELAY_NS = TimeUnit.SECONDS.toNanos(60);
 
     /**
      * The maximum failback delay. The delay is reset once a source has not failed for this long since its last
      * failback.
      */
-    static final long MAX_WAIT_NS = TimeUnit.MINUTES.toNanos(30);
+    static final long MAX_FAILBACK_DELAY_NS = TimeUnit.MINUTES.toNanos(30);
 
     private @Nullable Fault fault;
     private long faultSinceNs;
@@ -25,8 +25,8 @@ final class SourceHealth {
     private @Nullable Fault failure;
 
     private boolean failureCleared;
-    private long waitNs;
-    private long failbackNs;
+    private long failbackDelayNs;
+    private long failbackAtNs;
 
     /**
      * Records the source's present condition. A momentary failure is reported once, followed by null.
@@ -42,15 +42,16 @@ final class SourceHealth {
         if (current != null && (inUse || !current.isOutage())) {
             // Before failback, a further failure (such as from shares still in flight) only restarts the delay.
             if (failure == null) {
-                boolean relapse = waitNs > 0 && nowNs - failbackNs < MAX_WAIT_NS;
-                waitNs = relapse ? Math.min(2 * waitNs, MAX_WAIT_NS) : FIRST_WAIT_NS;
+                boolean relapse = failbackDelayNs > 0 && nowNs - failbackAtNs < MAX_FAILBACK_DELAY_NS;
+                failbackDelayNs =
+                        relapse ? Math.min(2 * failbackDelayNs, MAX_FAILBACK_DELAY_NS) : FIRST_FAILBACK_DELAY_NS;
             }
             failure = current;
             failureCleared = false;
         } else if (current == null && failing) {
             failureCleared = true;
-            failbackNs = nowNs + waitNs;
-        } else if (failureCleared && nowNs - failbackNs >= 0) {
+            failbackAtNs = nowNs + failbackDelayNs;
+        } else if (failureCleared && nowNs - failbackAtNs >= 0) {
             failure = null;
         }
     }

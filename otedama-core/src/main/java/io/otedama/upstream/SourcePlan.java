@@ -13,26 +13,26 @@ final class SourcePlan {
     private SourcePlan() {}
 
     static String describe(List<WorkSource> sources) {
-        List<List<WorkSource>> ranks = List.copyOf(sources.stream()
+        List<List<WorkSource>> priorityGroups = List.copyOf(sources.stream()
                 .collect(Collectors.groupingBy(WorkSource::priority, TreeMap::new, Collectors.toList()))
                 .values());
-        if (ranks.isEmpty()) {
+        if (priorityGroups.isEmpty()) {
             return "Work sources: the pool's own nodes.";
         }
-        List<WorkSource> first = ranks.get(0);
-        String backups = ranks.stream().skip(1).map(SourcePlan::names).collect(Collectors.joining(", then "));
+        List<WorkSource> first = priorityGroups.get(0);
+        String backups = priorityGroups.stream().skip(1).map(SourcePlan::names).collect(Collectors.joining(", then "));
         boolean unweighted = first.size() > 1 && first.stream().allMatch(source -> source.weight() == 1);
         return "Work sources: " + names(first) + (first.size() == 1 ? " gets all the hashrate" : " take turns")
                 + (backups.isEmpty() ? "." : "; backup: " + backups + ".")
                 + (unweighted ? " To use a source only as a backup, give it a higher priority number." : "");
     }
 
-    private static String names(List<WorkSource> rank) {
-        if (rank.size() == 1) {
-            return rank.get(0).name();
+    private static String names(List<WorkSource> group) {
+        if (group.size() == 1) {
+            return group.get(0).name();
         }
-        double total = rank.stream().mapToLong(WorkSource::weight).sum();
-        return rank.stream()
+        double total = group.stream().mapToLong(WorkSource::weight).sum();
+        return group.stream()
                 .map(source -> source.name() + " (" + Math.round(100 * (source.weight() / total)) + "%)")
                 .collect(Collectors.joining(" and "));
     }

@@ -56,12 +56,12 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
      */
     @Nullable
     S choose(long nowNs, Predicate<S> isBehind) {
-        List<S> eligible = bestOf(Candidate::isHealthy);
+        List<S> eligible = bestPriorityAmong(Candidate::isHealthy);
         credits.keySet().retainAll(eligible);
         if (eligible.isEmpty()) {
             next = null;
             if (current == null || !current.isUsable()) {
-                current = lastResort(nowNs);
+                current = chooseLastResort(nowNs);
                 turnStartNs = nowNs;
             }
             return current;
@@ -84,8 +84,8 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
         return current;
     }
 
-    private @Nullable S lastResort(long nowNs) {
-        List<S> usable = bestOf(Candidate::isUsable);
+    private @Nullable S chooseLastResort(long nowNs) {
+        List<S> usable = bestPriorityAmong(Candidate::isUsable);
         boolean tooSoon = lastResortNs.isPresent() && nowNs - lastResortNs.getAsLong() < LAST_RESORT_GAP_NS;
         if (usable.isEmpty() || tooSoon) {
             return null;
@@ -94,26 +94,26 @@ final class SourceRotation<S extends SourceRotation.Candidate> {
         return usable.get(0);
     }
 
-    private List<S> bestOf(Predicate<Candidate> qualifies) {
+    private List<S> bestPriorityAmong(Predicate<Candidate> qualifies) {
         List<S> qualified = sources.stream().filter(qualifies).toList();
         int best = qualified.stream().mapToInt(s -> s.config().priority()).min().orElse(0);
         return qualified.stream().filter(s -> s.config().priority() == best).toList();
     }
 
     private S nextTurn(List<S> eligible) {
-        S richest = eligible.get(0);
-        long most = Long.MIN_VALUE;
+        S selected = eligible.get(0);
+        long maxCredit = Long.MIN_VALUE;
         long total = 0;
         for (S source : eligible) {
             long weight = source.config().weight();
             long credit = credits.merge(source, weight, Long::sum);
             total += weight;
-            if (credit > most) {
-                most = credit;
-                richest = source;
+            if (credit > maxCredit) {
+                maxCredit = credit;
+                selected = source;
             }
         }
-        credits.put(richest, most - total);
-        return richest;
+        credits.put(selected, maxCredit - total);
+        return selected;
     }
 }

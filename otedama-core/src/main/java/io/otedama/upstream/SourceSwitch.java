@@ -27,7 +27,7 @@ public final class SourceSwitch {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceSwitch.class);
     private static final String COMPONENT = "upstreams";
-    private static final long SURVEY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SURVEY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SourceContext context;
     private final NodeTips nodeTips = new NodeTips();
@@ -36,8 +36,8 @@ public final class SourceSwitch {
     private final List<Source> sources;
     private final SourceRotation<Source> rotation;
     private @Nullable Source active;
-    private long stepNs;
-    private long surveyNs;
+    private long lastStepNs;
+    private long lastSurveyNs;
     private volatile Report report;
 
     /**
@@ -45,33 +45,33 @@ public final class SourceSwitch {
      *
      * @param active the name of the source in use, or null
      * @param issue the first health issue of a working source, or null
-     * @param workNs when a source was last in use
+     * @param lastActiveNs when a source was last in use
      */
     private record Report(
             List<SourceStatus> statuses,
             List<ComponentHealth> health,
             @Nullable String active,
             @Nullable ComponentHealth issue,
-            long workNs) {}
+            long lastActiveNs) {}
 
     /**
      * Creates a switch whose upstreams are not yet connected.
      *
-     * @param changed requests a {@link #step} soon; called on any thread, and must not block
+     * @param onChange requests a {@link #step} soon; called on any thread, and must not block
      */
-    public SourceSwitch(WorkSources config, SourceContext context, Runnable changed) {
+    public SourceSwitch(WorkSources config, SourceContext context, Runnable onChange) {
         this.context = context;
         this.plan = config.plan();
         this.demand = new DifficultyDemand(context);
         this.sources = config.sources().stream()
                 .<Source>map(source -> source.isOwn()
                         ? new OwnSource(source, context)
-                        : new UpstreamSource(source, config.earningsSlot(source), context, nodeTips, demand, changed))
+                        : new UpstreamSource(source, config.earningsSlot(source), context, nodeTips, demand, onChange))
                 .toList();
         this.rotation = new SourceRotation<>(sources);
-        this.stepNs = context.clock().nanoTime();
-        this.surveyNs = stepNs - SURVEY_NS;
-        this.report = new Report(List.of(), List.of(), null, null, stepNs);
+        this.lastStepNs = context.clock().nanoTime();
+        this.lastSurveyNs = lastStepNs - SURVEY_INTERVAL_NS;
+        this.report = new Report(List.of(), List.of(), null, null, lastStepNs);
     }
 
     /** Connects to every upstream. Call once. */
@@ -96,20 +96,20 @@ public final class SourceSwitch {
     public void step() {
         long now = context.clock().nanoTime();
         sources.forEach(source -> source.refresh(now));
-        if (now - surveyNs >= SURVEY_NS) {
-            surveyNs = now;
+        if (now - lastSurveyNs >= SURVEY_INTERVAL_NS) {
+            lastSurveyNs = now;
             survey(now);
         }
         for (Source source : sources) {
-            source.update(now, now - stepNs, source.equals(active));
+            source.update(now, now - lastStepNs, source.equals(active));
         }
-        stepNs = now;
-        Source before = active;
+        lastStepNs = now;
+        Source previous = active;
         Source chosen = rotation.choose(now, this::isBehind);
         active = chosen;
-        report = report(now); // Published before the job, because a starting pool waits for that job.
-        if (!Objects.equals(chosen, before)) {
-            switchOver(now, before, chosen);
+        report = buildReport(now); // Published before the job, because a starting pool waits for that job.
+        if (!Objects.equals(chosen, previous)) {
+            switchOver(now, previous, chosen);
         } else if (chosen != null) {
             chosen.continueTurn(now);
         }
@@ -119,9 +119,9 @@ public final class SourceSwitch {
     private void survey(long now) {
         demand.update(now);
         BlockTemplate template = context.own().template();
-        List<HeightLag.Witness> witnesses = witnesses(template);
+        List<HeightLag.ReferenceTip> referenceTips = referenceTips(template);
         for (Source source : sources) {
-            source.compareHeight(now, isConfirmed(source, template) ? List.of() : witnesses);
+            source.compareHeight(now, isConfirmed(source, template) ? List.of() : referenceTips);
         }
     }
 
@@ -129,18 +129,18 @@ public final class SourceSwitch {
      * Returns the tips against which heights are compared. An upstream whose block the nodes have abandoned is omitted,
      * even if they did so for a shorter chain.
      */
-    private List<HeightLag.Witness> witnesses(@Nullable BlockTemplate template) {
-        List<HeightLag.Witness> all = new ArrayList<>();
+    private List<HeightLag.ReferenceTip> referenceTips(@Nullable BlockTemplate template) {
+        List<HeightLag.ReferenceTip> tips = new ArrayList<>();
         if (template != null) {
-            all.add(new HeightLag.Witness("the pool's node", Source.Tip.of(template)));
+            tips.add(new HeightLag.ReferenceTip("the pool's node", Source.Tip.of(template)));
         }
         for (Source source : sources) {
             Source.Tip tip = source.tip();
             if (tip != null && !source.config().isOwn() && !nodeTips.isReplaced(tip.block())) {
-                all.add(new HeightLag.Witness(source.config().name(), tip));
+                tips.add(new HeightLag.ReferenceTip(source.config().name(), tip));
             }
         }
-        return all;
+        return tips;
     }
 
     /**
@@ -186,20 +186,20 @@ public final class SourceSwitch {
         }
     }
 
-    private Report report(long now) {
-        double allActiveNs = sources.stream().mapToDouble(Source::activeNs).sum();
+    private Report buildReport(long now) {
+        double totalActiveNs = sources.stream().mapToDouble(Source::activeNs).sum();
         return new Report(
                 sources.stream()
-                        .map(s -> s.status(s.equals(active), allActiveNs))
+                        .map(s -> s.status(s.equals(active), totalActiveNs))
                         .toList(),
                 sources.stream().map(s -> s.health(s.equals(active))).toList(),
                 active == null ? null : active.config().name(),
                 sources.stream()
-                        .map(Source::issue)
+                        .map(Source::healthIssue)
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null),
-                active == null ? report.workNs() : now);
+                active == null ? report.lastActiveNs() : now);
     }
 
     /** Returns every source's status, in configuration order. */
@@ -232,32 +232,33 @@ public final class SourceSwitch {
     }
 
     /** Returns whether a source is in use, or was until less than this many seconds ago. */
-    public boolean hasWork(long patienceSeconds) {
-        Report now = report;
+    public boolean hasWork(long graceSeconds) {
+        Report snapshot = report;
         return context.jobs().newest() != null
-                && (now.active() != null
-                        || context.clock().nanoTime() - now.workNs() < TimeUnit.SECONDS.toNanos(patienceSeconds));
+                && (snapshot.active() != null
+                        || context.clock().nanoTime() - snapshot.lastActiveNs()
+                                < TimeUnit.SECONDS.toNanos(graceSeconds));
     }
 
     /** Returns the health of all sources: down if none is usable, and degraded if any needs attention. */
     public ComponentHealth health() {
-        Report now = report;
-        List<ComponentHealth> failing = now.health().stream()
+        Report snapshot = report;
+        List<ComponentHealth> failing = snapshot.health().stream()
                 .filter(part -> part.status() != ComponentHealth.Status.UP)
                 .toList();
-        ComponentHealth all;
-        if (now.active() == null) {
-            all = ComponentHealth.down(COMPONENT, "no work source is usable; " + describe(now.health()))
+        ComponentHealth overall;
+        if (snapshot.active() == null) {
+            overall = ComponentHealth.down(COMPONENT, "no work source is usable; " + describe(snapshot.health()))
                     .because("no work source is usable", "Check the upstream pools and this host's network.");
         } else if (failing.isEmpty()) {
-            all = ComponentHealth.up(COMPONENT, "mining for " + now.active());
+            overall = ComponentHealth.up(COMPONENT, "mining for " + snapshot.active());
         } else {
             // Report uncredited work first: unlike a source that is down, it has no backup.
-            ComponentHealth first = Objects.requireNonNullElse(now.issue(), failing.get(0));
-            all = ComponentHealth.degraded(COMPONENT, "mining for " + now.active() + "; " + describe(failing))
-                    .because(now.issue() == null ? "a work source is down" : first.cause(), first.remedy());
+            ComponentHealth first = Objects.requireNonNullElse(snapshot.issue(), failing.get(0));
+            overall = ComponentHealth.degraded(COMPONENT, "mining for " + snapshot.active() + "; " + describe(failing))
+                    .because(snapshot.issue() == null ? "a work source is down" : first.cause(), first.remedy());
         }
-        return all.withParts(now.health());
+        return overall.withParts(snapshot.health());
     }
 
     private static String describe(List<ComponentHealth> parts) {

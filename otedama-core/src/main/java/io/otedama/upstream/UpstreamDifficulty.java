@@ -46,7 +46,7 @@ final class UpstreamDifficulty {
      * The fraction of a share's credit that may be missing without counting as a loss, because upstreams round
      * difficulties.
      */
-    private static final double ROUNDING = 0.001;
+    private static final double ROUNDING_TOLERANCE = 0.001;
 
     private final String name;
     private final UpstreamPool pool;
@@ -58,11 +58,11 @@ final class UpstreamDifficulty {
     private volatile String cappedWorker = "";
 
     /** The description of the credit cap for the operator; null while credit is not capped. */
-    private @Nullable String cap;
+    private @Nullable String capDescription;
 
     private boolean capAnnounced;
     private long alarmDueNs;
-    private long inTurnNs;
+    private long lastInTurnNs;
 
     UpstreamDifficulty(String name, UpstreamPool pool, DifficultyDemand demand, SourceObserver observer) {
         this.name = name;
@@ -77,18 +77,18 @@ final class UpstreamDifficulty {
         announce(nowNs, false);
     }
 
-    private void announce(long nowNs, boolean twice) {
-        doubled = twice;
+    private void announce(long nowNs, boolean doubleRequest) {
+        doubled = doubleRequest;
         announced = demand.request();
         announcedNs = nowNs;
-        capAnnounced = cap != null;
-        pool.announceHashrate(announced.hashrate().shiftLeft(twice ? 1 : 0), announced.easiest());
+        capAnnounced = capDescription != null;
+        pool.announceHashrate(announced.hashrate().shiftLeft(doubleRequest ? 1 : 0), announced.easiest());
     }
 
     /** Records a share that was credited with less than its work. Pipeline thread only; does not allocate. */
-    void onCapped(String worker, Work done, Work credited) {
+    void onCapped(String worker, Work actual, Work credited) {
         cappedWorker = worker;
-        demand.onCapped(done, credited);
+        demand.onCapped(actual, credited);
     }
 
     /**
@@ -99,18 +99,18 @@ final class UpstreamDifficulty {
     void update(long nowNs, @Nullable ShareTarget granted, boolean inTurn) {
         DifficultyDemand.Request request = demand.request();
         if (inTurn) {
-            inTurnNs = nowNs;
+            lastInTurnNs = nowNs;
         }
-        boolean mined = inTurn || (cap != null && nowNs - inTurnNs < BETWEEN_TURNS_NS);
-        report(nowNs, mined ? describeCap(granted, request.minimum()) : null);
-        boolean urgent = request.differsMateriallyFrom(announced) || (cap != null && !capAnnounced);
-        boolean mayDecay = !inTurn || cap != null || request.minimum() == null;
+        boolean recentlyActive = inTurn || (capDescription != null && nowNs - lastInTurnNs < BETWEEN_TURNS_NS);
+        reportCap(nowNs, recentlyActive ? describeCap(granted, request.minimum()) : null);
+        boolean urgent = request.differsMateriallyFrom(announced) || (capDescription != null && !capAnnounced);
+        boolean mayDecay = !inTurn || capDescription != null || request.minimum() == null;
         long sinceNs = nowNs - announcedNs;
         if (urgent && sinceNs >= MIN_GAP_NS) {
             announce(nowNs);
         } else if (mayDecay && sinceNs >= REPEAT_NS) {
             // Otedama and ckpool ignore a request that equals the previous one, so every other one is doubled.
-            announce(nowNs, !doubled && cap == null && isLessThanHalf(granted, request));
+            announce(nowNs, !doubled && capDescription == null && isLessThanHalf(granted, request));
         }
     }
 
@@ -124,7 +124,7 @@ final class UpstreamDifficulty {
             return null;
         }
         double credited = Hashes.of(granted.work()) / Hashes.of(minimum.work());
-        if (credited >= 1 - ROUNDING) {
+        if (credited >= 1 - ROUNDING_TOLERANCE) {
             return null;
         }
         return "its difficulty of " + granted.difficulty() + " is below a miner's minimum of " + minimum.difficulty()
@@ -133,20 +133,22 @@ final class UpstreamDifficulty {
                 + (cappedWorker.isEmpty() ? "" : " (last affected worker: " + cappedWorker + ")");
     }
 
-    private void report(long nowNs, @Nullable String current) {
-        if (current != null && cap == null) {
+    private void reportCap(long nowNs, @Nullable String current) {
+        if (current != null && capDescription == null) {
             capAnnounced = false;
             alarmDueNs = nowNs + ALARM_DELAY_NS;
         } else if (current != null && nowNs - alarmDueNs >= 0) {
             alarmDueNs = nowNs + REPEAT_NS;
             observer.onAlarm(AlarmKind.UPSTREAM_CREDIT_CAPPED, name, current + ". " + REMEDY);
         }
-        cap = current;
+        capDescription = current;
     }
 
     /** Returns the health issue while credit is capped, otherwise null. */
     @Nullable
-    ComponentHealth issue() {
-        return cap == null ? null : ComponentHealth.degraded(name, cap).because(CAUSE, REMEDY);
+    ComponentHealth healthIssue() {
+        return capDescription == null
+                ? null
+                : ComponentHealth.degraded(name, capDescription).because(CAUSE, REMEDY);
     }
 }

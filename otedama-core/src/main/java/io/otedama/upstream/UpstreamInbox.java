@@ -32,11 +32,11 @@ final class UpstreamInbox implements UpstreamPool.Listener {
 
     private record Superseded(ReceivedWork work, long sinceNs) {}
 
-    private final UpstreamPool.Request needed;
+    private final UpstreamPool.Request requirements;
     private final PoolClock clock;
     private final @Nullable CoinbaseExpectation expect;
     private final byte @Nullable [] payee;
-    private final Runnable changed;
+    private final Runnable onChange;
     private final Consumer<String> messages;
     private final Deque<Superseded> superseded = new ArrayDeque<>();
     private volatile Latest latest = new Latest(null, Fault.DISCONNECTED, "");
@@ -53,29 +53,29 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     private boolean interrupted;
 
     /**
-     * @param changed called after every job and disconnection; must not block
+     * @param onChange called after every job and disconnection; must not block
      * @param messages receives the upstream's messages for the operator
      */
     UpstreamInbox(
             Network chain,
-            UpstreamPool.Request needed,
+            UpstreamPool.Request requirements,
             @Nullable CoinbaseExpectation expect,
             PoolClock clock,
-            Runnable changed,
+            Runnable onChange,
             Consumer<String> messages) {
-        this.needed = needed;
+        this.requirements = requirements;
         this.clock = clock;
         this.expect = expect;
         this.payee =
                 expect == null ? null : Address.parse(expect.address(), chain).script();
-        this.changed = changed;
+        this.onChange = onChange;
         this.messages = messages;
     }
 
     @Override
     public void onJob(UpstreamJob job) {
         replace(validate(job), job.clean());
-        changed.run();
+        onChange.run();
     }
 
     @Override
@@ -97,7 +97,7 @@ final class UpstreamInbox implements UpstreamPool.Listener {
             enforcesRaises = false;
             replace(new Latest(null, faultOf(failure), reason), true);
         }
-        changed.run();
+        onChange.run();
     }
 
     private Fault faultOf(UpstreamPool.Failure failure) {
@@ -108,13 +108,13 @@ final class UpstreamInbox implements UpstreamPool.Listener {
             case AUTHORITY_KEY -> Fault.WRONG_AUTHORITY;
             case HANDSHAKE -> Fault.HANDSHAKE_FAILED;
             case LOGIN -> Fault.LOGIN_REJECTED;
-            case EXTRANONCE -> extranonceFault(needed.extranonceBytes() - 1);
+            case EXTRANONCE -> extranonceFault(requirements.extranonceBytes() - 1);
             case REDIRECT -> Fault.REDIRECTED;
         };
     }
 
-    private static Fault extranonceFault(int mostGranted) {
-        return mostGranted < WorkSources.MIN_EXTRANONCE_BYTES ? Fault.UNUSABLE_EXTRANONCE : Fault.SMALL_EXTRANONCE;
+    private static Fault extranonceFault(int maxGrantedBytes) {
+        return maxGrantedBytes < WorkSources.MIN_EXTRANONCE_BYTES ? Fault.UNUSABLE_EXTRANONCE : Fault.SMALL_EXTRANONCE;
     }
 
     @Override
@@ -128,22 +128,23 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     }
 
     private Latest validate(UpstreamJob job) {
-        if (job.extranonceBytes() < needed.extranonceBytes()) {
+        if (job.extranonceBytes() < requirements.extranonceBytes()) {
             return new Latest(
                     null,
                     extranonceFault(job.extranonceBytes()),
-                    job.extranonceBytes() + " bytes instead of " + needed.extranonceBytes());
+                    job.extranonceBytes() + " bytes instead of " + requirements.extranonceBytes());
         }
-        if ((needed.versionMask() & ~job.versionMask()) != 0) {
+        if ((requirements.versionMask() & ~job.versionMask()) != 0) {
             return new Latest(
                     null,
                     Fault.NO_VERSION_ROLLING,
-                    "mask " + Hex.encode8(job.versionMask()) + " instead of " + Hex.encode8(needed.versionMask()));
+                    "mask " + Hex.encode8(job.versionMask()) + " instead of "
+                            + Hex.encode8(requirements.versionMask()));
         }
         long nowSeconds = clock.epochMillis() / 1000;
         ReceivedWork work;
         try {
-            work = new ReceivedWork(job, ForeignCoinbase.read(job, payee), needed.shareMultiplier(), nowSeconds);
+            work = new ReceivedWork(job, ForeignCoinbase.read(job, payee), requirements.shareMultiplier(), nowSeconds);
         } catch (IllegalArgumentException | ArithmeticException e) {
             return new Latest(null, Fault.INVALID_JOB, "its target is out of range");
         }
@@ -164,14 +165,16 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     }
 
     private synchronized void replace(Latest next, boolean clean) {
-        ReceivedWork before = latest.work();
+        ReceivedWork previous = latest.work();
         ReceivedWork work = next.work();
-        if (before != null) {
-            superseded.addLast(new Superseded(before, clock.nanoTime()));
+        if (previous != null) {
+            superseded.addLast(new Superseded(previous, clock.nanoTime()));
             interrupted |= next.fault() != null && next.fault().isDisconnection();
         }
-        boolean continues =
-                !clean && work != null && before != null && work.previousBlock().equals(before.previousBlock());
+        boolean continues = !clean
+                && work != null
+                && previous != null
+                && work.previousBlock().equals(previous.previousBlock());
         while (superseded.size() > (continues ? MAX_LIVE_JOBS : 0)) {
             superseded.removeFirst().work().expire();
         }
@@ -190,7 +193,7 @@ final class UpstreamInbox implements UpstreamPool.Listener {
      * Returns the threshold that a share for this work must meet: the job's target, or a harder one that the upstream
      * enforces.
      */
-    Threshold requiredOf(ReceivedWork work) {
+    Threshold requiredThreshold(ReceivedWork work) {
         Threshold newest = newestThreshold;
         return enforcesRaises && newest != null && newest.isHarderThan(work.threshold()) ? newest : work.threshold();
     }
@@ -198,7 +201,7 @@ final class UpstreamInbox implements UpstreamPool.Listener {
     /** Replaces the newest job with the same work at the target that the upstream enforces, if that is harder. */
     synchronized void applyRaisedTarget() {
         ReceivedWork work = latest.work();
-        if (work != null && newestTarget != null && requiredOf(work).isHarderThan(work.threshold())) {
+        if (work != null && newestTarget != null && requiredThreshold(work).isHarderThan(work.threshold())) {
             replace(validate(work.job().withTarget(newestTarget)), false);
         }
     }
@@ -214,9 +217,9 @@ final class UpstreamInbox implements UpstreamPool.Listener {
      * Returns whether a working connection has closed since the last call, even if it has already been re-established.
      */
     synchronized boolean takeInterruption() {
-        boolean was = interrupted;
+        boolean wasInterrupted = interrupted;
         interrupted = false;
-        return was;
+        return wasInterrupted;
     }
 
     Latest latest() {

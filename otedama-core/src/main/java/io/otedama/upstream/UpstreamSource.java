@@ -34,7 +34,7 @@ final class UpstreamSource extends Source {
      */
     private static final int COUNTER_VALUES = 256;
 
-    private static final int REMEMBERED = 4_096;
+    private static final int MAX_TRACKED_HASHES = 4_096;
     private static final long MIN_JOB_GAP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SLOW_JOB_GAP_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -49,18 +49,18 @@ final class UpstreamSource extends Source {
     private final SourceContext context;
     private final NodeTips nodeTips;
     private final UpstreamInbox inbox;
-    private final Runnable changed;
+    private final Runnable onChange;
     private final Verdicts verdicts = new Verdicts();
     private final ShareAudit audit;
     private final UpstreamDifficulty difficulty;
     private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(SourceSwitch.class));
-    private final Set<Hash256> blocks = RecentMap.sharedSet(REMEMBERED);
+    private final Set<Hash256> forwardedBlocks = RecentMap.synchronizedSet(MAX_TRACKED_HASHES);
 
     /**
      * How often each piece of work was issued, which is its next job counter. Issuing identical work at two
      * difficulties would let a miner choose the difficulty after finding a share.
      */
-    private final Map<Hash256, Integer> issues = RecentMap.byUse(REMEMBERED);
+    private final Map<Hash256, Integer> issueCounts = RecentMap.byUse(MAX_TRACKED_HASHES);
 
     /**
      * Whether the upstream applies a lowered difficulty to earlier jobs. Pools differ in this, and the first rejection
@@ -72,10 +72,10 @@ final class UpstreamSource extends Source {
     private volatile String countedRejection = "";
 
     private UpstreamInbox.Latest latest;
-    private @Nullable ReceivedWork broadcast;
-    private long broadcastNs;
-    private long issuedNs;
-    private long cleanNs;
+    private @Nullable ReceivedWork lastBroadcastWork;
+    private long lastBroadcastNs;
+    private long lastIssuedNs;
+    private long lastCleanJobNs;
     private long knownBlockNs;
 
     UpstreamSource(
@@ -84,25 +84,25 @@ final class UpstreamSource extends Source {
             SourceContext context,
             NodeTips nodeTips,
             DifficultyDemand demand,
-            Runnable changed) {
+            Runnable onChange) {
         super(config);
         this.earningsSlot = earningsSlot;
         this.pool = Objects.requireNonNull(config.pool());
         this.context = context;
         this.nodeTips = nodeTips;
-        this.changed = changed;
+        this.onChange = onChange;
         this.inbox = new UpstreamInbox(
                 context.chain(),
                 context.request(),
                 config.expect(),
                 context.clock(),
-                changed,
+                onChange,
                 text -> log.info("message", "Message from upstream " + config.name() + ": " + text));
         this.difficulty = new UpstreamDifficulty(config.name(), pool, demand, context.observer());
         this.audit = new ShareAudit(config.name(), context.observer());
         this.latest = inbox.latest();
         this.knownBlockNs = context.clock().nanoTime();
-        this.cleanNs = knownBlockNs - MIN_CLEAN_GAP_NS;
+        this.lastCleanJobNs = knownBlockNs - MIN_CLEAN_GAP_NS;
     }
 
     int earningsSlot() {
@@ -117,7 +117,7 @@ final class UpstreamSource extends Source {
 
     @Override
     @Nullable
-    Fault examine(long nowNs) {
+    Fault poll(long nowNs) {
         inbox.expireOlderThan(nowNs, JOB_OVERLAP_NS);
         inbox.applyRaisedTarget();
         boolean interrupted = inbox.takeInterruption();
@@ -172,7 +172,7 @@ final class UpstreamSource extends Source {
     }
 
     private int timesIssued(ReceivedWork work) {
-        return issues.getOrDefault(work.fingerprint(), 0);
+        return issueCounts.getOrDefault(work.fingerprint(), 0);
     }
 
     @Override
@@ -199,13 +199,13 @@ final class UpstreamSource extends Source {
         ReceivedWork work = Objects.requireNonNull(latest.work());
         Purpose purpose = context.purposeOfJobOn(work.previousBlock());
         if (purpose == Purpose.NEW_BLOCK) {
-            if (nowNs - cleanNs >= MIN_CLEAN_GAP_NS && work.isLive()) {
+            if (nowNs - lastCleanJobNs >= MIN_CLEAN_GAP_NS && work.isLive()) {
                 issue(nowNs, work, purpose);
             }
-        } else if (nowNs - broadcastNs
-                >= (work.equals(broadcast) ? context.refreshInterval().toNanos() : MIN_JOB_GAP_NS)) {
+        } else if (nowNs - lastBroadcastNs
+                >= (work.equals(lastBroadcastWork) ? context.refreshInterval().toNanos() : MIN_JOB_GAP_NS)) {
             issue(nowNs, work, purpose);
-        } else if (work.equals(broadcast)
+        } else if (work.equals(lastBroadcastWork)
                 && mayChangeDifficulty(nowNs, work)
                 && context.own().takeRedifficultyRequest()) {
             issue(nowNs, work, Purpose.REDIFFICULTY);
@@ -219,27 +219,29 @@ final class UpstreamSource extends Source {
     private boolean mayChangeDifficulty(long nowNs, ReceivedWork work) {
         int used = timesIssued(work);
         return used < COUNTER_VALUES / 2
-                && nowNs - issuedNs >= (used < COUNTER_VALUES / 4 ? MIN_JOB_GAP_NS : SLOW_JOB_GAP_NS);
+                && nowNs - lastIssuedNs >= (used < COUNTER_VALUES / 4 ? MIN_JOB_GAP_NS : SLOW_JOB_GAP_NS);
     }
 
     private void issue(long nowNs, ReceivedWork work, Purpose purpose) {
         int counter = timesIssued(work);
-        issues.put(work.fingerprint(), counter + 1);
-        byte[] head = new byte[work.job().extranonceBytes() - context.request().extranonceBytes() + 1];
-        int counterBytes = Math.min(head.length, Integer.BYTES);
-        ByteArrays.putBigEndian(head, head.length - counterBytes, counterBytes, counter);
-        issuedNs = nowNs;
+        issueCounts.put(work.fingerprint(), counter + 1);
+        byte[] extranonce2Prefix =
+                new byte[work.job().extranonceBytes() - context.request().extranonceBytes() + 1];
+        int counterBytes = Math.min(extranonce2Prefix.length, Integer.BYTES);
+        ByteArrays.putBigEndian(extranonce2Prefix, extranonce2Prefix.length - counterBytes, counterBytes, counter);
+        lastIssuedNs = nowNs;
         if (purpose != Purpose.REDIFFICULTY) {
-            broadcast = work;
-            broadcastNs = nowNs;
+            lastBroadcastWork = work;
+            lastBroadcastNs = nowNs;
             // This job serves every session, so clear any pending request.
             var unused = context.own().takeRedifficultyRequest();
         }
         if (purpose == Purpose.NEW_BLOCK) {
-            cleanNs = nowNs;
+            lastCleanJobNs = nowNs;
         }
         context.publisher()
-                .publish(new IssuedWork(this, work, head).toJob(context.own().takeJobNumber(), purpose));
+                .publish(new IssuedWork(this, work, extranonce2Prefix)
+                        .toJob(context.own().takeJobNumber(), purpose));
     }
 
     @Override
@@ -256,8 +258,8 @@ final class UpstreamSource extends Source {
 
     @Override
     @Nullable
-    ComponentHealth issue() {
-        return difficulty.issue();
+    ComponentHealth healthIssue() {
+        return difficulty.healthIssue();
     }
 
     @Override
@@ -288,12 +290,12 @@ final class UpstreamSource extends Source {
         return audit;
     }
 
-    void onCapped(String worker, Work done, Work credited) {
-        difficulty.onCapped(worker, done, credited);
+    void onCapped(String worker, Work actual, Work credited) {
+        difficulty.onCapped(worker, actual, credited);
     }
 
-    Threshold requiredOf(ReceivedWork work) {
-        return inbox.requiredOf(work);
+    Threshold requiredThreshold(ReceivedWork work) {
+        return inbox.requiredThreshold(work);
     }
 
     void onJobTargetRejected(long proofHigh, long proofLow) {
@@ -310,7 +312,7 @@ final class UpstreamSource extends Source {
     }
 
     /** Returns whether the upstream has raised its difficulty since it sent this work. */
-    boolean isHarderThan(ReceivedWork work) {
+    boolean hasRaisedDifficultySince(ReceivedWork work) {
         Threshold newest = inbox.newestTarget();
         return newest != null && newest.isHarderThan(work.threshold());
     }
@@ -326,13 +328,13 @@ final class UpstreamSource extends Source {
         if (verdict == UpstreamVerdict.ACCEPTED) {
             audit.onAccepted();
         } else if (verdict != UpstreamVerdict.DROPPED) {
-            changed.run();
+            onChange.run();
         }
     }
 
     /** Returns true the first time that it is called with this hash. */
     boolean isNewBlock(Hash256 hash) {
-        return blocks.add(hash);
+        return forwardedBlocks.add(hash);
     }
 
     void onBlock(Solution solution) {

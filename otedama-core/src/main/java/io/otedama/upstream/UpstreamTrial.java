@@ -32,17 +32,17 @@ public record UpstreamTrial(
     public static UpstreamTrial of(
             String key, WorkSource source, Network chain, UpstreamPool.Request request, Duration timeout) {
         CountDownLatch settled = new CountDownLatch(1);
-        AtomicReference<UpstreamInbox> heard = new AtomicReference<>();
+        AtomicReference<UpstreamInbox> inboxRef = new AtomicReference<>();
         AtomicReference<UpstreamInbox.Latest> result = new AtomicReference<>();
-        Runnable changed = () -> {
-            UpstreamInbox.Latest latest = Objects.requireNonNull(heard.get()).latest();
+        Runnable onChange = () -> {
+            UpstreamInbox.Latest latest = Objects.requireNonNull(inboxRef.get()).latest();
             if (latest.fault() != Fault.REDIRECTED && result.compareAndSet(null, latest)) {
                 settled.countDown();
             }
         };
         UpstreamInbox inbox =
-                new UpstreamInbox(chain, request, source.expect(), PoolClock.system(), changed, text -> {});
-        heard.set(inbox);
+                new UpstreamInbox(chain, request, source.expect(), PoolClock.system(), onChange, text -> {});
+        inboxRef.set(inbox);
         try (UpstreamPool pool = Objects.requireNonNull(source.pool())) {
             pool.start(request, inbox);
             var unused = Threads.awaitStop(settled, timeout.toMillis(), TimeUnit.MILLISECONDS);

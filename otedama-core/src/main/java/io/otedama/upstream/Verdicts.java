@@ -15,9 +15,9 @@ final class Verdicts {
     private final Map<UpstreamVerdict, Long> counts = new EnumMap<>(UpstreamVerdict.class);
 
     /** One bit for each of the last {@value #WINDOW} responses, set for a rejection. */
-    private long recent;
+    private long recentRejections;
 
-    private int timeouts;
+    private int consecutiveTimeouts;
     private @Nullable Fault failure;
 
     /**
@@ -28,14 +28,14 @@ final class Verdicts {
      */
     synchronized void add(UpstreamVerdict verdict, boolean excused) {
         counts.merge(verdict, 1L, Long::sum);
-        if (verdict == UpstreamVerdict.TIMED_OUT && ++timeouts >= MAX_TIMEOUTS) {
+        if (verdict == UpstreamVerdict.TIMED_OUT && ++consecutiveTimeouts >= MAX_TIMEOUTS) {
             failure = Fault.UNRESPONSIVE;
         } else if (verdict == UpstreamVerdict.ACCEPTED || verdict.isRejection()) {
-            timeouts = 0;
+            consecutiveTimeouts = 0;
             if (!verdict.isRejection() || !excused) {
-                recent = (recent << 1 | (verdict.isRejection() ? 1 : 0)) & ((1L << WINDOW) - 1);
+                recentRejections = (recentRejections << 1 | (verdict.isRejection() ? 1 : 0)) & ((1L << WINDOW) - 1);
             }
-            if (Long.bitCount(recent) >= MAX_REJECTED) {
+            if (Long.bitCount(recentRejections) >= MAX_REJECTED) {
                 failure = Fault.REJECTING;
             }
         }
@@ -43,13 +43,13 @@ final class Verdicts {
 
     /** Returns the failure detected since the last call, or null. Detection then starts afresh. */
     synchronized @Nullable Fault takeFailure() {
-        Fault found = failure;
-        if (found != null) {
+        Fault detected = failure;
+        if (detected != null) {
             failure = null;
-            recent = 0;
-            timeouts = 0;
+            recentRejections = 0;
+            consecutiveTimeouts = 0;
         }
-        return found;
+        return detected;
     }
 
     synchronized Map<UpstreamVerdict, Long> counts() {

@@ -35,7 +35,7 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
     private static final String KEY = "upstreams";
     private static final String EXTRANONCE_KEY = "upstreamExtranonce";
     private static final int MAX_SOURCES = 32;
-    private static final int MAX_RANK = 1_000_000;
+    private static final int MAX_PRIORITY_OR_WEIGHT = 1_000_000;
     private static final int USUAL_EXTRANONCE2_BYTES = 4;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
@@ -124,9 +124,9 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
      * for the pool's own jobs.
      */
     public List<ConfigProblem> applicable(List<ConfigProblem> problems, @Nullable String payoutAddress) {
-        boolean excused = payoutAddress == null && !usesOwnNodes();
+        boolean addressOptional = payoutAddress == null && !usesOwnNodes();
         return problems.stream()
-                .filter(problem -> !(excused && problem.key().equals("payoutAddress")))
+                .filter(problem -> !(addressOptional && problem.key().equals("payoutAddress")))
                 .toList();
     }
 
@@ -167,8 +167,8 @@ public record WorkSources(List<WorkSource> sources, int extranonceBytes) {
                 key + "name",
                 "must be own for the pool's own nodes, and only for them",
                 "Choose another name");
-        checks.range(key + "priority", source.priority(), 0, MAX_RANK);
-        checks.range(key + "weight", source.weight(), 1, MAX_RANK);
+        checks.range(key + "priority", source.priority(), 0, MAX_PRIORITY_OR_WEIGHT);
+        checks.range(key + "weight", source.weight(), 1, MAX_PRIORITY_OR_WEIGHT);
         CoinbaseExpectation expect = source.expect();
         if (expect != null && source.isOwn()) {
             checks.add(key + "expect", "applies to upstream pools only", "Remove it");

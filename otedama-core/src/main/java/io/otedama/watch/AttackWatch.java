@@ -30,18 +30,18 @@ import java.util.concurrent.TimeUnit;
  * windows refill within minutes, and hashrate history within hours. The alarm log is lost.
  */
 public final class AttackWatch implements LoginObserver, AutoCloseable {
-    private static final long CLOSE_MS = 2_000;
+    private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     private final DetectionConfig config;
     private final WorkerTable workers;
-    private final WatchedWorkers watched;
+    private final WatchedWorkers watchedWorkers;
     private final EventBus events;
     private final ErrorHandler errors;
     private final PoolClock clock;
     private final AttackDetectors detectors;
-    private final AlarmLog log;
+    private final AlarmLog alarmLog;
     private final Map<AlarmKind, Counter> counters = new EnumMap<>(AlarmKind.class);
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-detection");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-detection");
 
     public AttackWatch(
             DetectionConfig config,
@@ -52,12 +52,12 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
             ErrorHandler errors) {
         this.config = config;
         this.workers = workers;
-        this.watched = new WatchedWorkers(workers);
+        this.watchedWorkers = new WatchedWorkers(workers);
         this.events = events;
         this.errors = errors;
         this.clock = clock;
         this.detectors = new AttackDetectors(config);
-        this.log = new AlarmLog(config.reAlarmMs());
+        this.alarmLog = new AlarmLog(config.reAlarmMs());
         for (AlarmKind kind : AlarmKind.values()) {
             counters.put(kind, metrics.counter(kind.counterName(), "alarms: " + kind.meaning()));
         }
@@ -70,8 +70,11 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
     public void start() {
         if (config.isOn()) {
             workers.observeLogins(this);
-            var unused = thread.scheduleWithFixedDelay(
-                    () -> errors.guard("attack detection", this::round), 0, config.sampleMs(), TimeUnit.MILLISECONDS);
+            var unused = scheduler.scheduleWithFixedDelay(
+                    () -> errors.guard("attack detection", this::runDetectors),
+                    0,
+                    config.sampleMs(),
+                    TimeUnit.MILLISECONDS);
         }
     }
 
@@ -85,9 +88,9 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         detectors.logins().onMined(address, account, clock.epochMillis());
     }
 
-    private void round() {
+    private void runDetectors() {
         long now = clock.epochMillis();
-        detectors.sample(now, watched.samples(now), this::raise);
+        detectors.sample(now, watchedWorkers.samples(now), this::raise);
     }
 
     /** Raises an alarm on behalf of another component. Thread-safe. */
@@ -96,7 +99,7 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
     }
 
     private void raise(Alarm alarm) {
-        if (!log.offer(alarm)) {
+        if (!alarmLog.offer(alarm)) {
             return;
         }
         Objects.requireNonNull(counters.get(AlarmKind.valueOf(alarm.kind()))).increment();
@@ -105,13 +108,13 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
 
     /** Returns the most recent alarms, newest first. Thread-safe. */
     public List<Alarm> alarms() {
-        return log.newestFirst();
+        return alarmLog.newestFirst();
     }
 
     /** Stops sampling, waiting briefly for a round in progress. */
     @Override
     public void close() {
-        Threads.end(thread, CLOSE_MS);
+        Threads.shutdownOrInterrupt(scheduler, CLOSE_TIMEOUT_MS);
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class NodeWait {
     private final CoinNode node;
     private final Duration timeout;
     private long deadlineNs; // accessed only by the thread that starts the pool
-    private boolean told; // accessed only by the thread that starts the pool
+    private boolean waitLogged; // accessed only by the thread that starts the pool
     private volatile boolean abandoned;
 
     public NodeWait(CoinNode node, Duration timeout) {
@@ -53,7 +53,7 @@ public final class NodeWait {
             try {
                 return node.network();
             } catch (NodeException e) {
-                if (!isStarting(e) && isOver()) {
+                if (!isStarting(e) && isPastDeadline()) {
                     throw e;
                 }
                 pause(NETWORK_RETRY_MS);
@@ -69,7 +69,7 @@ public final class NodeWait {
     public void awaitFirstJob(JobTable jobs) {
         deadlineNs = deadline();
         while (jobs.newest() == null) {
-            if (isOver() && !isStarting()) {
+            if (isPastDeadline() && !isStarting()) {
                 throw new NodeException("no block template within " + timeout.toSeconds() + " s: "
                         + node.health().detail());
             }
@@ -80,15 +80,15 @@ public final class NodeWait {
     /**
      * Waits for the first job of a pool with upstreams.
      *
-     * @param why describes the state of every source
+     * @param sourceStates describes the state of every source
      * @throws PoolException if no source supplies a job in time
      */
-    public void awaitFirstJob(JobTable jobs, Supplier<String> why) {
+    public void awaitFirstJob(JobTable jobs, Supplier<String> sourceStates) {
         deadlineNs = deadline();
         while (jobs.newest() == null) {
-            if (isOver()) {
-                throw new PoolException(
-                        "the pool could not start mining: no job within " + timeout.toSeconds() + " s: " + why.get());
+            if (isPastDeadline()) {
+                throw new PoolException("the pool could not start mining: no job within " + timeout.toSeconds() + " s: "
+                        + sourceStates.get());
             }
             pause(JOB_POLL_MS);
         }
@@ -107,15 +107,15 @@ public final class NodeWait {
     private boolean isStarting(NodeException e) {
         if (e.isTransient()) {
             deadlineNs = deadline();
-            if (!told) {
+            if (!waitLogged) {
                 LOG.info("Waiting for the node to start: {}", e.getMessage());
-                told = true;
+                waitLogged = true;
             }
         }
         return e.isTransient();
     }
 
-    private boolean isOver() {
+    private boolean isPastDeadline() {
         return System.nanoTime() - deadlineNs > 0;
     }
 

@@ -18,47 +18,48 @@ import org.slf4j.LoggerFactory;
  */
 public final class PortWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
-    private static final long LOOK_MS = 500;
-    private static final long CLOSE_MS = 5_000;
+    private static final long CHECK_INTERVAL_MS = 500;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
 
-    private final Duration patience;
+    private final Duration workTimeout;
     private final LongPredicate hasWork;
     private final ErrorHandler errors;
     private final List<FrontEnd> frontEnds = new ArrayList<>();
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-ports");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-ports");
     private boolean suspended; // guarded by this
-    private boolean reported; // guarded by this
+    private boolean errorReported; // guarded by this
     private boolean closed; // guarded by this
 
     /**
      * @param patience how long the ports stay open without valid work; 0 keeps them open
      * @param hasWork whether there is valid work, given the maximum age of a template in seconds
      */
-    public PortWatch(Duration patience, LongPredicate hasWork, ErrorHandler errors) {
-        this.patience = patience;
+    public PortWatch(Duration workTimeout, LongPredicate hasWork, ErrorHandler errors) {
+        this.workTimeout = workTimeout;
         this.hasWork = hasWork;
         this.errors = errors;
     }
 
     /** Starts the front ends so that miners can connect, and schedules the periodic check. */
-    public void open(List<FrontEnd> all) {
-        for (FrontEnd frontEnd : all) {
+    public void open(List<FrontEnd> frontEnds) {
+        for (FrontEnd frontEnd : frontEnds) {
             frontEnd.start();
-            frontEnds.add(frontEnd);
+            this.frontEnds.add(frontEnd);
         }
-        if (!patience.isZero()) {
-            var unused = thread.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        if (!workTimeout.isZero()) {
+            var unused = scheduler.scheduleWithFixedDelay(
+                    this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Closes or reopens the ports, depending on whether there is valid work. */
-    public synchronized void look() {
+    public synchronized void check() {
         if (closed) {
             return;
         }
         try {
-            boolean work = hasWork.test(patience.toSeconds());
-            if (!work) {
+            boolean workAvailable = hasWork.test(workTimeout.toSeconds());
+            if (!workAvailable) {
                 if (!suspended) {
                     suspended = true;
                     LOG.warn("No valid work within workTimeout; closing the mining ports so that miners fail over. "
@@ -70,12 +71,12 @@ public final class PortWatch implements AutoCloseable {
             } else if (suspended) {
                 frontEnds.forEach(FrontEnd::resume);
                 suspended = false;
-                reported = false;
+                errorReported = false;
                 LOG.info("Work is available again; the mining ports are open");
             }
         } catch (RuntimeException | Error e) {
-            if (!reported) { // The check repeats constantly, so report only once.
-                reported = true;
+            if (!errorReported) { // The check repeats constantly, so report only once.
+                errorReported = true;
                 errors.onError("miners' ports", e, false);
             }
         }
@@ -87,7 +88,7 @@ public final class PortWatch implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        Threads.finish(thread, CLOSE_MS);
+        Threads.shutdownAndWait(scheduler, CLOSE_TIMEOUT_MS);
         frontEnds.forEach(FrontEnd::drain);
     }
 }

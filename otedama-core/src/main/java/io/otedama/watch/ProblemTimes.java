@@ -8,33 +8,33 @@ import java.util.Map;
 
 /** Tracks when each health problem began, per component and cause. Thread-safe. */
 public final class ProblemTimes {
-    private Map<String, Long> since = Map.of();
+    private Map<String, Long> startTimes = Map.of();
 
     /**
      * Returns the components with {@link ComponentHealth#SINCE} added to those that are not up. Resolved problems are
      * forgotten.
      */
     public synchronized List<ComponentHealth> stamp(List<ComponentHealth> components, long nowMillis) {
-        Map<String, Long> lasting = new HashMap<>();
-        List<ComponentHealth> stamped = stamp("", components, nowMillis, lasting);
-        since = lasting;
+        Map<String, Long> ongoing = new HashMap<>();
+        List<ComponentHealth> stamped = stamp("", components, nowMillis, ongoing);
+        startTimes = ongoing;
         return stamped;
     }
 
     private List<ComponentHealth> stamp(
-            String above, List<ComponentHealth> components, long nowMillis, Map<String, Long> lasting) {
+            String parentPath, List<ComponentHealth> components, long nowMillis, Map<String, Long> ongoing) {
         return components.stream()
                 .map(health -> {
-                    String name = above + "/" + health.component();
-                    ComponentHealth whole = health.parts().isEmpty()
+                    String name = parentPath + "/" + health.component();
+                    ComponentHealth withStampedParts = health.parts().isEmpty()
                             ? health
-                            : health.withParts(stamp(name, health.parts(), nowMillis, lasting));
+                            : health.withParts(stamp(name, health.parts(), nowMillis, ongoing));
                     if (health.status() == Status.UP) {
-                        return whole;
+                        return withStampedParts;
                     }
-                    long began = lasting.computeIfAbsent(
-                            name + ": " + health.cause(), trouble -> since.getOrDefault(trouble, nowMillis));
-                    return whole.with(ComponentHealth.SINCE, began);
+                    long startMillis = ongoing.computeIfAbsent(
+                            name + ": " + health.cause(), problem -> startTimes.getOrDefault(problem, nowMillis));
+                    return withStampedParts.with(ComponentHealth.SINCE, startMillis);
                 })
                 .toList();
     }

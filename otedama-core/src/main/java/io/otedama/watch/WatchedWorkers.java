@@ -14,12 +14,12 @@ import org.agrona.collections.IntHashSet;
  * day. A pool knows many more names than it has active miners. Not thread-safe.
  */
 public final class WatchedWorkers {
-    public static final long GONE_MS = 24 * 60 * 60_000L;
+    public static final long MAX_IDLE_MS = 24 * 60 * 60_000L;
 
     private final WorkerTable workers;
 
     /** The IDs of the workers that had accepted shares in an earlier sample. */
-    private final IntHashSet seen = new IntHashSet();
+    private final IntHashSet seenWorkerIds = new IntHashSet();
 
     public WatchedWorkers(WorkerTable workers) {
         this.workers = workers;
@@ -28,28 +28,28 @@ public final class WatchedWorkers {
     public Iterator<WorkerSample> samples(long nowMillis) {
         return workers.list().stream()
                 .filter(worker ->
-                        worker.isInUse() || nowMillis - worker.statistics().lastShareMillis() <= GONE_MS)
+                        worker.isInUse() || nowMillis - worker.statistics().lastShareMillis() <= MAX_IDLE_MS)
                 .map(this::sample)
                 .iterator();
     }
 
     private WorkerSample sample(Worker worker) {
-        WorkerStatistics counts = worker.statistics();
-        BlockExpectation blocks = counts.blockExpectation();
-        boolean seenBefore = counts.acceptedShares() > 0 && !seen.add(worker.id());
+        WorkerStatistics statistics = worker.statistics();
+        BlockExpectation blocks = statistics.blockExpectation();
+        boolean seenBefore = statistics.acceptedShares() > 0 && !seenWorkerIds.add(worker.id());
         return new WorkerSample(
                 worker.name(),
                 worker.account(),
                 worker.uses(),
-                counts.acceptedShares(),
+                statistics.acceptedShares(),
                 blocks.work(),
                 blocks.expectedBlocks(),
                 blocks.blocks(),
-                counts.rejectedShares(RejectReason.STALE),
-                counts.rejectedShares(RejectReason.DUPLICATE),
-                counts.rejectedShares(RejectReason.LOW_DIFFICULTY),
-                counts.rejectedShares(RejectReason.MALFORMED),
-                counts.rejectedShares(RejectReason.OTHER),
+                statistics.rejectedShares(RejectReason.STALE),
+                statistics.rejectedShares(RejectReason.DUPLICATE),
+                statistics.rejectedShares(RejectReason.LOW_DIFFICULTY),
+                statistics.rejectedShares(RejectReason.MALFORMED),
+                statistics.rejectedShares(RejectReason.OTHER),
                 seenBefore);
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkWatch {
     /** How many seconds work from an unreachable node counts as fresh: half of Bitcoin's block interval. */
-    public static final long MAX_BLIND_SECONDS = 300;
+    public static final long MAX_TEMPLATE_AGE_SECONDS = 300;
 
     /**
      * The clock skew in seconds above which a problem is reported. Nodes tolerate 70 minutes, and headers two hours.
@@ -35,7 +35,7 @@ public final class WorkWatch {
 
     private final JobTable jobs;
     private final PoolClock clock;
-    private volatile @Nullable Seen last;
+    private volatile @Nullable TemplateArrival lastArrival;
     private volatile @Nullable Long skewSeconds;
 
     public WorkWatch(JobTable jobs, PoolClock clock) {
@@ -49,14 +49,15 @@ public final class WorkWatch {
      * @param atNs when the latest template arrived
      * @param sinceNs when the first template on that tip arrived
      */
-    private record Seen(long atNs, Hash256 previousBlock, long sinceNs) {}
+    private record TemplateArrival(long atNs, Hash256 previousBlock, long sinceNs) {}
 
     /** Records a template that has just arrived from a node. */
     public void onTemplate(BlockTemplate template) {
         long now = clock.nanoTime();
-        Seen before = last;
-        long since = before != null && before.previousBlock.equals(template.previousBlock()) ? before.sinceNs : now;
-        last = new Seen(now, template.previousBlock(), since);
+        TemplateArrival previous = lastArrival;
+        long since =
+                previous != null && previous.previousBlock.equals(template.previousBlock()) ? previous.sinceNs : now;
+        lastArrival = new TemplateArrival(now, template.previousBlock(), since);
         // Otherwise the chain's minimum time set curTime, not the node's clock.
         if (template.curTime() > template.minTime()) {
             skewSeconds = clock.epochMillis() / 1000 - template.curTime();
@@ -65,61 +66,64 @@ public final class WorkWatch {
 
     /** Returns the seconds since the last template, or 0 before the first. */
     public long templateAgeSeconds() {
-        Seen seen = last;
-        return seen == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - seen.atNs());
+        TemplateArrival arrival = lastArrival;
+        return arrival == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - arrival.atNs());
     }
 
     /** Returns whether there is a job for miners that is probably not stale. */
     public boolean isFresh(Status node) {
-        return isFresh(node, MAX_BLIND_SECONDS);
+        return isFresh(node, MAX_TEMPLATE_AGE_SECONDS);
     }
 
     /**
      * Returns whether work is fresh, with the given maximum template age. A healthy node vouches for its template at
      * any age. For an unhealthy node only the age counts, since it may respond and yet have only stale work.
      */
-    public boolean isFresh(Status node, long patienceSeconds) {
+    public boolean isFresh(Status node, long timeoutSeconds) {
         return jobs.newest() != null
-                && !isLeftBehind(patienceSeconds)
-                && (node == Status.UP || templateAgeSeconds() <= patienceSeconds);
+                && !isJobBehindTemplates(timeoutSeconds)
+                && (node == Status.UP || templateAgeSeconds() <= timeoutSeconds);
     }
 
     /**
      * Returns whether templates have been on a different tip than the newest job for longer than the timeout, which
      * means that no job can be built from them.
      */
-    private boolean isLeftBehind(long patienceSeconds) {
+    private boolean isJobBehindTemplates(long timeoutSeconds) {
         MiningJob job = jobs.newest();
-        Seen seen = last;
+        TemplateArrival arrival = lastArrival;
         return job != null
-                && seen != null
-                && !job.previousBlock().equals(seen.previousBlock)
-                && TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - seen.sinceNs) > patienceSeconds;
+                && arrival != null
+                && !job.previousBlock().equals(arrival.previousBlock)
+                && TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - arrival.sinceNs) > timeoutSeconds;
     }
 
     /**
      * Returns why there is no fresh work: the given node problem, unless no job can be built from the node's templates.
      */
-    public String reason(String node) {
-        return isLeftBehind(MAX_JOB_SECONDS) ? "no job can be built from the node's new templates; see the log" : node;
+    public String staleReason(String nodeProblem) {
+        return isJobBehindTemplates(MAX_JOB_SECONDS)
+                ? "no job can be built from the node's new templates; see the log"
+                : nodeProblem;
     }
 
     /**
      * Returns the health of the pool's work. If there is no fresh work, it gives the node's cause, if any.
      *
-     * @param portSeconds how long the mining ports stay open without work; 0 if they are never closed
+     * @param portTimeoutSeconds how long the mining ports stay open without work; 0 if they are never closed
      */
-    public ComponentHealth work(ComponentHealth node, long portSeconds) {
+    public ComponentHealth work(ComponentHealth node, long portTimeoutSeconds) {
         MiningJob job = jobs.newest();
         if (job == null) {
             return withCause(ComponentHealth.down(WORK, "no job yet"), node);
         }
-        ComponentHealth health = mining(job);
-        String why = reason("no node has supplied a current template for a long time");
-        if (portSeconds > 0 && !isFresh(node.status(), portSeconds)) {
-            health = withCause(ComponentHealth.down(WORK, why + ": the mining ports are closed"), node);
-        } else if (!isFresh(node.status()) || isLeftBehind(MAX_JOB_SECONDS)) {
-            health = withCause(ComponentHealth.degraded(WORK, why + ": miners may be working on a stale block"), node);
+        ComponentHealth health = miningHealth(job);
+        String reason = staleReason("no node has supplied a current template for a long time");
+        if (portTimeoutSeconds > 0 && !isFresh(node.status(), portTimeoutSeconds)) {
+            health = withCause(ComponentHealth.down(WORK, reason + ": the mining ports are closed"), node);
+        } else if (!isFresh(node.status()) || isJobBehindTemplates(MAX_JOB_SECONDS)) {
+            health = withCause(
+                    ComponentHealth.degraded(WORK, reason + ": miners may be working on a stale block"), node);
         }
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
     }
@@ -130,7 +134,7 @@ public final class WorkWatch {
         if (job == null || sources.status() == Status.DOWN) {
             return withCause(ComponentHealth.down(WORK, "no source supplies valid work"), sources);
         }
-        ComponentHealth health = mining(job);
+        ComponentHealth health = miningHealth(job);
         if (health.status() != Status.UP && job instanceof Job issued && issued.upstream() != null) {
             health = health.because(
                     "the upstream's coinbase is larger than most miner firmware supports",
@@ -142,11 +146,11 @@ public final class WorkWatch {
 
     /** Returns whether the node's latest template is probably still valid, whichever job the miners have. */
     public boolean hasCurrentTemplate(Status node) {
-        return node == Status.UP || (node == Status.DEGRADED && templateAgeSeconds() <= MAX_BLIND_SECONDS);
+        return node == Status.UP || (node == Status.DEGRADED && templateAgeSeconds() <= MAX_TEMPLATE_AGE_SECONDS);
     }
 
     /** Some chains always need a coinbase too large for the smallest miners, which is not a health problem. */
-    private static ComponentHealth mining(MiningJob job) {
+    private static ComponentHealth miningHealth(MiningJob job) {
         String mining = "mining at height " + job.height();
         ClientClass smallest = job.variants().get(0).clientClass();
         if (smallest == ClientClass.all().get(0)) {

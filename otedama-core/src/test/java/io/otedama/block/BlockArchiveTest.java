@@ -48,7 +48,7 @@ class BlockArchiveTest {
             Files.createDirectories(file(height, ".part").resolve("in the way"));
             assertThat(archive().save(claim(height), new byte[80])).isFalse();
         }
-        List<BlockClaim> kept = archive().claimsAlone();
+        List<BlockClaim> kept = archive().claimsWithoutBlock();
         assertThat(kept).hasSize(ClaimReserve.FILES).contains(claim(1), claim(ClaimReserve.FILES));
     }
 
@@ -75,13 +75,13 @@ class BlockArchiveTest {
         BlockArchive archive = archive();
         Files.writeString(file(1, ".claim"), "hash=half");
 
-        assertThat(archive.claimsAlone()).isEmpty();
-        archive.lookAgain();
+        assertThat(archive.claimsWithoutBlock()).isEmpty();
+        archive.recheck();
 
         assertThat(archive.health().cause()).isEqualTo("the file of a found block cannot be read");
         assertThat(archive.health().detail()).contains(file(1, ".claim").toString());
         Files.delete(file(1, ".claim"));
-        archive.lookAgain();
+        archive.recheck();
         assertThat(archive.health()).isNull();
     }
 
@@ -94,8 +94,8 @@ class BlockArchiveTest {
         Files.writeString(file(1, ".claim"), damage, StandardCharsets.ISO_8859_1);
 
         assertThat(archive.pending()).extracting(StoredBlock::height).containsExactly(1);
-        archive.settle(1, Hash256.ZERO);
-        archive.lookAgain();
+        archive.markDone(1, Hash256.ZERO);
+        archive.recheck();
 
         assertThat(file(1, ".claim")).exists();
         assertThat(archive.health().detail()).contains(file(1, ".claim").toString());

@@ -184,10 +184,10 @@ class BlockAssemblerTest {
         });
 
         bytes.prepare(unsolved, template);
-        assertThat(bytes.of(found, template)).isEqualTo(found.toBytes()).isNotEqualTo(unsolved.toBytes());
-        assertThat(bytes.of(found, template)).isSameAs(madeLate);
+        assertThat(bytes.serialize(found, template)).isEqualTo(found.toBytes()).isNotEqualTo(unsolved.toBytes());
+        assertThat(bytes.serialize(found, template)).isSameAs(madeLate);
         bytes.prepare(unsolved, template);
-        assertThat(bytes.of(found, template().build())).as("another job").isSameAs(madeLate);
+        assertThat(bytes.serialize(found, template().build())).as("another job").isSameAs(madeLate);
     }
 
     private static BlockTemplate.Builder template() {

@@ -289,12 +289,12 @@ class BlockSubmissionIT {
     void theDirectoryStaysSmall() {
         node("good");
         open(directory, recorder);
-        int blocks = BlockArchive.KEPT_DONE + 20;
+        int blocks = BlockArchive.MAX_DONE_FILES + 20;
         for (int i = 0; i < blocks; i++) {
             submission.onSolution(solution(i));
         }
         await().until(() -> recorder.submitted.size() == blocks);
-        await().until(() -> names().size() == BlockArchive.KEPT_DONE
+        await().until(() -> names().size() == BlockArchive.MAX_DONE_FILES
                 && names().stream().allMatch(name -> name.endsWith(".block.done")));
     }
 

@@ -294,6 +294,6 @@ class ChainsTest {
     }
 
     private static List<Network> read(String text) {
-        return new ChainFile("own.txt", Network.known()).read(text);
+        return new ChainFile("own.txt", Network.known()).parse(text);
     }
 }

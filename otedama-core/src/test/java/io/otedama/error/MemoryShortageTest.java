@@ -18,7 +18,7 @@ class MemoryShortageTest {
 
     @Test
     void aHeapThatIsFullAgainAndAgainIsTooSmall() {
-        assertThat(fails(MemoryShortage.MANY - 1, 1)).isFalse();
+        assertThat(fails(MemoryShortage.FAILURE_THRESHOLD - 1, 1)).isFalse();
         assertThat(fails(1, 1)).isTrue();
         assertThat(shortage.isLasting(new IllegalStateException(), 1)).isFalse();
     }

@@ -17,7 +17,7 @@ class SafeCloseTest {
                 met.countDown();
             }
         };
-        SafeClose.together(
+        SafeClose.closeInParallel(
                 part,
                 null,
                 () -> {

@@ -49,9 +49,9 @@ class ThreadsTest {
         pool.execute(this::stand);
         pool.execute(last::countDown);
         begun.await();
-        assertThat(Threads.finish(pool, 1)).isFalse();
+        assertThat(Threads.shutdownAndWait(pool, 1)).isFalse();
         gate.countDown();
-        assertThat(Threads.finish(pool, LONG_MS)).isTrue();
+        assertThat(Threads.shutdownAndWait(pool, LONG_MS)).isTrue();
         assertThat(last.getCount()).isZero();
         assertThat(interrupted.getCount()).isEqualTo(1);
     }
@@ -60,7 +60,7 @@ class ThreadsTest {
     void endBreaksOffWhatTakesTooLong() throws InterruptedException {
         pool.execute(this::stand);
         begun.await();
-        assertThat(Threads.end(pool, 1)).isFalse();
+        assertThat(Threads.shutdownOrInterrupt(pool, 1)).isFalse();
         interrupted.await();
     }
 
@@ -77,7 +77,7 @@ class ThreadsTest {
 
     @Test
     void noThreadKeepsAProcessAlive() throws InterruptedException {
-        ThreadPoolExecutor ready = Threads.ready("test-ready", 1);
+        ThreadPoolExecutor ready = Threads.prestarted("test-ready", 1);
         CountDownLatch daemon = new CountDownLatch(1);
         ready.execute(() -> {
             if (Thread.currentThread().isDaemon()) {
@@ -85,7 +85,7 @@ class ThreadsTest {
             }
         });
         daemon.await();
-        assertThat(Threads.end(ready, LONG_MS)).isTrue();
+        assertThat(Threads.shutdownOrInterrupt(ready, LONG_MS)).isTrue();
         assertThat(Threads.of("test-thread", () -> {}).isDaemon()).isTrue();
     }
 }

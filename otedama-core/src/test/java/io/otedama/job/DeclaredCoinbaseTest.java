@@ -26,7 +26,7 @@ class DeclaredCoinbaseTest {
         assertThat(coinbase.height()).isEqualTo(2);
         assertThat(coinbase.extranonceBytes()).isEqualTo(31);
         assertThat(Hex.encode(coinbase.outputs())).isEqualTo(OUTPUTS);
-        assertThat(Hex.encode(coinbase.with(Hex.decode("ab".repeat(31)))))
+        assertThat(Hex.encode(coinbase.withExtranonce(Hex.decode("ab".repeat(31)))))
                 .isEqualTo("02000000" + INPUT + script + "ab".repeat(31) + END + "00000000");
     }
 

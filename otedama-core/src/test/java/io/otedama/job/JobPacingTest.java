@@ -15,32 +15,32 @@ class JobPacingTest {
     @CsvSource({"0,30", "127,30", "191,30", "192,60", "239,60", "240,1800", "255,1800"})
     void rule05_theMoreJobsThereAreTheRarerRefreshesGet(int jobs, int refreshSeconds) {
         long refresh = TimeUnit.SECONDS.toNanos(refreshSeconds);
-        assertThat(pacing.refreshDue(refresh - 1, jobs)).isFalse();
-        assertThat(pacing.refreshDue(refresh, jobs)).isTrue();
+        assertThat(pacing.isRefreshDue(refresh - 1, jobs)).isFalse();
+        assertThat(pacing.isRefreshDue(refresh, jobs)).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"0,1", "63,1", "64,5", "127,5"})
     void rule05_halfOfTheJobsMayBeForDifficultyChanges(int jobs, int redifficultySeconds) {
         long redifficulty = TimeUnit.SECONDS.toNanos(redifficultySeconds);
-        assertThat(pacing.redifficultyDue(redifficulty - 1, jobs)).isFalse();
-        assertThat(pacing.redifficultyDue(redifficulty, jobs)).isTrue();
+        assertThat(pacing.isDifficultyJobDue(redifficulty - 1, jobs)).isFalse();
+        assertThat(pacing.isDifficultyJobDue(redifficulty, jobs)).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"0,1", "127,1", "128,5", "191,5", "192,30", "239,30"})
     void aNewBlockOfAMergedChainWaitsLongerTheMoreJobsThereAre(int jobs, int seconds) {
         long due = TimeUnit.SECONDS.toNanos(seconds);
-        assertThat(pacing.mergedDue(due - 1, jobs)).isFalse();
-        assertThat(pacing.mergedDue(due, jobs)).isTrue();
-        assertThat(pacing.mergedDue(Long.MAX_VALUE, 240)).isFalse();
+        assertThat(pacing.isMergedJobDue(due - 1, jobs)).isFalse();
+        assertThat(pacing.isMergedJobDue(due, jobs)).isTrue();
+        assertThat(pacing.isMergedJobDue(Long.MAX_VALUE, 240)).isFalse();
     }
 
     @Test
     void rule05_theOtherHalfIsForRefreshesAndAfterItThereIsNone() {
-        assertThat(pacing.redifficultyDue(Long.MAX_VALUE, 128)).isFalse();
-        assertThat(pacing.refreshDue(Long.MAX_VALUE, 255)).isTrue();
-        assertThat(pacing.refreshDue(Long.MAX_VALUE, 256)).isFalse();
+        assertThat(pacing.isDifficultyJobDue(Long.MAX_VALUE, 128)).isFalse();
+        assertThat(pacing.isRefreshDue(Long.MAX_VALUE, 255)).isTrue();
+        assertThat(pacing.isRefreshDue(Long.MAX_VALUE, 256)).isFalse();
     }
 
     /** A miner that constantly needs a new difficulty must not use up the jobs that others need for refreshes. */
@@ -52,11 +52,11 @@ class JobPacingTest {
         long lastJob = 0;
         long lastRefresh = 0;
         for (long now = 0; now < end; now += step) {
-            if (pacing.refreshDue(now - lastRefresh, jobs)) {
+            if (pacing.isRefreshDue(now - lastRefresh, jobs)) {
                 lastRefresh = now;
                 lastJob = now;
                 jobs++;
-            } else if (pacing.redifficultyDue(now - lastJob, jobs)) {
+            } else if (pacing.isDifficultyJobDue(now - lastJob, jobs)) {
                 lastJob = now;
                 jobs++;
             }

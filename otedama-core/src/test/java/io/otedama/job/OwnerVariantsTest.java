@@ -153,7 +153,7 @@ class OwnerVariantsTest {
         for (int i = 0; i < 5; i++) {
             made.add(variants.of(0, owner(i)));
         }
-        assertThat(cache.kept()).isEqualTo(4);
+        assertThat(cache.size()).isEqualTo(4);
         assertThat(variants.of(0, owner(3))).isSameAs(made.get(3));
         assertThat(variants.of(0, owner(4))).isNotSameAs(made.get(4));
         assertThat(variants.of(0, owner(4)).coinbaseSuffix())
@@ -171,11 +171,11 @@ class OwnerVariantsTest {
         newer.of(0, owner(1));
         JobVariant second = newer.of(0, owner(2));
         cache.add(builder.plan(TEMPLATE, null, new byte[0], 1, 3));
-        assertThat(cache.kept()).isEqualTo(2);
+        assertThat(cache.size()).isEqualTo(2);
         assertThat(newer.of(0, owner(2))).isSameAs(second);
         assertThat(old.of(0, owner(1))).isNotSameAs(kept);
         assertThat(old.of(0, owner(1)).coinbaseSuffix()).isEqualTo(kept.coinbaseSuffix());
         assertThat(old.of(0, owner(1)).coinbasePrefix()).isEqualTo(kept.coinbasePrefix());
-        assertThat(cache.kept()).as("a job that forgot keeps nothing again").isEqualTo(2);
+        assertThat(cache.size()).as("a job that forgot keeps nothing again").isEqualTo(2);
     }
 }

@@ -16,7 +16,7 @@ class ScoreTableTest {
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
     private final ScoreTable table = new ScoreTable();
-    private final CreditedShare[] shares = new CreditedShare[2 * ScoreTable.MAX_RESULTS];
+    private final CreditedShare[] shares = new CreditedShare[2 * ScoreTable.MAX_ENTRIES];
 
     private void shares() {
         for (int i = 0; i < shares.length; i++) {
@@ -31,7 +31,7 @@ class ScoreTableTest {
         shares();
         for (int i = 0; i < 10 * shares.length; i++) {
             CreditedShare share = shares[random.nextInt(shares.length)];
-            table.look(share);
+            table.lookUp(share);
             BigInteger work = new Work(share.workHi(), share.workLo()).toBigInteger();
             BigInteger network = ScoreTable.networkWork(share.bits()).toBigInteger();
             assertThat(new Work(table.hi(), table.lo()).toBigInteger())
@@ -44,12 +44,12 @@ class ScoreTableTest {
         shares();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long thread = Thread.currentThread().getId();
-        for (int i = 0; i < ScoreTable.MAX_RESULTS; i++) {
-            table.look(shares[i]);
+        for (int i = 0; i < ScoreTable.MAX_ENTRIES; i++) {
+            table.lookUp(shares[i]);
         }
         long before = threads.getThreadAllocatedBytes(thread);
         for (int i = 0; i < LOOKS; i++) {
-            table.look(shares[i % ScoreTable.MAX_RESULTS]);
+            table.lookUp(shares[i % ScoreTable.MAX_ENTRIES]);
         }
         assertThat(threads.getThreadAllocatedBytes(thread) - before).isLessThan(LOOKS);
     }

@@ -58,7 +58,7 @@ class WindowHistoryTest {
         long marks = 0;
         for (int i = 0; i < 12_000; i++) {
             add(WindowHistory.STEP);
-            marks = Math.max(marks, history.marks());
+            marks = Math.max(marks, history.markCount());
         }
         assertThat(marks).isEqualTo(WindowHistory.MAX_MARKS);
         assertThat(shares - history.firstSequence()).isGreaterThan(WindowHistory.GROWTH * limit);

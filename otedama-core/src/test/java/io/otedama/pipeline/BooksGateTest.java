@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.accounting.Accounting;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
@@ -74,7 +74,7 @@ class BooksGateTest {
 
     @Test
     void silence() {
-        assertThatThrownBy(() -> Answers.await(answer, 1, "nobody is there"))
+        assertThatThrownBy(() -> FutureResults.await(answer, 1, "nobody is there"))
                 .isExactlyInstanceOf(PoolException.class)
                 .hasMessage("nobody is there");
     }

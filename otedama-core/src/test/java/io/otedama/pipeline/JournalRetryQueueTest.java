@@ -114,35 +114,35 @@ class JournalRetryQueueTest {
     void theDirectoryThatKeepsABlockIsNamed() {
         late.add(block(7));
         late.add(MergedRecord.of("dogecoin", block(8)));
-        late.end();
+        late.reportUnwritten();
         assertThat(errors.get(0)).hasMessageContaining("at height 7").hasMessageContaining("keep the blocks/");
         assertThat(errors.get(1)).hasMessageContaining("at height 8").hasMessageContaining("keep the merged/");
     }
 
     @Test
     void theOldestJobMakesRoomForABlockAndForANewerJob() {
-        for (int i = 1; i <= JournalRetryQueue.MAX_WAITING; i++) {
+        for (int i = 1; i <= JournalRetryQueue.MAX_QUEUED; i++) {
             late.add(job(i));
         }
         late.add(block(7));
-        late.add(job(JournalRetryQueue.MAX_WAITING + 1));
+        late.add(job(JournalRetryQueue.MAX_QUEUED + 1));
         late.addFirst(job(0)); // A rolled-back job is the oldest, so it is the one dropped.
         late.appendTo(journal, new ShareEvent());
         assertThat(times())
-                .hasSize(JournalRetryQueue.MAX_WAITING)
+                .hasSize(JournalRetryQueue.MAX_QUEUED)
                 .startsWith(3L, 4L)
-                .endsWith((long) JournalRetryQueue.MAX_WAITING, 7L, JournalRetryQueue.MAX_WAITING + 1L);
+                .endsWith((long) JournalRetryQueue.MAX_QUEUED, 7L, JournalRetryQueue.MAX_QUEUED + 1L);
         assertThat(errors).isEmpty();
     }
 
     @Test
     void aBlockBeyondTheLimitIsReported() {
-        for (int i = 0; i < JournalRetryQueue.MAX_WAITING; i++) {
+        for (int i = 0; i < JournalRetryQueue.MAX_QUEUED; i++) {
             late.add(block(i));
         }
         assertThat(errors).isEmpty();
         assertThat(late.add(block(0))).isTrue();
-        assertThat(late.size()).isEqualTo(JournalRetryQueue.MAX_WAITING);
+        assertThat(late.size()).isEqualTo(JournalRetryQueue.MAX_QUEUED);
         assertThat(errors).hasSize(1);
     }
 }

@@ -21,7 +21,7 @@ class BanBookTest {
         long now = 0;
         long[] minutes = new long[11];
         for (int i = 0; i < minutes.length; i++) {
-            BanRecord ban = book.punish(SOURCE, null, "test", now);
+            BanRecord ban = book.banAutomatically(SOURCE, null, "test", now);
             minutes[i] = (ban.untilMillis() - now) / MINUTE;
             assertThat(ban.times()).isEqualTo(i + 1);
             now = ban.untilMillis();
@@ -32,39 +32,39 @@ class BanBookTest {
     @Test
     void aBanIsInForceUntilItsLastMillisecond() {
         BanTable book = book(16);
-        BanRecord ban = book.punish(SOURCE, null, "test", 1_000);
+        BanRecord ban = book.banAutomatically(SOURCE, null, "test", 1_000);
         byte[] bytes = ban.subject().network().firstAddress();
-        assertThat(book.of(bytes, SOURCE, ban.untilMillis() - 1)).isEqualTo(ban);
-        assertThat(book.of(bytes, SOURCE, ban.untilMillis())).isNull();
-        assertThat(book.of(SOURCE, "alice", 1_000)).isNull();
+        assertThat(book.findActive(bytes, SOURCE, ban.untilMillis() - 1)).isEqualTo(ban);
+        assertThat(book.findActive(bytes, SOURCE, ban.untilMillis())).isNull();
+        assertThat(book.findActive(SOURCE, "alice", 1_000)).isNull();
     }
 
     @Test
     void bansAreForgottenOneADay() {
         BanTable book = book(16);
-        BanRecord first = book.punish(SOURCE, null, "test", 0);
-        BanRecord second = book.punish(SOURCE, null, "test", first.untilMillis());
-        BanRecord afterADay = book.punish(SOURCE, null, "test", second.untilMillis() + DAY);
+        BanRecord first = book.banAutomatically(SOURCE, null, "test", 0);
+        BanRecord second = book.banAutomatically(SOURCE, null, "test", first.untilMillis());
+        BanRecord afterADay = book.banAutomatically(SOURCE, null, "test", second.untilMillis() + DAY);
         assertThat(afterADay.times()).isEqualTo(2);
-        BanRecord afterAWeek = book.punish(SOURCE, null, "test", afterADay.untilMillis() + 7 * DAY);
+        BanRecord afterAWeek = book.banAutomatically(SOURCE, null, "test", afterADay.untilMillis() + 7 * DAY);
         assertThat(afterAWeek.times()).isEqualTo(1);
     }
 
     @Test
     void asLongAsOneIsInForceThereIsNoSecond() {
         BanTable book = book(16);
-        BanRecord first = book.punish(SOURCE, null, "one", 0);
-        assertThat(book.punish(SOURCE, null, "two", 1)).isSameAs(first);
+        BanRecord first = book.banAutomatically(SOURCE, null, "one", 0);
+        assertThat(book.banAutomatically(SOURCE, null, "two", 1)).isSameAs(first);
     }
 
     @Test
     void aFullBookForgetsWhatEndsFirst() {
         BanTable book = book(32);
         for (int i = 0; i < 32; i++) {
-            book.punish(new Source(false, i), null, "test", i);
+            book.banAutomatically(new Source(false, i), null, "test", i);
         }
         assertThat(book.all()).hasSize(32);
-        book.punish(new Source(false, 99), null, "test", 40);
+        book.banAutomatically(new Source(false, 99), null, "test", 40);
         assertThat(book.all()).hasSize(31);
         assertThat(book.find(Subject.parse("0.0.0.0"))).isNull();
         assertThat(book.find(Subject.parse("0.0.0.2"))).isNotNull();
@@ -75,13 +75,13 @@ class BanBookTest {
     void networksAreBounded() {
         BanTable book = book(16);
         for (int i = 0; i < GuardConfig.MAX_NETWORKS; i++) {
-            book.decree(network(i), Duration.ofHours(1), "test", 0);
+            book.banManually(network(i), Duration.ofHours(1), "test", 0);
         }
-        assertThatThrownBy(() -> book.decree(network(2_000), Duration.ofHours(1), "test", 0))
+        assertThatThrownBy(() -> book.banManually(network(2_000), Duration.ofHours(1), "test", 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1000 networks");
-        book.decree(network(5), Duration.ofHours(2), "again", 0);
-        book.decree(network(2_000), Duration.ofHours(1), "room", 3_600_001);
+        book.banManually(network(5), Duration.ofHours(2), "again", 0);
+        book.banManually(network(2_000), Duration.ofHours(1), "room", 3_600_001);
         assertThat(book.all()).hasSize(2);
     }
 

@@ -13,7 +13,7 @@ class BehaviourScoreTest {
     @Test
     void halfIsForgottenInAHalfLife() {
         for (int i = 0; i < 8; i++) {
-            conduct.blame(Misbehaviour.FAILED_HANDSHAKE, 0);
+            conduct.penalize(Misbehaviour.FAILED_HANDSHAKE, 0);
         }
         assertThat(conduct.excess(0)).isEqualTo(80);
         assertThat(conduct.excess(HALF_LIFE)).isEqualTo(40);
@@ -24,7 +24,7 @@ class BehaviourScoreTest {
     @Test
     void askingOftenForgetsNoLess() {
         for (int i = 0; i < 8; i++) {
-            conduct.blame(Misbehaviour.FAILED_HANDSHAKE, 0);
+            conduct.penalize(Misbehaviour.FAILED_HANDSHAKE, 0);
         }
         for (long now = 0; now <= HALF_LIFE; now += 100) {
             conduct.excess(now);
@@ -34,47 +34,47 @@ class BehaviourScoreTest {
 
     @Test
     void aClockThatGoesBackForgetsNothingAndAddsNothing() {
-        conduct.blame(Misbehaviour.OVERSIZED, HALF_LIFE);
+        conduct.penalize(Misbehaviour.OVERSIZED, HALF_LIFE);
         assertThat(conduct.excess(0)).isEqualTo(20);
     }
 
     @Test
     void aStepIsAskedForOnceAndAgainAfterItWasForgotten() {
-        assertThat(conduct.blame(Misbehaviour.OVERSIZED, 0)).isEqualTo(GuardStep.WARN);
-        assertThat(conduct.blame(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
+        assertThat(conduct.penalize(Misbehaviour.OVERSIZED, 0)).isEqualTo(GuardStep.WARN);
+        assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
         assertThat(conduct.step(0)).isEqualTo(GuardStep.WARN);
         assertThat(conduct.step(HALF_LIFE)).isEqualTo(GuardStep.NONE);
-        conduct.blame(Misbehaviour.STALE_SHARE, 4 * HALF_LIFE);
-        assertThat(conduct.blame(Misbehaviour.OVERSIZED, 4 * HALF_LIFE)).isEqualTo(GuardStep.WARN);
+        conduct.penalize(Misbehaviour.STALE_SHARE, 4 * HALF_LIFE);
+        assertThat(conduct.penalize(Misbehaviour.OVERSIZED, 4 * HALF_LIFE)).isEqualTo(GuardStep.WARN);
     }
 
     @Test
     void justBelowTheLadderNothingHappensAndOnItSomethingDoes() {
         for (int i = 0; i < 19; i++) {
-            assertThat(conduct.blame(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
+            assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
         }
-        assertThat(conduct.blame(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
+        assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
     }
 
     @Test
     void twoGoodSharesExcuseOneStaleOne() {
-        conduct.praise(1_000, 0);
+        conduct.creditShares(1_000, 0);
         for (int i = 0; i < 519; i++) {
-            assertThat(conduct.blame(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
+            assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.NONE);
         }
-        assertThat(conduct.blame(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
+        assertThat(conduct.penalize(Misbehaviour.STALE_SHARE, 0)).isEqualTo(GuardStep.WARN);
     }
 
     @Test
     void goodAndBadStopAtTheirBounds() {
-        conduct.praise(Integer.MAX_VALUE, 0);
-        assertThat(conduct.record("", List.of(), 0).goodMilli()).isEqualTo(config.maxGoodPoints() * 1_000L);
+        conduct.creditShares(Integer.MAX_VALUE, 0);
+        assertThat(conduct.toRecord("", List.of(), 0).goodMilli()).isEqualTo(config.maxGoodPoints() * 1_000L);
         GuardConfig harsh = GuardConfig.builder()
                 .points(Misbehaviour.MALFORMED, GuardLadder.MAX_POINTS)
                 .build();
         BehaviourScore worst = new BehaviourScore(harsh, 0);
         for (int i = 0; i < 10; i++) {
-            worst.blame(Misbehaviour.MALFORMED, 0);
+            worst.penalize(Misbehaviour.MALFORMED, 0);
         }
         assertThat(worst.excess(0)).isEqualTo(HalfLife.MAX_AMOUNT / 1_000);
         assertThat(worst.excess(HALF_LIFE)).isEqualTo(HalfLife.MAX_AMOUNT / 2_000);
@@ -82,10 +82,10 @@ class BehaviourScoreTest {
 
     @Test
     void whatHappenedIsToldNewestFirst() {
-        conduct.blame(Misbehaviour.STALE_SHARE, 10);
-        conduct.blame(Misbehaviour.DUPLICATE_SHARE, 20);
-        conduct.blame(Misbehaviour.DUPLICATE_SHARE, 30);
-        conduct.praise(5, 25);
+        conduct.penalize(Misbehaviour.STALE_SHARE, 10);
+        conduct.penalize(Misbehaviour.DUPLICATE_SHARE, 20);
+        conduct.penalize(Misbehaviour.DUPLICATE_SHARE, 30);
+        conduct.creditShares(5, 25);
         assertThat(conduct.events())
                 .extracting(
                         event -> event.kind() + " " + event.times() + " " + event.points() + " @" + event.epochMillis())

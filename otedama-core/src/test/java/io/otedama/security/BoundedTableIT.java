@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class BoundedTableIT {
     private record Weighed(int key, long weight) implements BoundedTable.Ranked {
         @Override
-        public long interest(long nowNs, long nowMillis) {
+        public long priority(long nowNs, long nowMillis) {
             return weight;
         }
     }
@@ -25,11 +25,11 @@ class BoundedTableIT {
         List<Weighed> forgotten = new ArrayList<>();
         BoundedTable<Integer, Weighed> table = new BoundedTable<>(100, forgotten::add);
         for (int i = 0; i < 100; i++) {
-            table.get(i, key -> new Weighed(key, 7), 0, 0);
+            table.getOrCreate(i, key -> new Weighed(key, 7), 0, 0);
         }
         assertThat(table.size()).isEqualTo(100);
         assertThat(forgotten).isEmpty();
-        table.get(100, key -> new Weighed(key, 7), 0, 0);
+        table.getOrCreate(100, key -> new Weighed(key, 7), 0, 0);
         assertThat(table.size()).isEqualTo(100);
         assertThat(forgotten).hasSize(1);
         assertThat(table.find(forgotten.get(0).key())).isNull();
@@ -41,9 +41,9 @@ class BoundedTableIT {
         List<Weighed> forgotten = new ArrayList<>();
         BoundedTable<Integer, Weighed> table = new BoundedTable<>(BoundedTable.SAMPLE, forgotten::add);
         for (int i = 0; i < BoundedTable.SAMPLE; i++) {
-            table.get(i, key -> new Weighed(key, 1 + (key + 5) % BoundedTable.SAMPLE), 0, 0);
+            table.getOrCreate(i, key -> new Weighed(key, 1 + (key + 5) % BoundedTable.SAMPLE), 0, 0);
         }
-        table.get(50, key -> new Weighed(key, 100), 0, 0);
+        table.getOrCreate(50, key -> new Weighed(key, 100), 0, 0);
         assertThat(forgotten).containsExactly(new Weighed(11, 1));
     }
 

@@ -77,11 +77,11 @@ class GuardKeeperTest {
         CountingStore counting = new CountingStore();
         GuardKeeper keeper = new GuardKeeper(before.guard, counting);
         keeper.start();
-        keeper.round();
+        keeper.runRound();
         assertThat(counting.replaced).isZero();
         before.guard.ban("198.51.100.0/24", Duration.ofDays(2), "operator");
-        keeper.round();
-        keeper.round();
+        keeper.runRound();
+        keeper.runRound();
         assertThat(counting.replaced).isEqualTo(1);
         keeper.close();
         assertThat(counting.replaced).isEqualTo(1);
@@ -95,10 +95,10 @@ class GuardKeeperTest {
         keeper.start();
         assertThat(keeper.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         before.strangerUntil(GuardStep.BAN, HERE, Misbehaviour.OVERSIZED);
-        keeper.round();
+        keeper.runRound();
         assertThat(keeper.health().detail()).contains("no disk");
         counting.broken = false;
-        keeper.round();
+        keeper.runRound();
         assertThat(keeper.health().status()).isEqualTo(ComponentHealth.Status.UP);
         assertThat(counting.kept).hasSize(1);
         keeper.close();
@@ -115,11 +115,11 @@ class GuardKeeperTest {
         keeper.start();
         after.strangerUntil(GuardStep.BAN, ip("192.0.2.1"), Misbehaviour.OVERSIZED);
         after.guard.onMisbehaviour(HERE, null, Misbehaviour.MALFORMED);
-        keeper.round();
+        keeper.runRound();
         assertThat(counting.replaced).isZero();
         assertThat(keeper.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
         counting.unreadable = false;
-        keeper.round();
+        keeper.runRound();
         assertThat(after.guard.admit(HERE)).isEqualTo(GuardVerdict.BANNED);
         assertThat(after.guard.standing("203.0.113.7").orElseThrow().events())
                 .as("what was seen meanwhile is not forgotten")
@@ -158,7 +158,7 @@ class GuardKeeperTest {
 
     private static void work(GuardedNetwork net, GuardedWorker worker) {
         worker.onAccepted();
-        worker.settle(net.clock.nanoTime());
+        worker.flush(net.clock.nanoTime());
     }
 
     private static void assertNobodyGetsHereBanned(GuardedNetwork net) {
@@ -238,14 +238,14 @@ class GuardKeeperTest {
         GuardKeeper keeper = new GuardKeeper(before.guard, counting);
         keeper.start();
         GuardedWorker rig = before.guard.open(HERE).worker("rig");
-        for (int round = 1; round <= 2 * GuardKeeper.CONDUCT_ROUNDS; round++) {
+        for (int round = 1; round <= 2 * GuardKeeper.SCORE_SAVE_ROUNDS; round++) {
             work(before, rig);
             rig.onMisbehaviour(Misbehaviour.STALE_SHARE);
-            keeper.round();
-            assertThat(counting.replaced).as("round %d", round).isEqualTo(round / GuardKeeper.CONDUCT_ROUNDS);
+            keeper.runRound();
+            assertThat(counting.replaced).as("round %d", round).isEqualTo(round / GuardKeeper.SCORE_SAVE_ROUNDS);
         }
-        for (int round = 0; round < GuardKeeper.CONDUCT_ROUNDS; round++) {
-            keeper.round();
+        for (int round = 0; round < GuardKeeper.SCORE_SAVE_ROUNDS; round++) {
+            keeper.runRound();
         }
         assertThat(counting.replaced).as("no more of either").isEqualTo(2);
         work(before, rig);

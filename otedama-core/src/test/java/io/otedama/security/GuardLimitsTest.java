@@ -68,7 +68,7 @@ class GuardLimitsTest {
         assertThat(net.guard.admitHandshake(NEIGHBOUR)).isTrue();
         GuardedWorker worker = net.guard.open(HERE).worker("honest");
         worker.onAccepted();
-        worker.settle(net.clock.nanoTime());
+        worker.flush(net.clock.nanoTime());
         net.pass(Duration.ofSeconds(1));
         assertThat(abandoned(net)).isEqualTo(10);
     }

@@ -10,27 +10,27 @@ class RecentWorkersTest {
 
     @Test
     void aWorkerCountsOnceAndForOnePeriodMore() {
-        long first = recent.seen(RecentWorkers.NEVER, 5_100);
-        first = recent.seen(first, 5_200);
-        long second = recent.seen(RecentWorkers.NEVER, 5_900);
+        long first = recent.markSeen(RecentWorkers.NEVER, 5_100);
+        first = recent.markSeen(first, 5_200);
+        long second = recent.markSeen(RecentWorkers.NEVER, 5_900);
         assertThat(recent.count(5_999)).isEqualTo(2);
-        second = recent.seen(second, 6_100);
+        second = recent.markSeen(second, 6_100);
         assertThat(recent.count(6_999)).isEqualTo(2);
         assertThat(recent.count(7_000)).isEqualTo(1);
-        recent.seen(first, 7_100);
+        recent.markSeen(first, 7_100);
         assertThat(recent.count(7_100)).isEqualTo(2);
-        recent.gone(second);
+        recent.remove(second);
         assertThat(recent.count(7_100)).isEqualTo(1);
         assertThat(recent.count(60_000)).isZero();
     }
 
     @Test
     void aClockThatIsSetBackLosesNobody() {
-        long worker = recent.seen(RecentWorkers.NEVER, 5_000);
-        worker = recent.seen(worker, 2_000);
+        long worker = recent.markSeen(RecentWorkers.NEVER, 5_000);
+        worker = recent.markSeen(worker, 2_000);
         assertThat(recent.count(2_000)).isEqualTo(1);
-        recent.gone(worker);
-        recent.gone(RecentWorkers.NEVER);
+        recent.remove(worker);
+        recent.remove(RecentWorkers.NEVER);
         assertThat(recent.count(5_000)).isZero();
     }
 
@@ -40,12 +40,13 @@ class RecentWorkersTest {
         AddressEntry address = new AddressEntry(new Source(false, 1), config, 0);
         for (int i = 0; i < 3; i++) {
             WorkerEntry worker = new WorkerEntry(new WorkerEntry.Key(address.source, "w" + i), address, config, 0, 0);
-            worker.forgotten();
+            worker.onEvicted();
             for (int j = 0; j < 40; j++) {
-                worker.blame(Misbehaviour.DUPLICATE_SHARE, 0, true, false);
-                assertThat(address.blameWorker(Misbehaviour.DUPLICATE_SHARE, 0)).isFalse();
+                worker.penalize(Misbehaviour.DUPLICATE_SHARE, 0, true, false);
+                assertThat(address.penalizeWorker(Misbehaviour.DUPLICATE_SHARE, 0))
+                        .isFalse();
             }
         }
-        assertThat(address.interest(0, Duration.ofDays(1).toMillis())).isZero();
+        assertThat(address.priority(0, Duration.ofDays(1).toMillis())).isZero();
     }
 }

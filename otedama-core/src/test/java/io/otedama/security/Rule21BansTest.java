@@ -56,7 +56,7 @@ class Rule21BansTest {
             for (int i = 1; i < 100; i++) {
                 workers.get(i).onShare(net.clock.nanoTime());
                 workers.get(i).onAccepted();
-                workers.get(i).settle(net.clock.nanoTime());
+                workers.get(i).flush(net.clock.nanoTime());
             }
             workers.get(0).onMisbehaviour(Misbehaviour.DUPLICATE_SHARE);
         }
@@ -137,7 +137,7 @@ class Rule21BansTest {
 
     private void work(GuardedWorker worker) {
         worker.onAccepted();
-        worker.settle(net.clock.nanoTime());
+        worker.flush(net.clock.nanoTime());
     }
 
     @Test
@@ -206,7 +206,7 @@ class Rule21BansTest {
         for (int i = 0; i < 200; i++) {
             if (i % 20 == 0) {
                 honest.onAccepted();
-                honest.settle(net.clock.nanoTime());
+                honest.flush(net.clock.nanoTime());
             }
             assertThat(guard.onMisbehaviour(FARM, null, Misbehaviour.MALFORMED)).isNotEqualTo(GuardStep.BAN);
         }
@@ -270,7 +270,7 @@ class Rule21BansTest {
         for (int i = 0; i < 4; i++) {
             GuardedWorker beginner = guard.open(FARM).worker("beginner" + i);
             beginner.onShare(net.clock.nanoTime());
-            beginner.settle(net.clock.nanoTime());
+            beginner.flush(net.clock.nanoTime());
         }
         for (int i = 0; i < 4; i++) {
             net.workerUntil(GuardStep.BAN, guard.open(FARM).worker("bad" + i), Misbehaviour.DUPLICATE_SHARE);

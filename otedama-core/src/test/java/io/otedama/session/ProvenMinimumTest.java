@@ -99,7 +99,7 @@ class ProvenMinimumTest implements MinerConnection {
         silent.onTick();
 
         leaving.close();
-        clock.advance(Duration.ofNanos(ProvenMinimum.MEMORY_NS - 1));
+        clock.advance(Duration.ofNanos(ProvenMinimum.PROOF_LIFETIME_NS - 1));
         silent.onTick();
         assertThat(census.highestMinimum()).isEqualTo(HIGH);
 

@@ -116,13 +116,13 @@ class SessionKeeperTest {
         SessionKeeper keeper = start();
         workers.acquire("no share yet", Owner.of("account"));
         Worker worker = mine("a", D);
-        keeper.round();
+        keeper.runRound();
         assertThat(store.kept).containsOnlyKeys("a");
         assertThat(store.syncs).isEqualTo(1);
-        keeper.round();
+        keeper.runRound();
         assertThat(store.syncs).isEqualTo(1);
         worker.statistics().rejected();
-        keeper.round();
+        keeper.runRound();
         assertThat(store.syncs).isEqualTo(2);
         keeper.close();
     }
@@ -131,12 +131,12 @@ class SessionKeeperTest {
     void whoWasNotSeenForThirtyDaysIsForgottenWhileThePoolRuns() {
         SessionKeeper keeper = new SessionKeeper(store, workers, clock);
         mine("gone", D);
-        keeper.round();
+        keeper.runRound();
         assertThat(store.kept).containsOnlyKeys("gone");
         clock.advance(Duration.ofDays(31));
         mine("here", D);
-        for (int i = 0; i < SessionKeeper.LONG_ROUNDS; i++) {
-            keeper.round();
+        for (int i = 0; i < SessionKeeper.MAINTENANCE_ROUNDS; i++) {
+            keeper.runRound();
         }
         assertThat(store.kept).containsOnlyKeys("here");
         keeper.close();
@@ -145,12 +145,12 @@ class SessionKeeperTest {
     @Test
     void aLargeStoreIsSyncedRarelyThoughItChangesAllTheTime() {
         SessionKeeper keeper = new SessionKeeper(store, workers, clock);
-        for (int i = 0; i <= SessionKeeper.SMALL; i++) {
+        for (int i = 0; i <= SessionKeeper.SMALL_STORE_WORKERS; i++) {
             mine("account.w" + i, D);
         }
-        for (int i = 0; i < 3 * SessionKeeper.LONG_ROUNDS; i++) {
+        for (int i = 0; i < 3 * SessionKeeper.MAINTENANCE_ROUNDS; i++) {
             mine("account.w0", D);
-            keeper.round();
+            keeper.runRound();
         }
         assertThat(store.syncs).isEqualTo(3);
         keeper.close();
@@ -161,11 +161,11 @@ class SessionKeeperTest {
         store.failing = true;
         SessionKeeper keeper = start();
         mine("a", D);
-        keeper.round();
+        keeper.runRound();
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(keeper.health().detail()).contains("the disk is gone");
         store.failing = false;
-        keeper.round();
+        keeper.runRound();
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         assertThat(store.kept).containsKey("a");
         store.failing = true;
@@ -181,11 +181,11 @@ class SessionKeeperTest {
         clock.advance(Duration.ofMillis(Worker.REMEMBER_MILLIS + 1));
         mine("a", D);
         mine("b", D);
-        keeper.round();
+        keeper.runRound();
         assertThat(store.kept).containsOnlyKeys("a", "b");
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         mine("c", D);
-        keeper.round();
+        keeper.runRound();
         assertThat(store.kept).containsOnlyKeys("a", "b");
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         keeper.close();

@@ -50,10 +50,11 @@ class WorkerTableTest {
         assertThat(workers.acquire("c", OWNER, LATER - 1))
                 .as("both have mined lately")
                 .isNull();
-        Worker c = workers.acquire("c", OWNER, LATER + WorkerTable.LOOK_MS);
+        Worker c = workers.acquire("c", OWNER, LATER + WorkerTable.SCAN_INTERVAL_MS);
         assertThat(c).isNotNull();
-        assertThat(workers.acquire("d", OWNER, LATER + WorkerTable.LOOK_MS)).isNotNull();
-        assertThat(workers.acquire("a", OWNER, LATER + 2 * WorkerTable.LOOK_MS))
+        assertThat(workers.acquire("d", OWNER, LATER + WorkerTable.SCAN_INTERVAL_MS))
+                .isNotNull();
+        assertThat(workers.acquire("a", OWNER, LATER + 2 * WorkerTable.SCAN_INTERVAL_MS))
                 .as("both are in use")
                 .isNull();
         workers.release(c);

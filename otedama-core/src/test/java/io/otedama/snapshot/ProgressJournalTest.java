@@ -18,7 +18,7 @@ class ProgressJournalTest {
     void aLongReadSaysHowFarItIs() {
         InMemoryJournal journal = new InMemoryJournal();
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
-        for (int i = 1; i <= 3 * ProgressJournal.STEP; i++) {
+        for (int i = 1; i <= 3 * ProgressJournal.CLOCK_CHECK_RECORDS; i++) {
             journal.append(new BootRecord().encode(bytes, i, i, Hash256.ZERO, "test"));
         }
         journal.flush();
@@ -28,6 +28,8 @@ class ProgressJournalTest {
                 assertThat(cursor.record().sequence()).isPositive();
             }
         }
-        assertThat(told).containsExactly(10L + ProgressJournal.STEP, 10L + 2 * ProgressJournal.STEP);
+        assertThat(told)
+                .containsExactly(
+                        10L + ProgressJournal.CLOCK_CHECK_RECORDS, 10L + 2 * ProgressJournal.CLOCK_CHECK_RECORDS);
     }
 }

@@ -164,7 +164,7 @@ class SnapshotCoinsTest {
                 }
             }
             Objects.requireNonNull(last).join();
-            life.keeper.round();
+            life.keeper.snapshotIfDue();
             journal.shorten(Math.max(journal.firstSequence(), journal.retained));
         }
         course.run(50);

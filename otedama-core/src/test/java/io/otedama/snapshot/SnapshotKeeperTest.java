@@ -113,16 +113,16 @@ class SnapshotKeeperTest {
 
     @Test
     void oneIsTakenAfterEnoughRecordsOrEnoughTime() {
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(store.kept).isEmpty();
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(store.kept).hasSize(1);
         run(10);
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(store.kept).hasSize(1);
         clock.advance(POLICY.interval());
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(store.kept).hasSize(2);
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         assertThat(errors).isEmpty();
@@ -134,7 +134,7 @@ class SnapshotKeeperTest {
         try (SnapshotKeeper patient = new SnapshotKeeper(
                 store, policy, journal, journal::retain, ring, clock, (where, error, fatal) -> errors.add(error))) {
             run(10);
-            patient.round();
+            patient.snapshotIfDue();
             assertThat(store.kept).isEmpty();
         }
     }
@@ -143,7 +143,7 @@ class SnapshotKeeperTest {
     void theJournalRemembersEachWithItsDigestAndEveryReplayComparesIt() {
         for (int i = 0; i < 3; i++) {
             run(RECORDS);
-            keeper.round();
+            keeper.snapshotIfDue();
         }
         assertThat(marks()).hasSize(3);
         long newest = marks().get(2).stateSequence();
@@ -166,7 +166,7 @@ class SnapshotKeeperTest {
         assertThat(follower.take()).isFalse();
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
-            keeper.round();
+            keeper.snapshotIfDue();
             assertThat(follower.take()).isTrue();
             assertThat(follower.take()).isFalse();
         }
@@ -193,11 +193,11 @@ class SnapshotKeeperTest {
     @Test
     void theNewestTwoStayAndTheJournalKeepsWhatBothNeed() {
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(journal.retained).as("with one snapshot").isZero();
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
-            keeper.round();
+            keeper.snapshotIfDue();
             assertThat(store.kept).hasSize(SnapshotKeeper.KEPT);
             long needed = store.kept.values().stream()
                     .mapToLong(LedgerSnapshot::retainFrom)
@@ -213,14 +213,14 @@ class SnapshotKeeperTest {
 
     @Test
     void oneOfManyStaysForGoodAndExplainsOldBlocks() {
-        for (int i = 0; i < StoredSnapshots.ONE_STAYS_OF + 4; i++) {
+        for (int i = 0; i < StoredSnapshots.KEEP_ONE_IN + 4; i++) {
             run(RECORDS);
-            keeper.round();
+            keeper.snapshotIfDue();
         }
         assertThat(store.kept).hasSize(SnapshotKeeper.KEPT + 1);
         long stays = Collections.min(store.kept.keySet());
         assertThat(stays)
-                .isBetween((long) RECORDS * StoredSnapshots.ONE_STAYS_OF, whole.durableSequence() - 2 * RECORDS);
+                .isBetween((long) RECORDS * StoredSnapshots.KEEP_ONE_IN, whole.durableSequence() - 2 * RECORDS);
 
         List<BlockBook.Entry> newestFirst = replay().blocks().list();
         Collections.reverse(newestFirst);
@@ -238,7 +238,7 @@ class SnapshotKeeperTest {
     void aDamagedNewestOneIsPassedOverAtTheNextStart() {
         for (int i = 0; i < 4; i++) {
             run(RECORDS);
-            keeper.round();
+            keeper.snapshotIfDue();
         }
         run(10);
         assertThat(keeper.finish()).isTrue();
@@ -257,9 +257,9 @@ class SnapshotKeeperTest {
     @Test
     void booksThatDifferFromTheJournalStopSnapshotsAndDeleting() {
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         long retained = journal.retained;
         ring.query(books -> {
                     books.credits().credit(1, 0, 1);
@@ -268,13 +268,13 @@ class SnapshotKeeperTest {
                 .join();
         run(RECORDS);
         List<Long> before = store.sequences();
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(keeper.health().status()).isEqualTo(Status.DOWN);
         assertThat(keeper.health().detail()).contains("the ledger differs from the journal", "ledger verify");
         assertThat(errors).hasSize(1);
-        keeper.round();
+        keeper.snapshotIfDue();
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(keeper.finish()).as("nobody marks such books").isTrue();
         assertThat(errors).hasSize(1);
         assertThat(store.sequences()).isEqualTo(before);
@@ -296,7 +296,7 @@ class SnapshotKeeperTest {
         keeper = new SnapshotKeeper(
                 watched, POLICY, journal, journal::retain, ring, clock, (where, error, fatal) -> errors.add(error));
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(watched.sequences()).hasSize(1);
         assertThat(forcedBefore.get())
                 .isGreaterThanOrEqualTo(watched.sequences().get(0));
@@ -306,13 +306,13 @@ class SnapshotKeeperTest {
     void aStoreThatFailsIsTriedAgainLater() {
         run(RECORDS);
         store.failing = true;
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         store.failing = false;
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(store.kept).isEmpty();
         clock.advance(Duration.ofMillis(SnapshotKeeper.RETRY_MS));
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(store.kept).hasSize(1);
         assertThat(keeper.health().status()).isEqualTo(Status.UP);
         assertThat(errors).isEmpty();
@@ -330,7 +330,7 @@ class SnapshotKeeperTest {
         try (SnapshotKeeper other = new SnapshotKeeper(
                 damaging, POLICY, journal, journal::retain, ring, clock, (where, error, fatal) -> errors.add(error))) {
             run(RECORDS);
-            other.round();
+            other.snapshotIfDue();
             assertThat(other.health().status()).isEqualTo(Status.DEGRADED);
             assertThat(damaging.kept).isEmpty();
             assertThat(marks()).isEmpty();
@@ -341,7 +341,7 @@ class SnapshotKeeperTest {
     void withoutTheBeginningOfTheJournalNothingCanBeProved() {
         run(RECORDS);
         journal.shorten(5);
-        keeper.round();
+        keeper.snapshotIfDue();
         assertThat(keeper.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(keeper.health().detail()).contains("the journal begins at record 5");
         assertThat(store.kept).isEmpty();
@@ -350,7 +350,7 @@ class SnapshotKeeperTest {
     @Test
     void whatCannotBeRestoredIsNoSnapshot() {
         run(RECORDS);
-        keeper.round();
+        keeper.snapshotIfDue();
         LedgerSnapshot good = store.load(store.sequences().get(0));
         byte[] cut = java.util.Arrays.copyOf(good.state(), good.state().length - 3);
         LedgerSnapshot bad = new LedgerSnapshot(

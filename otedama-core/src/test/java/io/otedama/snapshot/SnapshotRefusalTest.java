@@ -33,7 +33,7 @@ class SnapshotRefusalTest {
         RandomCourse course = new RandomCourse(SeededRandom.forTest(getClass()), CHAIN.genesis(), this::append);
         course.begin("prop");
         course.run(500);
-        snapshot = new SnapshotProof(journal).prove(Claim.of(live), Optional.empty());
+        snapshot = new SnapshotProof(journal).verify(Claim.of(live), Optional.empty());
         store.save(snapshot);
     }
 

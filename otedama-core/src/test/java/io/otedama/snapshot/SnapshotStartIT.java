@@ -63,7 +63,7 @@ class SnapshotStartIT {
                 Optional<LedgerSnapshot> base = snapshots.isEmpty() || random.nextInt(4) == 0
                         ? Optional.empty()
                         : Optional.of(snapshots.get(random.nextInt(snapshots.size())));
-                snapshots.add(proof.prove(Claim.of(live), base));
+                snapshots.add(proof.verify(Claim.of(live), base));
             }
         }
         // The random sequence may end just after a tip change, leaving too few shares to resubmit as duplicates.

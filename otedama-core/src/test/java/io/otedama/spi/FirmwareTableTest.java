@@ -27,7 +27,7 @@ class FirmwareTableTest {
 
     private FirmwareTable with(String... lines) throws IOException {
         Path file = Files.write(directory.resolve("firmware.txt"), List.of(lines));
-        return FirmwareTable.builtIn("sha256d", null).behind(file, "sha256d", null);
+        return FirmwareTable.builtIn("sha256d", null).overriddenBy(file, "sha256d", null);
     }
 
     @Test
@@ -103,7 +103,7 @@ class FirmwareTableTest {
     @Test
     void aFileThatIsNotThereIsNamed() {
         Path file = directory.resolve("none.txt");
-        assertThatThrownBy(() -> FirmwareTable.sizesOnly().behind(file, "sha256d", null))
+        assertThatThrownBy(() -> FirmwareTable.sizesOnly().overriddenBy(file, "sha256d", null))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("none.txt")
                 .hasMessageContaining("-Dotedama.firmware=FILE");

@@ -30,16 +30,16 @@ final class VectorScryptMix implements ScryptMixer {
 
     @Override
     public void mix(int[] words) {
-        for (int at = 0; at < rows.length; at += BLOCK) {
-            System.arraycopy(words, 0, rows, at, BLOCK);
+        for (int offset = 0; offset < rows.length; offset += BLOCK) {
+            System.arraycopy(words, 0, rows, offset, BLOCK);
             blockMix(words);
         }
         for (int i = 0; i < ROWS; i++) {
             readRows(words);
-            for (int at = 0; at < BLOCK; at += LANES) {
-                IntVector.fromArray(SPECIES, words, at)
-                        .lanewise(XOR, IntVector.fromArray(SPECIES, row, at))
-                        .intoArray(words, at);
+            for (int offset = 0; offset < BLOCK; offset += LANES) {
+                IntVector.fromArray(SPECIES, words, offset)
+                        .lanewise(XOR, IntVector.fromArray(SPECIES, row, offset))
+                        .intoArray(words, offset);
             }
             blockMix(words);
         }
@@ -50,9 +50,9 @@ final class VectorScryptMix implements ScryptMixer {
         int[] from = rows;
         int[] to = row;
         for (int lane = 0; lane < LANES; lane++) {
-            int at = (words[HALF + lane] & (ROWS - 1)) * BLOCK;
+            int offset = (words[HALF + lane] & (ROWS - 1)) * BLOCK;
             for (int i = lane; i < BLOCK; i += LANES) {
-                to[i] = from[at + i];
+                to[i] = from[offset + i];
             }
         }
     }

@@ -59,7 +59,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     private final Supplier<List<BlockSubmitter>> submitters;
     private final ChainView chain;
     private final Runnable taken;
-    private final ExecutorService thread = Threads.ready("otedama-federation-node", MAX_WAITING);
+    private final ExecutorService thread = Threads.prestarted("otedama-federation-node", MAX_WAITING);
     private final ExecutorService reads = Threads.pool("otedama-federation-read", 1, MAX_FETCHES);
     private final AtomicLong waitingBytes = new AtomicLong();
 
@@ -214,7 +214,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         reads.shutdownNow();
         looks.shutdownNow();
         daemons.values().forEach(OwnDaemon::abort);
-        if (!Threads.finish(thread, CLOSE_WAIT_MS)) {
+        if (!Threads.shutdownAndWait(thread, CLOSE_WAIT_MS)) {
             LOG.warn("Shutting down while a node is still processing a peer pool's block");
         }
     }

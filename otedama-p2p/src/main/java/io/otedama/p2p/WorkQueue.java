@@ -133,6 +133,6 @@ final class WorkQueue implements Executor, AutoCloseable {
     /** Stops the thread, after waiting briefly for the queued tasks to finish. */
     @Override
     public void close() {
-        Threads.end(thread, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(thread, CLOSE_WAIT_MS);
     }
 }

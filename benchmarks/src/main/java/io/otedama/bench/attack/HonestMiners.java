@@ -126,7 +126,7 @@ final class HonestMiners implements AutoCloseable {
         @Override
         public void close() {
             stopped = true;
-            Threads.awaitEnd(thread);
+            Threads.joinUninterruptibly(thread);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Holds the newest {@value #MAX_ALARMS} alarms, and suppresses repeats of the same kind and subject within an interval.
- * It tracks up to {@value #MAX_REMEMBERED} such pairs. Thread-safe.
+ * It tracks up to {@value #MAX_TRACKED_TOPICS} such pairs. Thread-safe.
  */
 @Internal
 public final class AlarmLog {
@@ -19,19 +19,19 @@ public final class AlarmLog {
     public static final int MAX_ALARMS = 1_000;
 
     /** The maximum number of subject and kind pairs whose last alarm time is tracked. */
-    static final int MAX_REMEMBERED = 10_000;
+    static final int MAX_TRACKED_TOPICS = 10_000;
 
-    private final long reAlarmMs;
+    private final long repeatIntervalMs;
     private final Deque<Alarm> alarms = new ArrayDeque<>();
-    private final Map<Topic, Long> lastMillis = RecentMap.byAge(MAX_REMEMBERED);
+    private final Map<Topic, Long> lastAlarmMillis = RecentMap.byAge(MAX_TRACKED_TOPICS);
 
     /**
      * Creates an empty log.
      *
      * @param reAlarmMs the interval within which repeats are suppressed, in milliseconds
      */
-    public AlarmLog(long reAlarmMs) {
-        this.reAlarmMs = reAlarmMs;
+    public AlarmLog(long repeatIntervalMs) {
+        this.repeatIntervalMs = repeatIntervalMs;
     }
 
     /**
@@ -41,12 +41,12 @@ public final class AlarmLog {
      */
     public synchronized boolean offer(Alarm alarm) {
         Topic topic = new Topic(alarm.kind(), alarm.subject());
-        Long last = lastMillis.get(topic);
-        if (last != null && alarm.epochMillis() - last < reAlarmMs) {
+        Long last = lastAlarmMillis.get(topic);
+        if (last != null && alarm.epochMillis() - last < repeatIntervalMs) {
             return false;
         }
-        lastMillis.remove(topic); // Removed first so that it is reinserted as the newest entry.
-        lastMillis.put(topic, alarm.epochMillis());
+        lastAlarmMillis.remove(topic); // Removed first so that it is reinserted as the newest entry.
+        lastAlarmMillis.put(topic, alarm.epochMillis());
         if (alarms.size() == MAX_ALARMS) {
             alarms.removeLast();
         }

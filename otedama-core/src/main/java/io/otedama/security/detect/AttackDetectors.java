@@ -24,7 +24,7 @@ public final class AttackDetectors {
      * The alarm kind of each storm test. This list and {@code stormTests} are in the order of the counters in
      * {@link WorkerWatch}.
      */
-    private static final List<AlarmKind> STORMS = List.of(
+    private static final List<AlarmKind> STORM_KINDS = List.of(
             AlarmKind.STALE_STORM,
             AlarmKind.DUPLICATE_STORM,
             AlarmKind.LOW_DIFFICULTY_STORM,
@@ -34,14 +34,14 @@ public final class AttackDetectors {
     private final LoginEnumeration logins;
     private final Map<String, WorkerWatch> workers = new HashMap<>();
     private final Map<String, AccountWatch> accounts = new HashMap<>();
-    private final List<StormTest> storms;
-    private final double[] pool = new double[WorkerWatch.COUNTS];
+    private final List<StormTest> stormTests;
+    private final double[] poolTotals = new double[WorkerWatch.COUNTER_COUNT];
     private long round;
 
     public AttackDetectors(DetectionConfig config) {
         this.config = config;
         this.logins = new LoginEnumeration(config.logins());
-        this.storms = List.of(config.stale(), config.duplicate(), config.lowDifficulty(), config.malformed());
+        this.stormTests = List.of(config.stale(), config.duplicate(), config.lowDifficulty(), config.malformed());
     }
 
     /** Returns the detector to which logins are reported. Thread-safe. */
@@ -57,23 +57,23 @@ public final class AttackDetectors {
      */
     public void sample(long nowMillis, Iterator<WorkerSample> samples, Consumer<Alarm> alarms) {
         round++;
-        List<WorkerWatch> seen = new ArrayList<>();
+        List<WorkerWatch> sampled = new ArrayList<>();
         while (samples.hasNext()) {
             WorkerSample sample = samples.next();
-            WorkerWatch watch = watch(sample, nowMillis);
+            WorkerWatch watch = updateWatch(sample, nowMillis);
             if (watch != null) {
                 watch.round = round;
-                seen.add(watch);
+                sampled.add(watch);
             }
         }
         workers.values().removeIf(watch -> watch.round != round);
-        sumUp(seen);
-        for (WorkerWatch watch : seen) {
-            judgeShares(watch, nowMillis, alarms);
-            judgeBlocks(watch, nowMillis, alarms);
+        computePoolTotals(sampled);
+        for (WorkerWatch watch : sampled) {
+            checkShares(watch, nowMillis, alarms);
+            checkBlocks(watch, nowMillis, alarms);
         }
         accounts.entrySet().removeIf(e -> e.getValue().round != round);
-        accounts.forEach((name, account) -> account.judge(name, nowMillis, alarms));
+        accounts.forEach((name, account) -> account.checkWithholding(name, nowMillis, alarms));
         for (LoginEnumeration.Suspect suspect : logins.suspects(nowMillis)) {
             alarms.accept(alarm(
                     nowMillis,
@@ -85,11 +85,11 @@ public final class AttackDetectors {
         }
     }
 
-    private @Nullable WorkerWatch watch(WorkerSample sample, long nowMillis) {
-        WorkerWatch known = workers.get(sample.name());
-        if (known != null) {
-            known.advance(sample, nowMillis, config.jump());
-            return known;
+    private @Nullable WorkerWatch updateWatch(WorkerSample sample, long nowMillis) {
+        WorkerWatch existing = workers.get(sample.name());
+        if (existing != null) {
+            existing.advance(sample, nowMillis, config.jump());
+            return existing;
         }
         if (workers.size() >= config.maxWorkers()) {
             return null;
@@ -99,32 +99,32 @@ public final class AttackDetectors {
         return watch;
     }
 
-    private void sumUp(List<WorkerWatch> seen) {
-        for (int i = 0; i < pool.length; i++) {
-            pool[i] = 0;
-            for (WorkerWatch watch : seen) {
-                pool[i] += watch.recent[i];
+    private void computePoolTotals(List<WorkerWatch> sampled) {
+        for (int i = 0; i < poolTotals.length; i++) {
+            poolTotals[i] = 0;
+            for (WorkerWatch watch : sampled) {
+                poolTotals[i] += watch.recentCounts[i];
             }
         }
     }
 
-    private void judgeShares(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
+    private void checkShares(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
         String name = watch.last.name;
-        double all = watch.recent[WorkerWatch.ALL];
-        double othersAll = pool[WorkerWatch.ALL] - all;
-        for (int i = 0; i < storms.size(); i++) {
-            double refused = watch.recent[i];
-            double othersRefused = pool[i] - refused;
-            if (storms.get(i).isStorm(refused, all, watch.connections, othersRefused, othersAll)) {
+        double totalShares = watch.recentCounts[WorkerWatch.ALL];
+        double othersTotal = poolTotals[WorkerWatch.ALL] - totalShares;
+        for (int i = 0; i < stormTests.size(); i++) {
+            double rejected = watch.recentCounts[i];
+            double othersRejected = poolTotals[i] - rejected;
+            if (stormTests.get(i).isStorm(rejected, totalShares, watch.connections, othersRejected, othersTotal)) {
                 alarms.accept(alarm(
                         nowMillis,
-                        STORMS.get(i),
+                        STORM_KINDS.get(i),
                         name,
                         "%.0f of %.0f recent shares, compared with %.0f of %.0f for all other workers",
-                        refused,
-                        all,
-                        othersRefused,
-                        othersAll));
+                        rejected,
+                        totalShares,
+                        othersRejected,
+                        othersTotal));
             }
         }
         if (config.flood().isFlood(watch.floodShares, watch.connections)) {
@@ -136,32 +136,32 @@ public final class AttackDetectors {
                     watch.floodShares * 1e3 / ShareFlood.WINDOW_MS,
                     watch.connections));
         }
-        if (watch.jumped > 0) {
+        if (watch.jumpRatio > 0) {
             alarms.accept(
-                    alarm(nowMillis, AlarmKind.HASHRATE_JUMP, name, "%.1f times its usual hashrate", watch.jumped));
-            watch.jump.accept();
+                    alarm(nowMillis, AlarmKind.HASHRATE_JUMP, name, "%.1f times its usual hashrate", watch.jumpRatio));
+            watch.jump.resetBaseline();
         }
     }
 
-    private void judgeBlocks(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
+    private void checkBlocks(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
         double expected = watch.newExpected;
         long blocks = watch.newBlocks;
-        judge(watch.withholding, expected, blocks, watch.last.name, nowMillis, alarms);
+        checkWithholding(watch.withholding, expected, blocks, watch.last.name, nowMillis, alarms);
         AccountWatch account = accounts.computeIfAbsent(
                 watch.last.account, name -> new AccountWatch(config.newWithholdingTest(), round));
         account.round = round;
-        boolean isBack = watch.firstRound == round && watch.last.seenBefore;
+        boolean hasReturned = watch.firstRound == round && watch.last.seenBefore;
         // Otherwise the account already counted this work before the worker's absence.
-        if (!isBack || account.firstRound == round) {
+        if (!hasReturned || account.firstRound == round) {
             account.expected += expected;
             account.blocks += blocks;
         }
     }
 
-    private static void judge(
+    private static void checkWithholding(
             WithholdingTest test, double expected, long blocks, String subject, long now, Consumer<Alarm> alarms) {
-        int guilty = test.observe(expected, blocks);
-        if (guilty != WithholdingTest.NONE) {
+        int alternative = test.observe(expected, blocks);
+        if (alternative != WithholdingTest.NONE) {
             alarms.accept(alarm(
                     now,
                     AlarmKind.BLOCK_WITHHOLDING,
@@ -170,7 +170,7 @@ public final class AttackDetectors {
                             + "of blocks",
                     test.foundBlocks(),
                     test.expectedBlocks(),
-                    100 * test.withheld(guilty)));
+                    100 * test.withheld(alternative)));
         }
     }
 
@@ -199,8 +199,8 @@ public final class AttackDetectors {
             this.firstRound = firstRound;
         }
 
-        void judge(String name, long nowMillis, Consumer<Alarm> alarms) {
-            AttackDetectors.judge(test, expected, blocks, name, nowMillis, alarms);
+        void checkWithholding(String name, long nowMillis, Consumer<Alarm> alarms) {
+            AttackDetectors.checkWithholding(test, expected, blocks, name, nowMillis, alarms);
             expected = 0;
             blocks = 0;
         }

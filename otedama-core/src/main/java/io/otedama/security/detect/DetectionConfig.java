@@ -57,7 +57,7 @@ public record DetectionConfig(
                     "invalid detection settings: sampleMs, expectedBlocks and maxWorkers must be positive, "
                             + "reAlarmMs not negative, and withheld not empty");
         }
-        if (withheld.stream().anyMatch(part -> !(part > 0 && part <= 1))) {
+        if (withheld.stream().anyMatch(fraction -> !(fraction > 0 && fraction <= 1))) {
             throw new IllegalArgumentException(
                     "each withheld fraction must be above 0 and at most 1, found " + withheld);
         }
@@ -74,8 +74,8 @@ public record DetectionConfig(
     }
 
     /** Returns a copy with different parameters for the block withholding test. */
-    public DetectionConfig withWithholding(double expectedBlocksBetweenFalseAlarms, List<Double> parts) {
-        return with(isOn, sampleMs, expectedBlocksBetweenFalseAlarms, parts, maxWorkers);
+    public DetectionConfig withWithholding(double expectedBlocksBetweenFalseAlarms, List<Double> fractions) {
+        return with(isOn, sampleMs, expectedBlocksBetweenFalseAlarms, fractions, maxWorkers);
     }
 
     /** Returns a copy with a different maximum number of monitored workers. */
@@ -85,8 +85,8 @@ public record DetectionConfig(
 
     /** Creates a block withholding test with these settings. */
     public WithholdingTest newWithholdingTest() {
-        double[] parts = withheld.stream().mapToDouble(Double::doubleValue).toArray();
-        return new WithholdingTest(SprtBounds.page(expectedBlocks, parts.length), parts);
+        double[] fractions = withheld.stream().mapToDouble(Double::doubleValue).toArray();
+        return new WithholdingTest(SprtBounds.page(expectedBlocks, fractions.length), fractions);
     }
 
     private DetectionConfig with(

@@ -10,7 +10,7 @@ package io.otedama.security.detect;
  * between their observed times. A window of length T has observed {@code T * (1 - exp(-active / T))}, where {@code
  * active} is the worker's active time. The tolerated number of recent shares is {@code factor * R} times the length of
  * the short window, divided by the mean work of a recent share. A jump is reported if there are at least {@value
- * #LEAST_SHARES} recent shares, and the statistical evidence ({@link PoissonTail}) that they exceed the tolerated
+ * #MIN_SHARES} recent shares, and the statistical evidence ({@link PoissonTail}) that they exceed the tolerated
  * number reaches {@code evidence}.
  *
  * <p>The test counts shares rather than work, since variance comes from their number; at one share per 5 s, eight
@@ -21,14 +21,14 @@ final class HashrateJump {
     static final long SHORT_MS = 600_000;
     static final long LONG_MS = 6 * 3_600_000L;
     static final long MIDDLE_MS = 1_800_000;
-    static final double LEAST_SHARES = 30;
+    static final double MIN_SHARES = 30;
     static final double LEARN_SHARES = 100;
 
-    private double lateShares;
-    private double lateWork;
+    private double recentShares;
+    private double recentWork;
     private double longWork;
     private double middleWork;
-    private double pastShares;
+    private double totalShares;
     private long activeMs;
 
     /**
@@ -36,43 +36,43 @@ final class HashrateJump {
      *
      * @return the ratio of the recent hashrate to the baseline, or 0 if there is no jump
      */
-    double observe(JumpConfig config, long passedMs, double shares, double work) {
-        boolean jumps = isJump(config, passedMs, shares, work);
-        double times = jumps ? lateWork / (rate() * SHORT_MS) : 0;
-        if (lateShares >= 1) {
-            longWork = longWork * Math.exp(-(double) passedMs / LONG_MS) + work;
-            middleWork = middleWork * Math.exp(-(double) passedMs / MIDDLE_MS) + work;
-            pastShares += shares;
-            activeMs += passedMs;
+    double observe(JumpConfig config, long elapsedMs, double shares, double work) {
+        boolean jumped = isJump(config, elapsedMs, shares, work);
+        double ratio = jumped ? recentWork / (baselineRate() * SHORT_MS) : 0;
+        if (recentShares >= 1) {
+            longWork = longWork * Math.exp(-(double) elapsedMs / LONG_MS) + work;
+            middleWork = middleWork * Math.exp(-(double) elapsedMs / MIDDLE_MS) + work;
+            totalShares += shares;
+            activeMs += elapsedMs;
         }
-        return times;
+        return ratio;
     }
 
-    private boolean isJump(JumpConfig config, long passedMs, double shares, double work) {
-        double kept = Math.exp(-(double) passedMs / SHORT_MS);
-        lateShares = lateShares * kept + shares;
-        lateWork = lateWork * kept + work;
-        if (lateShares < LEAST_SHARES || activeMs < config.learnMs() || pastShares < LEARN_SHARES) {
+    private boolean isJump(JumpConfig config, long elapsedMs, double shares, double work) {
+        double decay = Math.exp(-(double) elapsedMs / SHORT_MS);
+        recentShares = recentShares * decay + shares;
+        recentWork = recentWork * decay + work;
+        if (recentShares < MIN_SHARES || activeMs < config.learnMs() || totalShares < LEARN_SHARES) {
             return false;
         }
-        double tolerated = config.factor() * rate() * SHORT_MS * lateShares / lateWork;
-        return PoissonTail.evidenceAbove(lateShares, tolerated) >= config.evidence();
+        double tolerated = config.factor() * baselineRate() * SHORT_MS * recentShares / recentWork;
+        return PoissonTail.evidenceAbove(recentShares, tolerated) >= config.evidence();
     }
 
     /** Returns the baseline rate, in work per millisecond. */
-    private double rate() {
-        return (longWork - middleWork) / (seenMs(LONG_MS) - seenMs(MIDDLE_MS));
+    private double baselineRate() {
+        return (longWork - middleWork) / (observedMs(LONG_MS) - observedMs(MIDDLE_MS));
     }
 
     /** Returns the effective time that an exponential window of the given length has observed. */
-    private double seenMs(long windowMs) {
+    private double observedMs(long windowMs) {
         return windowMs * -Math.expm1(-(double) activeMs / windowMs);
     }
 
     /** Makes the recent rate the new baseline. Called after an alarm. */
-    void accept() {
-        double now = lateWork / SHORT_MS;
-        longWork = now * seenMs(LONG_MS);
-        middleWork = now * seenMs(MIDDLE_MS);
+    void resetBaseline() {
+        double recentRate = recentWork / SHORT_MS;
+        longWork = recentRate * observedMs(LONG_MS);
+        middleWork = recentRate * observedMs(MIDDLE_MS);
     }
 }

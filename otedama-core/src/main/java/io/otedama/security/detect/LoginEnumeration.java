@@ -28,8 +28,8 @@ public final class LoginEnumeration {
     /** The maximum number of accounts tracked per IP address. */
     public static final int MAX_ACCOUNTS = 256;
 
-    private static final int FIRST_ROOM = 4;
-    private static final long FNV_START = 0xcbf29ce484222325L;
+    private static final int INITIAL_CAPACITY = 4;
+    private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
     private final LoginConfig config;
@@ -49,15 +49,15 @@ public final class LoginEnumeration {
     public synchronized void onMined(String address, String account, long nowMillis) {
         Attempts attempts = byAddress.computeIfAbsent(address, a -> new Attempts());
         attempts.remove(hash(account));
-        attempts.mined(nowMillis, config.windowMs());
+        attempts.onMined(nowMillis, config.windowMs());
     }
 
     /** Returns the IP addresses that warrant an alarm, each with its number of rejected or idle accounts. */
     public synchronized List<Suspect> suspects(long nowMillis) {
         List<Suspect> found = new ArrayList<>();
-        byAddress.entrySet().removeIf(e -> e.getValue().isForgotten(nowMillis, config));
+        byAddress.entrySet().removeIf(e -> e.getValue().pruneAndCheckEmpty(nowMillis, config));
         byAddress.forEach((address, attempts) -> {
-            int accounts = attempts.suspects(nowMillis, config);
+            int accounts = attempts.countSuspectAccounts(nowMillis, config);
             double sessions = attempts.minedSessions(nowMillis, config.windowMs());
             if (accounts > Math.max(config.accounts(), config.tolerated() * sessions)) {
                 found.add(new Suspect(address, accounts, Math.round(sessions)));
@@ -71,7 +71,7 @@ public final class LoginEnumeration {
     }
 
     private static long hash(String account) {
-        long hash = FNV_START;
+        long hash = FNV_OFFSET_BASIS;
         for (int i = 0; i < account.length(); i++) {
             hash = (hash ^ account.charAt(i)) * FNV_PRIME;
         }
@@ -88,19 +88,19 @@ public final class LoginEnumeration {
 
     /** The accounts that one address has tried but not mined with, oldest first. */
     private static final class Attempts {
-        private long[] accounts = new long[FIRST_ROOM];
-        private long[] times = new long[FIRST_ROOM];
-        private boolean[] admitted = new boolean[FIRST_ROOM];
+        private long[] accounts = new long[INITIAL_CAPACITY];
+        private long[] times = new long[INITIAL_CAPACITY];
+        private boolean[] admitted = new boolean[INITIAL_CAPACITY];
         private int size;
         private double mined;
-        private long minedMillis;
+        private long lastMinedMillis;
 
         void add(long account, boolean wasAdmitted, long nowMillis) {
-            int known = indexOf(account);
-            if (known >= 0) {
-                admitted[known] = wasAdmitted;
+            int index = indexOf(account);
+            if (index >= 0) {
+                admitted[index] = wasAdmitted;
                 if (!wasAdmitted) {
-                    times[known] = nowMillis;
+                    times[index] = nowMillis;
                 }
                 return;
             }
@@ -118,9 +118,9 @@ public final class LoginEnumeration {
         }
 
         void remove(long account) {
-            int known = indexOf(account);
-            if (known >= 0) {
-                removeAt(known);
+            int index = indexOf(account);
+            if (index >= 0) {
+                removeAt(index);
             }
         }
 
@@ -140,16 +140,16 @@ public final class LoginEnumeration {
             System.arraycopy(admitted, index + 1, admitted, index, size - index);
         }
 
-        void mined(long nowMillis, long windowMs) {
+        void onMined(long nowMillis, long windowMs) {
             mined = minedSessions(nowMillis, windowMs) + 1;
-            minedMillis = nowMillis;
+            lastMinedMillis = nowMillis;
         }
 
         double minedSessions(long nowMillis, long windowMs) {
-            return mined * Math.exp(-(double) Math.max(nowMillis - minedMillis, 0) / windowMs);
+            return mined * Math.exp(-(double) Math.max(nowMillis - lastMinedMillis, 0) / windowMs);
         }
 
-        int suspects(long nowMillis, LoginConfig config) {
+        int countSuspectAccounts(long nowMillis, LoginConfig config) {
             int count = 0;
             for (int i = 0; i < size; i++) {
                 long age = nowMillis - times[i];
@@ -159,7 +159,7 @@ public final class LoginEnumeration {
             return count;
         }
 
-        boolean isForgotten(long nowMillis, LoginConfig config) {
+        boolean pruneAndCheckEmpty(long nowMillis, LoginConfig config) {
             for (int i = size - 1; i >= 0; i--) {
                 if (nowMillis - times[i] > config.windowMs()) {
                     removeAt(i);

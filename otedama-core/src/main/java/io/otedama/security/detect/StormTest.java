@@ -35,20 +35,22 @@ public record StormTest(double least, double each, double floor, double factor, 
     /**
      * Returns whether the worker's rejected shares exceed the tolerated count significantly.
      *
-     * @param refused the worker's rejected shares of this kind in the window
-     * @param all all its shares in the window, including rejected ones
+     * @param rejected the worker's rejected shares of this kind in the window
+     * @param totalShares all its shares in the window, including rejected ones
      * @param connections the number of its connections
-     * @param othersRefused the rejected shares of all other workers
+     * @param othersRejected the rejected shares of all other workers
      */
-    public boolean isStorm(double refused, double all, double connections, double othersRefused, double othersAll) {
-        return refused >= least
-                && PoissonTail.evidenceAbove(refused, tolerated(all, connections, othersRefused, othersAll))
+    public boolean isStorm(
+            double rejected, double totalShares, double connections, double othersRejected, double othersTotal) {
+        return rejected >= least
+                && PoissonTail.evidenceAbove(rejected, tolerated(totalShares, connections, othersRejected, othersTotal))
                         >= evidence;
     }
 
     /** Returns the mean number of rejected shares that is tolerated for the worker. */
-    public double tolerated(double all, double connections, double othersRefused, double othersAll) {
-        double others = othersRefused / (othersAll + PRIOR_SHARES);
-        return all * Math.min(1, factor * Math.max(floor, others)) + each * Math.max(1, connections);
+    public double tolerated(double totalShares, double connections, double othersRejected, double othersTotal) {
+        double othersRejectionRate = othersRejected / (othersTotal + PRIOR_SHARES);
+        return totalShares * Math.min(1, factor * Math.max(floor, othersRejectionRate))
+                + each * Math.max(1, connections);
     }
 }

@@ -56,10 +56,10 @@ public final class WithholdingTest {
      * @param withheld the withheld fractions of blocks to test for, each above 0 and at most 1
      */
     public WithholdingTest(SprtBounds bounds, double... withheld) {
-        for (double part : withheld) {
-            if (!(part > 0 && part <= 1)) {
+        for (double fraction : withheld) {
+            if (!(fraction > 0 && fraction <= 1)) {
                 throw new IllegalArgumentException(
-                        "each withheld fraction must be above 0 and at most 1, found " + part);
+                        "each withheld fraction must be above 0 and at most 1, found " + fraction);
             }
         }
         this.bounds = bounds;
@@ -78,19 +78,19 @@ public final class WithholdingTest {
     public int observe(double expectedBlocks, long blocks) {
         expected += expectedBlocks;
         found += blocks;
-        int guilty = NONE;
+        int triggered = NONE;
         for (int i = 0; i < ratio.length; i++) {
-            double missed = blocks == 0 ? 0 : blocks * Math.log1p(-withheld[i]); // minus infinity for w = 1
-            double sum = ratio[i] + expectedBlocks * withheld[i] + missed;
+            double blockTerm = blocks == 0 ? 0 : blocks * Math.log1p(-withheld[i]); // minus infinity for w = 1
+            double sum = ratio[i] + expectedBlocks * withheld[i] + blockTerm;
             ratio[i] = sum <= bounds.lower() ? 0 : sum;
-            if (ratio[i] >= bounds.upper() && (guilty == NONE || ratio[i] > ratio[guilty])) {
-                guilty = i;
+            if (ratio[i] >= bounds.upper() && (triggered == NONE || ratio[i] > ratio[triggered])) {
+                triggered = i;
             }
         }
-        if (guilty != NONE) {
+        if (triggered != NONE) {
             Arrays.fill(ratio, 0);
         }
-        return guilty;
+        return triggered;
     }
 
     /** Returns the withheld fraction that an alternative hypothesis assumes. */

@@ -6,7 +6,7 @@ package io.otedama.security.detect;
  */
 final class WorkerWatch {
     /** The length of the exponential window for the storm tests. */
-    static final long STORM_MS = 600_000;
+    static final long STORM_WINDOW_MS = 600_000;
 
     static final int STALE = 0;
     static final int DUPLICATE = 1;
@@ -16,13 +16,13 @@ final class WorkerWatch {
     /** The index of the counter of all shares, accepted or rejected. */
     static final int ALL = 4;
 
-    static final int COUNTS = 5;
+    static final int COUNTER_COUNT = 5;
 
     final WithholdingTest withholding;
     final HashrateJump jump = new HashrateJump();
 
     /** The decayed share counts in the storm window, by counter index. */
-    final double[] recent = new double[COUNTS];
+    final double[] recentCounts = new double[COUNTER_COUNT];
 
     /**
      * The decayed share count in the flood window. {@code connections} is the number of connections that submitted
@@ -46,7 +46,7 @@ final class WorkerWatch {
     long round;
 
     /** The ratio of recent to usual hashrate found by the last {@link #advance}, or 0 if there was no jump. */
-    double jumped;
+    double jumpRatio;
 
     /**
      * Starts the windows at this sample. Blocks expected and found earlier, as recorded in the journal, count towards
@@ -55,7 +55,7 @@ final class WorkerWatch {
     WorkerWatch(WorkerSample first, WithholdingTest withholding, long nowMillis, long round) {
         this.firstRound = round;
         this.withholding = withholding;
-        this.last.copy(first);
+        this.last.copyFrom(first);
         this.lastMillis = nowMillis;
         this.connections = first.connections();
         this.newExpected = first.expectedBlocks();
@@ -63,41 +63,42 @@ final class WorkerWatch {
     }
 
     /** Adds the activity since the previous sample. */
-    void advance(WorkerSample now, long nowMillis, JumpConfig jumps) {
-        long passedMs = Math.max(nowMillis - lastMillis, 0);
+    void advance(WorkerSample sample, long nowMillis, JumpConfig jumpConfig) {
+        long elapsedMs = Math.max(nowMillis - lastMillis, 0);
         lastMillis = nowMillis;
-        if (last.isResetIn(now)) {
-            jumped = 0;
-            newExpected = now.expectedBlocks();
-            newBlocks = now.blocks();
+        if (last.isResetIn(sample)) {
+            jumpRatio = 0;
+            newExpected = sample.expectedBlocks();
+            newBlocks = sample.blocks();
         } else {
-            addDifference(last, now, passedMs, jumps);
+            addDifference(last, sample, elapsedMs, jumpConfig);
         }
-        last.copy(now);
+        last.copyFrom(sample);
     }
 
-    private void addDifference(LastSample before, WorkerSample now, long passedMs, JumpConfig jumps) {
-        newExpected = now.expectedBlocks() - before.expectedBlocks;
-        newBlocks = now.blocks() - before.blocks;
-        double kept = Math.exp(-(double) passedMs / STORM_MS);
-        add(STALE, kept, now.stale() - before.stale);
-        add(DUPLICATE, kept, now.duplicate() - before.duplicate);
-        add(LOW_DIFFICULTY, kept, now.lowDifficulty() - before.lowDifficulty);
-        add(MALFORMED, kept, now.malformed() - before.malformed);
-        long shares = now.shares() - before.shares;
-        add(ALL, kept, shares);
-        double keptFlood = Math.exp(-(double) passedMs / ShareFlood.WINDOW_MS);
-        floodShares = floodShares * keptFlood + (double) shares;
+    private void addDifference(LastSample previous, WorkerSample sample, long elapsedMs, JumpConfig jumpConfig) {
+        newExpected = sample.expectedBlocks() - previous.expectedBlocks;
+        newBlocks = sample.blocks() - previous.blocks;
+        double decay = Math.exp(-(double) elapsedMs / STORM_WINDOW_MS);
+        add(STALE, decay, sample.stale() - previous.stale);
+        add(DUPLICATE, decay, sample.duplicate() - previous.duplicate);
+        add(LOW_DIFFICULTY, decay, sample.lowDifficulty() - previous.lowDifficulty);
+        add(MALFORMED, decay, sample.malformed() - previous.malformed);
+        long shares = sample.shares() - previous.shares;
+        add(ALL, decay, shares);
+        double floodDecay = Math.exp(-(double) elapsedMs / ShareFlood.WINDOW_MS);
+        floodShares = floodShares * floodDecay + (double) shares;
         connections = Math.max(
-                now.connections(),
+                sample.connections(),
                 connections
-                        * keptFlood); // The count decays with the window, because the shares of closed connections are
-                                      // still in it.
-        jumped = jump.observe(jumps, passedMs, (double) now.accepted() - before.accepted, now.work() - before.work);
+                        * floodDecay); // The count decays with the window, because the shares of closed connections are
+        // still in it.
+        jumpRatio = jump.observe(
+                jumpConfig, elapsedMs, (double) sample.accepted() - previous.accepted, sample.work() - previous.work);
     }
 
-    private void add(int count, double kept, long more) {
-        recent[count] = recent[count] * kept + (double) more;
+    private void add(int index, double decay, long added) {
+        recentCounts[index] = recentCounts[index] * decay + (double) added;
     }
 
     /**
@@ -118,7 +119,7 @@ final class WorkerWatch {
         private long lowDifficulty;
         private long malformed;
 
-        private void copy(WorkerSample sample) {
+        private void copyFrom(WorkerSample sample) {
             name = sample.name();
             account = sample.account();
             seenBefore = sample.seenBefore();
@@ -134,8 +135,8 @@ final class WorkerWatch {
         }
 
         /** Returns true if a counter has fallen, which means that the worker was forgotten and created again. */
-        private boolean isResetIn(WorkerSample now) {
-            return now.shares() < shares || now.accepted() < accepted || now.blocks() < blocks;
+        private boolean isResetIn(WorkerSample sample) {
+            return sample.shares() < shares || sample.accepted() < accepted || sample.blocks() < blocks;
         }
     }
 }

@@ -33,7 +33,7 @@ class AlarmLogTest {
 
     @Test
     void whatIsRememberedToAvoidRepetitionIsBounded() {
-        for (int i = 0; i < AlarmLog.MAX_REMEMBERED; i++) {
+        for (int i = 0; i < AlarmLog.MAX_TRACKED_TOPICS; i++) {
             log.offer(alarm(0, "STALE_STORM", "worker" + i));
         }
         assertThat(log.offer(alarm(0, "STALE_STORM", "worker0")))

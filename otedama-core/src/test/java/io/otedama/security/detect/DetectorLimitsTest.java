@@ -108,7 +108,7 @@ class DetectorLimitsTest {
         for (int i = 0; i < 720; i++) {
             if (jump.observe(JUMPS, 10_000, 2, 40) > 0) {
                 alarms++;
-                jump.accept();
+                jump.resetBaseline();
             }
         }
         assertThat(alarms).isBetween(1, 3);

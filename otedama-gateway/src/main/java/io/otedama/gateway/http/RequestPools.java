@@ -52,6 +52,6 @@ public final class RequestPools implements AutoCloseable {
     /** Shuts down the pools, waiting for running tasks. */
     @Override
     public void close() {
-        List.of(guests, known, metrics, probes).forEach(room -> Threads.end(room, CLOSE_WAIT_MS));
+        List.of(guests, known, metrics, probes).forEach(room -> Threads.shutdownOrInterrupt(room, CLOSE_WAIT_MS));
     }
 }

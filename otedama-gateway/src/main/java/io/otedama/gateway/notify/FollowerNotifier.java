@@ -79,7 +79,7 @@ public final class FollowerNotifier implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(thread, Notifier.CLOSE_MS);
+        Threads.shutdownOrInterrupt(thread, Notifier.CLOSE_MS);
         outbox.close();
     }
 }

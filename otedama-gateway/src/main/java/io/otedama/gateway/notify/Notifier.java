@@ -146,8 +146,8 @@ public final class Notifier implements AutoCloseable {
     /** Stops the notifier. A message that was being sent is sent again after the next start. */
     @Override
     public synchronized void close() {
-        Threads.end(watcher, CLOSE_MS);
-        if (!Threads.end(thread, CLOSE_MS)) {
+        Threads.shutdownOrInterrupt(watcher, CLOSE_MS);
+        if (!Threads.shutdownOrInterrupt(thread, CLOSE_MS)) {
             LOG.warn("The notification thread did not stop in time");
         }
         Stream.of(conduct, blocksAndPayments, outbox).forEach(SafeClose::close);

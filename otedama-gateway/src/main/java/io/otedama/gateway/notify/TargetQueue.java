@@ -194,6 +194,6 @@ final class TargetQueue implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        var unused = Threads.finish(thread, CLOSE_MS);
+        var unused = Threads.shutdownAndWait(thread, CLOSE_MS);
     }
 }

@@ -186,6 +186,6 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     public void close() {
         pool.removeListener(this);
         thread.execute(this::round);
-        Threads.end(thread, CLOSE_MS);
+        Threads.shutdownOrInterrupt(thread, CLOSE_MS);
     }
 }

@@ -24,8 +24,8 @@ import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
 import io.otedama.gateway.view.StatementCsv;
 import io.otedama.gateway.view.StatementView;
-import io.otedama.internal.Answers;
 import io.otedama.internal.Calls;
+import io.otedama.internal.FutureResults;
 import io.otedama.operator.AssignmentAction;
 import io.otedama.operator.HandPaymentAction;
 import io.otedama.operator.OperatorAction;
@@ -137,7 +137,7 @@ public final class LedgerRoutes {
     }
 
     private Reply earnings(ApiRequest request) {
-        return Reply.ok(Answers.await(
+        return Reply.ok(FutureResults.await(
                 treasury(request).earnings(), "the ledger did not respond; the pool is overloaded or has stopped"));
     }
 
@@ -258,7 +258,7 @@ public final class LedgerRoutes {
         return IntStream.range(0, outlooks.size())
                 .mapToObj(i -> Balances.of(
                         outlooks.get(i),
-                        Answers.await(
+                        FutureResults.await(
                                 finances.get(i), "the ledger did not respond; the pool is overloaded or has stopped")))
                 .toList();
     }

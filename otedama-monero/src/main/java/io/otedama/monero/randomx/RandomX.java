@@ -164,7 +164,7 @@ public final class RandomX implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Threads.finish(background, CLOSE_MS);
+        Threads.shutdownAndWait(background, CLOSE_MS);
         dropDataset();
         synchronized (this) {
             seeds.values().forEach(RandomXSeed::releaseCache);

@@ -184,7 +184,7 @@ public final class DemoClusterNode {
             // Process.destroyForcibly would also close the stream that is being read.
             process.toHandle().destroyForcibly();
             process.onExit().join();
-            Threads.awaitEnd(reader);
+            Threads.joinUninterruptibly(reader);
         }
     }
 

@@ -34,7 +34,7 @@ public final class HashSpeed {
                 .mapToObj(i -> Threads.of("hash-speed-" + i, work))
                 .toList();
         workers.forEach(Thread::start);
-        workers.forEach(Threads::awaitEnd);
+        workers.forEach(Threads::joinUninterruptibly);
         return Math.max(1, hashes.get() * 1_000 / MEASURE.toMillis());
     }
 

@@ -51,6 +51,6 @@ final class LeaderMiner implements AutoCloseable {
     @Override
     public void close() {
         ends = true;
-        Threads.awaitEnd(thread);
+        Threads.joinUninterruptibly(thread);
     }
 }

@@ -26,7 +26,7 @@ public final class ReplicaEngine {
      * @throws ConfigurationException if they are missing
      */
     public static void require() {
-        if (!Libraries.has(ReplicaEngine.class, SERVER)) {
+        if (!Libraries.hasClass(ReplicaEngine.class, SERVER)) {
             throw new ConfigurationException(
                     "replica",
                     "needs the folder otedama-replica beside otedama-pool.jar",

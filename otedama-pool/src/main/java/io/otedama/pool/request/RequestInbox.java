@@ -131,7 +131,7 @@ public final class RequestInbox implements AutoCloseable {
     /** Waits briefly for an action in progress. Call before the pool closes. */
     @Override
     public void close() {
-        Threads.finish(thread, CLOSE_MS);
+        Threads.shutdownAndWait(thread, CLOSE_MS);
         try {
             Files.deleteIfExists(directory);
         } catch (IOException e) {

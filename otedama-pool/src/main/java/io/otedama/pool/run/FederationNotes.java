@@ -94,6 +94,6 @@ public final class FederationNotes implements AutoCloseable {
     /** Stops updating the file, and leaves it in place. */
     @Override
     public void close() {
-        Threads.finish(thread, CLOSE_WAIT_MS);
+        Threads.shutdownAndWait(thread, CLOSE_WAIT_MS);
     }
 }

@@ -225,7 +225,7 @@ public final class OpenPlugins implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        closing.forEach(part -> SafeClose.closeInTime(part, part.toString()));
+        closing.forEach(part -> SafeClose.closeWithTimeout(part, part.toString()));
         closing.clear();
     }
 }

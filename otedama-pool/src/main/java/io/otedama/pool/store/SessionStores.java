@@ -46,7 +46,7 @@ public final class SessionStores {
         if (type != SessionStoreType.CHRONICLE) {
             return;
         }
-        if (!Libraries.has(SessionStores.class, "net.openhft.chronicle.map.ChronicleMapBuilder")) {
+        if (!Libraries.hasClass(SessionStores.class, "net.openhft.chronicle.map.ChronicleMapBuilder")) {
             throw new ConfigurationException(
                     KEY,
                     "is chronicle, but Chronicle Map is not on the class path",

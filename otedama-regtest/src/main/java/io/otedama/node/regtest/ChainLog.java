@@ -80,7 +80,7 @@ final class ChainLog {
 
     private ChainLog(Path path) throws IOException {
         this.path = path;
-        this.file = HeldFile.take(
+        this.file = HeldFile.acquire(
                 path,
                 who -> refusal(
                         path + " is in use by another chain", "End that process first, or choose another directory"));
@@ -200,7 +200,7 @@ final class ChainLog {
                 .put(kind.letter)
                 .array();
         try {
-            WholeFile.all(ByteArrays.concat(head, payload)).writeTo(channel);
+            WholeFile.contentOf(ByteArrays.concat(head, payload)).writeTo(channel);
             channel.force(false);
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be written", e);

@@ -94,7 +94,7 @@ public final class RegtestServer implements AutoCloseable {
         Thread starter = Threads.of(
                 "regtest-start", http::start); // The server's own thread inherits daemon status from this one.
         starter.start();
-        Threads.awaitEnd(starter);
+        Threads.joinUninterruptibly(starter);
     }
 
     /** Returns all RPC methods of a chain's daemon, by name. */
@@ -255,7 +255,7 @@ public final class RegtestServer implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         http.stop(0);
-        if (!Threads.finish(threads, 10_000) && !Thread.currentThread().isInterrupted()) {
+        if (!Threads.shutdownAndWait(threads, 10_000) && !Thread.currentThread().isInterrupted()) {
             throw new IllegalStateException("the regtest server's threads did not stop");
         }
     }

@@ -8,7 +8,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
-import io.otedama.internal.Answers;
+import io.otedama.internal.FutureResults;
 import io.otedama.internal.Timeouts;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethod;
@@ -186,7 +186,7 @@ public final class UncheckedChain {
     private ObjectNode prepared() {
         FutureTask<ObjectNode> task = next;
         task.run();
-        return Answers.await(task, Long.MAX_VALUE, "no template");
+        return FutureResults.await(task, Long.MAX_VALUE, "no template");
     }
 
     /**

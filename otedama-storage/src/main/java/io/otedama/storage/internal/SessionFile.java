@@ -29,7 +29,7 @@ public final class SessionFile {
         this.path = path;
         WholeFile.makeDirectory(path.toAbsolutePath().resolveSibling(""));
         String remedy = "; one pool per file, stop the other one or give this one its own file";
-        this.hold = HeldFile.take(
+        this.hold = HeldFile.acquire(
                 path.resolveSibling(path.getFileName() + lockSuffix),
                 who -> new SessionStoreException(this + " is in use: " + who + remedy));
     }

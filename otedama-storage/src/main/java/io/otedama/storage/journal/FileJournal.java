@@ -265,7 +265,7 @@ public final class FileJournal implements ShareJournal {
         archiver.close();
         if (background != null) {
             // Waits instead of interrupting, because an interrupt would close the file channel.
-            Threads.finish(background, Long.MAX_VALUE);
+            Threads.shutdownAndWait(background, Long.MAX_VALUE);
         }
     }
 
@@ -276,9 +276,8 @@ public final class FileJournal implements ShareJournal {
             try {
                 force.run();
             } catch (RuntimeException
-                    | Error
-                            e) { // The task must survive, or a power loss could lose hours of shares instead of one
-                                 // interval.
+                    | Error e) { // The task must survive, or a power loss could lose hours of shares instead of one
+                // interval.
                 log.error("force", "Journal fsync failed and will be retried shortly: " + e.getMessage(), e);
             }
         };

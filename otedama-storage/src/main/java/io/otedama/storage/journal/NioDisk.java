@@ -120,7 +120,7 @@ public class NioDisk implements JournalDisk {
         List<Path> changed = changedBy(directory);
         Files.createDirectories(directory);
         for (Path parent : changed) {
-            WholeFile.forceNames(parent);
+            WholeFile.fsyncDirectory(parent);
         }
     }
 
@@ -182,7 +182,7 @@ public class NioDisk implements JournalDisk {
     public void forceDirectory() throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
-            WholeFile.forceNames(directory);
+            WholeFile.fsyncDirectory(directory);
         } finally {
             restore(interrupted);
         }
@@ -206,7 +206,7 @@ public class NioDisk implements JournalDisk {
     @Override
     public AutoCloseable lock() throws IOException {
         Object here = identity();
-        AutoCloseable lock = HeldFile.take(
+        AutoCloseable lock = HeldFile.acquire(
                 directory.resolve(LOCK),
                 who -> new JournalException("journal " + directory + " is in use: " + who
                         + "; one pool per journal, stop the other one or give this one its own directory"));

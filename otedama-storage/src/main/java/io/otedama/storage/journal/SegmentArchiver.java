@@ -173,7 +173,7 @@ final class SegmentArchiver implements AutoCloseable {
             stopped = true;
             running = thread;
         }
-        if (running != null && !Threads.end(running, WAIT_MS)) {
+        if (running != null && !Threads.shutdownOrInterrupt(running, WAIT_MS)) {
             LOG.warn("Journal archiving was interrupted");
         }
     }

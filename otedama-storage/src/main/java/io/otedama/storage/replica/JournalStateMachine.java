@@ -354,7 +354,7 @@ final class JournalStateMachine extends BaseStateMachine {
     @Override
     public void close() {
         stopWaiting();
-        Threads.end(forceScheduler, CLOSE_TIMEOUT_MS);
+        Threads.shutdownOrInterrupt(forceScheduler, CLOSE_TIMEOUT_MS);
         force();
     }
 }

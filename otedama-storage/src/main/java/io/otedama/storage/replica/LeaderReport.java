@@ -163,7 +163,7 @@ final class LeaderReport implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(scheduler, CLOSE_TIMEOUT_MS);
+        Threads.shutdownOrInterrupt(scheduler, CLOSE_TIMEOUT_MS);
         disconnect();
     }
 }

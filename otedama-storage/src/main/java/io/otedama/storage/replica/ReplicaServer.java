@@ -454,7 +454,7 @@ final class ReplicaServer implements AutoCloseable {
         }
         closed = true;
         report.close();
-        Threads.end(watchdog, CLOSE_TIMEOUT_MS);
+        Threads.shutdownOrInterrupt(watchdog, CLOSE_TIMEOUT_MS);
         try {
             synchronized (this) {
                 stopInstance(instance);

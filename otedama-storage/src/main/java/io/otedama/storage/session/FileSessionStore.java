@@ -122,7 +122,7 @@ public final class FileSessionStore implements SessionStore {
         }
         try {
             WholeFile.write(path, out -> WorkerFileFormat.write(workers, out));
-            WholeFile.forceNames(path.toAbsolutePath().resolveSibling(""));
+            WholeFile.fsyncDirectory(path.toAbsolutePath().resolveSibling(""));
             changed = false;
         } catch (IOException e) {
             throw new SessionStoreException(

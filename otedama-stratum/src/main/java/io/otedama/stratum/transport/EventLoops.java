@@ -40,7 +40,7 @@ public final class EventLoops implements AutoCloseable {
     public EventLoops(String name, int acceptThreads, int loops, boolean preferNative) {
         // An embedding application may have Netty 4.1's epoll alongside the rest of Netty 4.2.
         this.epoll = preferNative
-                && Libraries.has(EventLoops.class, "io.netty.channel.epoll.EpollIoHandler")
+                && Libraries.hasClass(EventLoops.class, "io.netty.channel.epoll.EpollIoHandler")
                 && Epoll.isAvailable();
         // without SO_REUSEPORT there is one listening socket, which one thread serves
         this.listeners = epoll ? acceptThreads : 1;

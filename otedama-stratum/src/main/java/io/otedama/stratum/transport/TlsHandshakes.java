@@ -116,7 +116,7 @@ public final class TlsHandshakes implements AutoCloseable {
     @Override
     public void close() {
         desk.shutdownNow();
-        if (!Threads.finish(desk, CLOSE_MS)) {
+        if (!Threads.shutdownAndWait(desk, CLOSE_MS)) {
             LOG.warn("a TLS handshake was still running at shutdown");
         }
     }

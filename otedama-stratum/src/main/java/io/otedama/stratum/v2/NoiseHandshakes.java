@@ -86,7 +86,7 @@ public final class NoiseHandshakes implements AutoCloseable {
     @Override
     public void close() {
         desk.shutdownNow();
-        if (!Threads.finish(desk, CLOSE_MS)) {
+        if (!Threads.shutdownAndWait(desk, CLOSE_MS)) {
             LOG.warn("a Noise handshake was still running at shutdown");
         }
     }

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Remembers recent finished payments in the ledger state, because their journal records may be deleted. The oldest are
  * evicted first. Not thread-safe.
  */
-final class EndedPayments {
+final class FinishedPayments {
     /**
      * The maximum number of confirmed payments that are kept in full, because a reorganisation or a correction may undo
      * them.
      */
-    static final int MAX_WHOLE = 256;
+    static final int MAX_FULL_PAYMENTS = 256;
 
     /** The maximum total size of those payments' transactions, in bytes. */
-    static final int MAX_WHOLE_BYTES = 4 << 20;
+    static final int MAX_FULL_PAYMENT_BYTES = 4 << 20;
 
     /**
      * The limit on payment txids, on ignored ids and on payees of manual payments, each counted separately. It covers
@@ -36,10 +36,10 @@ final class EndedPayments {
     /** The size assumed per payee of a manual payment, whose transaction the ledger does not have. */
     private static final long OUTPUT_BYTES = 32;
 
-    private final Map<Long, Confirmed> whole = RecentMap.byAge(MAX_WHOLE);
-    private final Set<Hash256> sent = RecentMap.set(MAX_IDS);
-    private final Set<Hash256> ignored = RecentMap.set(MAX_IDS);
-    private final Map<Hash256, Map<Integer, Long>> byHand = new LinkedHashMap<>();
+    private final Map<Long, Confirmed> fullPayments = RecentMap.byAge(MAX_FULL_PAYMENTS);
+    private final Set<Hash256> sentTxids = RecentMap.set(MAX_IDS);
+    private final Set<Hash256> ignoredIds = RecentMap.set(MAX_IDS);
+    private final Map<Hash256, Map<Integer, Long>> manualPayments = new LinkedHashMap<>();
 
     /**
      * A confirmed payment.
@@ -57,64 +57,65 @@ final class EndedPayments {
     }
 
     void onConfirmed(Payment payment, Hash256 txid) {
-        whole.put(payment.id(), new Confirmed(payment, txid));
-        RecentMap.trimBytes(whole.values(), Confirmed::bytes, MAX_WHOLE_BYTES);
+        fullPayments.put(payment.id(), new Confirmed(payment, txid));
+        RecentMap.trimBytes(fullPayments.values(), Confirmed::bytes, MAX_FULL_PAYMENT_BYTES);
         if (payment.isByHand()) {
-            Map<Integer, Long> paid = byHand.computeIfAbsent(txid, id -> new TreeMap<>());
+            Map<Integer, Long> paid = manualPayments.computeIfAbsent(txid, id -> new TreeMap<>());
             payment.outputs().forEach(output -> paid.merge(output.account(), output.sent(), Math::addExact));
-            RecentMap.trimBytes(byHand.values(), payees -> OUTPUT_BYTES * payees.size(), OUTPUT_BYTES * MAX_IDS);
+            RecentMap.trimBytes(
+                    manualPayments.values(), payees -> OUTPUT_BYTES * payees.size(), OUTPUT_BYTES * MAX_IDS);
         } else {
-            sent.add(txid);
+            sentTxids.add(txid);
         }
     }
 
     void onIgnored(Hash256 id) {
-        ignored.add(id);
+        ignoredIds.add(id);
     }
 
     /** Removes and returns a confirmed payment, or returns null if it is not among those kept in full. */
     @Nullable
-    Confirmed takeBack(long paymentId) {
-        Confirmed one = whole.remove(paymentId);
-        if (one != null && one.payment.isByHand()) {
-            byHand.computeIfPresent(one.txid, (txid, paid) -> {
-                one.payment.outputs().forEach(output -> paid.remove(output.account()));
+    Confirmed removeConfirmed(long paymentId) {
+        Confirmed confirmed = fullPayments.remove(paymentId);
+        if (confirmed != null && confirmed.payment.isByHand()) {
+            manualPayments.computeIfPresent(confirmed.txid, (txid, paid) -> {
+                confirmed.payment.outputs().forEach(output -> paid.remove(output.account()));
                 return paid.isEmpty() ? null : paid;
             });
-        } else if (one != null) {
-            sent.remove(one.txid);
+        } else if (confirmed != null) {
+            sentTxids.remove(confirmed.txid);
         }
-        return one;
+        return confirmed;
     }
 
     Map<Hash256, List<Payment>> lastConfirmed() {
         Map<Hash256, List<Payment>> last = new LinkedHashMap<>();
-        whole.values().stream()
-                .filter(one -> !one.payment.isByHand() || !ignored.contains(one.txid))
-                .forEach(one -> last.computeIfAbsent(one.txid, txid -> new ArrayList<>())
-                        .add(one.payment));
+        fullPayments.values().stream()
+                .filter(confirmed -> !confirmed.payment.isByHand() || !ignoredIds.contains(confirmed.txid))
+                .forEach(confirmed -> last.computeIfAbsent(confirmed.txid, txid -> new ArrayList<>())
+                        .add(confirmed.payment));
         return last;
     }
 
-    Set<Hash256> explained() {
-        Set<Hash256> all = new HashSet<>(sent);
-        all.addAll(ignored);
+    Set<Hash256> explainedIds() {
+        Set<Hash256> all = new HashSet<>(sentTxids);
+        all.addAll(ignoredIds);
         return all;
     }
 
-    Map<Hash256, Map<Integer, Long>> paidByHand() {
+    Map<Hash256, Map<Integer, Long>> manualPaymentsByTxid() {
         Map<Hash256, Map<Integer, Long>> copy = new HashMap<>();
-        byHand.forEach((txid, paid) -> copy.put(txid, Map.copyOf(paid)));
+        manualPayments.forEach((txid, paid) -> copy.put(txid, Map.copyOf(paid)));
         return copy;
     }
 
     void write(StateWriter out) {
-        out.putAll(whole.values(), one -> {
-            one.payment.write(out);
-            out.putHash(one.txid);
+        out.putAll(fullPayments.values(), confirmed -> {
+            confirmed.payment.write(out);
+            out.putHash(confirmed.txid);
         });
-        out.putAll(sent, out::putHash).putAll(ignored, out::putHash);
-        out.putAll(byHand, (txid, paid) -> {
+        out.putAll(sentTxids, out::putHash).putAll(ignoredIds, out::putHash);
+        out.putAll(manualPayments, (txid, paid) -> {
             out.putHash(txid);
             out.putAll(paid, (account, units) -> out.putInt(account).putLong(units));
         });
@@ -122,9 +123,9 @@ final class EndedPayments {
 
     void read(StateReader in) {
         in.getList(() -> new Confirmed(Payment.read(in), in.getHash()))
-                .forEach(one -> whole.put(one.payment.id(), one));
-        sent.addAll(in.getList(in::getHash));
-        ignored.addAll(in.getList(in::getHash));
-        byHand.putAll(in.getMap(in::getHash, () -> new TreeMap<>(in.getMap(in::getInt, in::getLong))));
+                .forEach(confirmed -> fullPayments.put(confirmed.payment.id(), confirmed));
+        sentTxids.addAll(in.getList(in::getHash));
+        ignoredIds.addAll(in.getList(in::getHash));
+        manualPayments.putAll(in.getMap(in::getHash, () -> new TreeMap<>(in.getMap(in::getInt, in::getLong))));
     }
 }
