@@ -59,13 +59,13 @@ public final class Gateway implements PoolComponent {
     private static final int EVENT_LOOPS = 2;
 
     /** The time allowed to start or stop the server. A heavily loaded host can need more than ten seconds. */
-    private static final long WAIT_MS = 30_000;
+    private static final long TIMEOUT_MS = 30_000;
 
-    private static final String LISTEN = "http.listen";
-    private static final String TLS = "http.tls";
+    private static final String LISTEN_KEY = "http.listen";
+    private static final String TLS_KEY = "http.tls";
 
     /** The time allowed from connecting to the end of the TLS handshake. */
-    private static final long HANDSHAKE_MS = 5_000;
+    private static final long HANDSHAKE_TIMEOUT_MS = 5_000;
 
     private final GatewayConfig config;
     private final GatewayParts parts;
@@ -73,7 +73,7 @@ public final class Gateway implements PoolComponent {
     private @Nullable GatewayAssembly assembly;
     private @Nullable ConnectionWatch watch;
     private volatile @Nullable TlsKeeper certificate;
-    private volatile @Nullable InetSocketAddress bound;
+    private volatile @Nullable InetSocketAddress boundAddress;
 
     /** The routes that this gateway added to the application's router. */
     private volatile List<Route> mounted = List.of();
@@ -104,27 +104,27 @@ public final class Gateway implements PoolComponent {
     @Override
     public synchronized void start() {
         requireNew();
-        TlsKeeper keeper = config.tls() == null ? null : TlsKeeper.open(config.tls(), parts.clock(), TLS);
+        TlsKeeper keeper = config.tls() == null ? null : TlsKeeper.open(config.tls(), parts.clock(), TLS_KEY);
         certificate = keeper;
         try {
-            Vertx own = Vertx.vertx(threads());
-            vertx = own;
-            GuardedRequests door = new GuardedRequests(parts.pool());
+            Vertx ownVertx = Vertx.vertx(vertxOptions());
+            vertx = ownVertx;
+            GuardedRequests guard = new GuardedRequests(parts.pool());
             Addresses addresses = config.addresses();
             ConnectionWatch connections =
-                    new ConnectionWatch(config.limits(), parts.clock(), door::admits, addresses::isProxy);
+                    new ConnectionWatch(config.limits(), parts.clock(), guard::admits, addresses::isProxy);
             watch = connections;
-            GatewayAssembly made = new GatewayAssembly(config, parts, own, connections);
-            assembly = made;
-            Router router = router(own, made);
-            own.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
-            HttpServer server = own.createHttpServer(options(keeper))
+            GatewayAssembly newAssembly = new GatewayAssembly(config, parts, ownVertx, connections);
+            assembly = newAssembly;
+            Router router = createRouter(ownVertx, newAssembly);
+            ownVertx.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
+            HttpServer server = ownVertx.createHttpServer(options(keeper))
                     .connectionHandler(connection -> {
-                        RequestTurns.keepOn(connection, () -> blame(connection, door, addresses));
+                        RequestSequencer.install(connection, () -> reportAbuse(connection, guard, addresses));
                         connections.onConnection(connection);
                     })
                     .invalidRequestHandler(request -> {
-                        blame(request.connection(), door, addresses);
+                        reportAbuse(request.connection(), guard, addresses);
                         HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
                     })
                     .requestHandler(request -> {
@@ -135,32 +135,32 @@ public final class Gateway implements PoolComponent {
             if (keeper != null) {
                 keeper.start();
             }
-            made.ensureAdmin(parts.oneTimeKey());
+            newAssembly.ensureAdmin(parts.oneTimeKey());
         } catch (RuntimeException | Error e) {
             SafeClose.close(this); // Otherwise Vert.x's threads would keep the JVM alive.
             throw e;
         }
     }
 
-    private Router router(Vertx own, GatewayAssembly routes) {
-        Router router = Router.router(own);
+    private Router createRouter(Vertx ownVertx, GatewayAssembly routes) {
+        Router router = Router.router(ownVertx);
         new HostRule(config.listen().getAddress(), config.origins(), config.addresses()).mountOn(router);
         routes.mountOn(router);
         // Without these handlers, Vert.x logs every request that it cannot route.
-        return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::failed)
+        return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::handleFailure)
                 .errorHandler(
                         ProblemType.NOT_FOUND.status(),
-                        context -> ReplyWriter.refuse(context, ApiRequest.notFound("No such path")));
+                        context -> ReplyWriter.sendProblem(context, ApiRequest.notFound("No such path")));
     }
 
-    private static void blame(HttpConnection connection, GuardedRequests door, Addresses addresses) {
+    private static void reportAbuse(HttpConnection connection, GuardedRequests guard, Addresses addresses) {
         InetAddress peer = Addresses.of(connection.remoteAddress());
         if (!addresses.isProxy(peer)) { // A proxy only forwards what its clients send.
-            door.abused(peer);
+            guard.reportAbuse(peer);
         }
     }
 
-    private static VertxOptions threads() {
+    private static VertxOptions vertxOptions() {
         return new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
                 .setWorkerPoolSize(1)
@@ -189,7 +189,7 @@ public final class Gateway implements PoolComponent {
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         if (keeper != null) {
             options.setSsl(true)
-                    .setSslHandshakeTimeout(HANDSHAKE_MS)
+                    .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_MS)
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
                     .setKeyCertOptions(KeyCertOptions.wrap(keeper.keyManager()));
         }
@@ -197,20 +197,20 @@ public final class Gateway implements PoolComponent {
     }
 
     private void listen(HttpServer server) {
-        InetSocketAddress wanted = config.listen();
+        InetSocketAddress address = config.listen();
         try {
-            HttpServer open =
-                    await(server.listen(wanted.getPort(), wanted.getAddress().getHostAddress()));
-            bound = new InetSocketAddress(wanted.getAddress(), open.actualPort());
+            HttpServer listening =
+                    await(server.listen(address.getPort(), address.getAddress().getHostAddress()));
+            boundAddress = new InetSocketAddress(address.getAddress(), listening.actualPort());
         } catch (ExecutionException e) {
-            throw refusal(wanted, e);
+            throw bindFailure(address, e);
         }
     }
 
-    private static ConfigurationException refusal(InetSocketAddress wanted, Exception cause) {
+    private static ConfigurationException bindFailure(InetSocketAddress address, Exception cause) {
         return new ConfigurationException(
-                LISTEN,
-                wanted.getAddress().getHostAddress() + ":" + wanted.getPort() + " cannot be opened: "
+                LISTEN_KEY,
+                address.getAddress().getHostAddress() + ":" + address.getPort() + " cannot be opened: "
                         + cause.getMessage(),
                 "Choose another port, or stop the process that is using it");
     }
@@ -220,28 +220,28 @@ public final class Gateway implements PoolComponent {
      *
      * @throws ConfigurationException if {@link #start} would not be able to bind it
      */
-    public static void requireFree(InetSocketAddress wanted) {
+    public static void requireFree(InetSocketAddress address) {
         try {
-            HostPorts.requireFree(wanted);
+            HostPorts.requireFree(address);
         } catch (IOException e) {
-            throw refusal(wanted, e);
+            throw bindFailure(address, e);
         }
     }
 
     private static <T> T await(Future<T> future) throws ExecutionException {
         try {
-            return future.toCompletionStage().toCompletableFuture().get(WAIT_MS, TimeUnit.MILLISECONDS);
+            return future.toCompletionStage().toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PoolException("Interrupted while starting or stopping the HTTP gateway", e);
         } catch (TimeoutException e) {
-            throw new PoolException("The HTTP gateway did not start or stop within " + WAIT_MS + " ms", e);
+            throw new PoolException("The HTTP gateway did not start or stop within " + TIMEOUT_MS + " ms", e);
         }
     }
 
     /** Returns the bound address. Valid only while the gateway is listening. */
     public InetSocketAddress localAddress() {
-        InetSocketAddress address = bound;
+        InetSocketAddress address = boundAddress;
         if (address == null) {
             throw new IllegalStateException("The gateway is not listening; call start() first");
         }
@@ -264,7 +264,7 @@ public final class Gateway implements PoolComponent {
             throw new IllegalStateException("the gateway has not started");
         }
 
-        InetSocketAddress address = bound;
+        InetSocketAddress address = boundAddress;
         return assembly.about(address == null ? "" : url(address));
     }
 
@@ -289,17 +289,17 @@ public final class Gateway implements PoolComponent {
      *
      * @throws IllegalStateException if the gateway was already started or mounted
      */
-    public synchronized void mountOn(Router router, Vertx host) {
+    public synchronized void mountOn(Router router, Vertx hostVertx) {
         requireNew();
-        GatewayAssembly made = new GatewayAssembly(config, parts, host, null);
-        assembly = made;
-        List<Route> others = router.getRoutes();
-        made.mountOn(router);
+        GatewayAssembly newAssembly = new GatewayAssembly(config, parts, hostVertx, null);
+        assembly = newAssembly;
+        List<Route> existingRoutes = router.getRoutes();
+        newAssembly.mountOn(router);
         mounted = router.getRoutes().stream()
-                .filter(route -> !others.contains(route))
+                .filter(route -> !existingRoutes.contains(route))
                 .toList();
         try {
-            made.ensureAdmin(parts.oneTimeKey());
+            newAssembly.ensureAdmin(parts.oneTimeKey());
         } catch (RuntimeException | Error e) {
             SafeClose.close(this);
             throw e;
@@ -308,16 +308,16 @@ public final class Gateway implements PoolComponent {
 
     @Override
     public synchronized void close() {
-        bound = null;
+        boundAddress = null;
         mounted.forEach(Route::remove);
         mounted = List.of();
         SafeClose.close(assembly);
         SafeClose.close(certificate);
-        Vertx own = vertx;
-        if (own != null) {
+        Vertx ownVertx = vertx;
+        if (ownVertx != null) {
             vertx = null;
             try {
-                await(own.close());
+                await(ownVertx.close());
             } catch (ExecutionException e) {
                 throw new PoolException("Failed to stop the HTTP gateway", e);
             }
@@ -326,18 +326,18 @@ public final class Gateway implements PoolComponent {
 
     @Override
     public ComponentHealth health() {
-        InetSocketAddress address = bound;
+        InetSocketAddress address = boundAddress;
         ConnectionWatch connections = watch;
         if (address == null) {
             return mounted.isEmpty()
                     ? ComponentHealth.down(NAME, "not listening")
                     : ComponentHealth.up(NAME, "mounted on the application's server");
         }
-        ComponentHealth open = ComponentHealth.up(
+        ComponentHealth listeningHealth = ComponentHealth.up(
                         NAME, "listening on " + address.getHostString() + ":" + address.getPort())
                 .with("connections", connections == null ? 0 : connections.connections());
         TlsKeeper keeper = certificate;
-        return keeper == null ? open : keeper.joinedTo(open);
+        return keeper == null ? listeningHealth : keeper.joinedTo(listeningHealth);
     }
 
     @Override

@@ -69,10 +69,10 @@ final class GatewayAssembly implements AutoCloseable {
     private final PoolSource pool;
 
     private final Authenticator authenticator;
-    private final PoolSource.About own;
+    private final PoolSource.About localAbout;
     private final RequestPools pools;
 
-    private final PictureCache pictures;
+    private final PictureCache snapshots;
     private final HistoryViews history;
     private final SampledHistory sampled;
     private final RangeCharts charts;
@@ -101,36 +101,37 @@ final class GatewayAssembly implements AutoCloseable {
                 new Authenticator(config.dataDirectory(), clock, parts.card().name());
         this.pools = new RequestPools(config.limits().maxWaitingRequests());
 
-        this.pictures = new PictureCache(pool, clock);
+        this.snapshots = new PictureCache(pool, clock);
         this.events = new EventRing(clock.epochMillis());
         this.history = new HistoryViews(pool, clock);
         this.sampled = new SampledHistory(config.dataDirectory());
-        this.charts = new RangeCharts(pool, pictures, sampled, clock);
+        this.charts = new RangeCharts(pool, snapshots, sampled, clock);
         this.logo = parts.logo();
-        EventTimes memory = new EventTimes();
-        CoinList coins = new CoinList(pool, pictures, memory, clock);
-        this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
-        PoolViews views = new PoolViews(coins, memory, () -> pool.elsewhere().orElse(own));
-        ApiContext terms = terms(config, parts, coins, views);
-        this.api = new ApiRouter(routes(config, parts, views), terms);
-        this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
-        this.live = new LiveRoute(hub, terms, clock, watch);
+        EventTimes eventTimes = new EventTimes();
+        CoinList coins = new CoinList(pool, snapshots, eventTimes, clock);
+        this.localAbout = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
+        PoolViews views =
+                new PoolViews(coins, eventTimes, () -> pool.elsewhere().orElse(localAbout));
+        ApiContext context = createContext(config, parts, coins, views);
+        this.api = new ApiRouter(routes(config, parts, views), context);
+        this.hub = new LiveHub(context, views, events, clock, config.limits().maxLiveClients());
+        this.live = new LiveRoute(hub, context, clock, watch);
         // The event ring comes last, so that the other listeners are up to date when it publishes.
-        listeners = List.of(pictures, memory, events);
+        listeners = List.of(snapshots, eventTimes, events);
         listeners.forEach(pool::addListener);
         this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
 
-    private ApiContext terms(GatewayConfig config, GatewayParts parts, CoinList coins, PoolViews views) {
+    private ApiContext createContext(GatewayConfig config, GatewayParts parts, CoinList coins, PoolViews views) {
         RequestLimit limit = parts.requestLimit() == null
                 ? ApiContext.perAddress(config.limits(), parts.clock())
                 : parts.requestLimit();
         return new ApiContext(
                 coins,
-                new AccessRule(config.access(), views::site, coins::known),
+                new AccessRule(config.access(), views::site, coins::canonicalName),
                 authenticator,
                 new FailureThrottle(parts.clock(), config.limits().refusedCredentials()),
-                new GuardedRequests(pool).with(limit),
+                new GuardedRequests(pool).combineWith(limit),
                 new OriginRule(config.origins()),
                 config.addresses(),
                 pools);
@@ -151,15 +152,15 @@ final class GatewayAssembly implements AutoCloseable {
                 .flatMap(List::stream);
         return pool.elsewhere().isEmpty()
                 ? routes.toList()
-                : routes.map(route -> route.need().isAdmin() ? route.answeredBy(this::refuse) : route)
+                : routes.map(route -> route.permission().isAdmin() ? route.withHandler(this::rejectAsReadOnly) : route)
                         .toList();
     }
 
-    private Reply refuse(ApiRequest request) {
+    private Reply rejectAsReadOnly(ApiRequest request) {
         String address = pool.elsewhere().map(PoolSource.About::address).orElse("");
         throw new ProblemException(
                 ProblemType.METHOD_NOT_ALLOWED,
-                "This gateway is read-only. Send admin requests to the pool's own gateway" + at(address));
+                "This gateway is read-only. Send admin requests to the pool's own gateway" + describeLocation(address));
     }
 
     /**
@@ -167,18 +168,18 @@ final class GatewayAssembly implements AutoCloseable {
      *
      * @param url the gateway's URL with its bind address; empty if unknown
      */
-    static String at(String url) {
+    static String describeLocation(String url) {
         if (url.isEmpty()) {
             return "";
         }
-        URI known = URI.create(url);
+        URI uri = URI.create(url);
         try {
-            InetAddress host = InetAddress.getByName(known.getHost());
+            InetAddress host = InetAddress.getByName(uri.getHost());
             if (host.isLoopbackAddress()) {
                 return " at " + url + ", which is reachable only from the pool's host";
             }
             return host.isAnyLocalAddress()
-                    ? " at port " + known.getPort() + " of the pool's host (" + known.getScheme() + ")"
+                    ? " at port " + uri.getPort() + " of the pool's host (" + uri.getScheme() + ")"
                     : " at " + url;
         } catch (UnknownHostException e) {
             return " at " + url;
@@ -190,8 +191,8 @@ final class GatewayAssembly implements AutoCloseable {
      * request.
      */
     PoolSource.About about(String address) {
-        PoolSource.About shown = pool.elsewhere().orElse(own);
-        return new PoolSource.About(shown.card(), shown.startedAt(), address, authenticator.published());
+        PoolSource.About about = pool.elsewhere().orElse(localAbout);
+        return new PoolSource.About(about.card(), about.startedAt(), address, authenticator.published());
     }
 
     /** Returns all routes, so that tests can check that each is documented and access-controlled. */
@@ -200,34 +201,34 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     int liveClients() {
-        return hub.clients();
+        return hub.clientCount();
     }
 
     /** Schedules the periodic tasks on a worker thread. Runs on the event loop. */
     private void tick() {
-        if (ticking.compareAndSet(false, true) && !pools.offer(true, this::work)) {
+        if (ticking.compareAndSet(false, true) && !pools.offer(true, this::runPeriodicTasks)) {
             ticking.set(false); // The workers are busy; try again on the next tick.
         }
     }
 
     /** Runs the periodic tasks on a worker thread. Never runs concurrently with itself. */
-    private void work() {
+    private void runPeriodicTasks() {
         try {
-            step(this::learnCredentials);
-            step(() -> history.sample(pictures));
-            step(charts::sample);
-            step(this::alarms);
-            step(hub::tick);
-            step(authenticator.keys()::saveUse);
+            runTask(this::syncCredentials);
+            runTask(() -> history.sample(snapshots));
+            runTask(charts::sample);
+            runTask(this::publishAlarms);
+            runTask(hub::tick);
+            runTask(authenticator.keys()::saveLastUsed);
         } finally {
             ticking.set(false);
         }
     }
 
     /** Runs one periodic task, so that its failure does not prevent the others. */
-    private void step(Runnable part) {
+    private void runTask(Runnable task) {
         try {
-            part.run();
+            task.run();
         } catch (PictureCache.NotStartedException e) {
             LOG.trace("The pool has not started yet", e);
         } catch (PoolException e) {
@@ -237,18 +238,19 @@ final class GatewayAssembly implements AutoCloseable {
         }
     }
 
-    private void learnCredentials() {
-        pool.elsewhere().map(PoolSource.About::credentials).ifPresent(authenticator::learn);
+    private void syncCredentials() {
+        pool.elsewhere().map(PoolSource.About::credentials).ifPresent(authenticator::importCredentials);
     }
 
     /** Publishes new alarms as events, at most once each. */
-    private void alarms() {
-        List<PoolControl.Alarm> now = pool.control().map(PoolControl::alarms).orElse(List.of());
-        Set<PoolControl.Alarm> before = alarmsSeen;
-        alarmsSeen = Set.copyOf(now);
-        for (int i = now.size() - 1; i >= 0; i--) {
-            if (!before.contains(now.get(i))) {
-                events.onAlarm(now.get(i));
+    private void publishAlarms() {
+        List<PoolControl.Alarm> current =
+                pool.control().map(PoolControl::alarms).orElse(List.of());
+        Set<PoolControl.Alarm> previous = alarmsSeen;
+        alarmsSeen = Set.copyOf(current);
+        for (int i = current.size() - 1; i >= 0; i--) {
+            if (!previous.contains(current.get(i))) {
+                events.onAlarm(current.get(i));
             }
         }
     }
@@ -267,7 +269,7 @@ final class GatewayAssembly implements AutoCloseable {
         live.mountOn(router);
         api.mountOn(router);
         new StaticPages(logo).mountOn(router);
-        api.mountRest(router);
+        api.mountFallback(router);
     }
 
     @Override

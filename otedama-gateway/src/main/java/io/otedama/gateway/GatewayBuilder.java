@@ -38,8 +38,8 @@ public final class GatewayBuilder {
     GatewayBuilder() {}
 
     /** Sets the pool to serve. Required. */
-    public GatewayBuilder pool(Pool whole) {
-        return pool(PoolSource.of(whole));
+    public GatewayBuilder pool(Pool servedPool) {
+        return pool(PoolSource.of(servedPool));
     }
 
     /** Serves a pool through a custom source, such as one that runs on another host. */
@@ -78,14 +78,14 @@ public final class GatewayBuilder {
     }
 
     /** Sets what can be read without a credential. Default: everything except the admin routes. */
-    public GatewayBuilder access(PublicAccess open) {
-        access = open;
+    public GatewayBuilder access(PublicAccess publicAccess) {
+        access = publicAccess;
         return this;
     }
 
     /** Sets the origins that may read the API from a browser (CORS). Default: none. */
-    public GatewayBuilder origins(List<String> pages) {
-        origins = List.copyOf(pages);
+    public GatewayBuilder origins(List<String> allowedOrigins) {
+        origins = List.copyOf(allowedOrigins);
         return this;
     }
 
@@ -115,8 +115,8 @@ public final class GatewayBuilder {
     }
 
     /** Sets the source of {@code /metrics}, in the Prometheus text format. It is called on worker threads. */
-    public GatewayBuilder metrics(Supplier<String> text) {
-        metrics = text;
+    public GatewayBuilder metrics(Supplier<String> metricsSource) {
+        metrics = metricsSource;
         return this;
     }
 

@@ -52,9 +52,9 @@ public record GatewayConfig(
                 "listen",
                 "the host of " + listen + " cannot be resolved",
                 "Use an address of this host");
-        boolean hasPlace = dataDirectory == null || Files.isDirectory(dataDirectory);
+        boolean validDirectory = dataDirectory == null || Files.isDirectory(dataDirectory);
         checks.require(
-                hasPlace,
+                validDirectory,
                 "data",
                 dataDirectory + " is not a directory",
                 "Create it, accessible only to the pool's user");

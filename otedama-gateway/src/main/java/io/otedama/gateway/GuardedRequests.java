@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 final class GuardedRequests {
-    private static final long COME_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final PoolSource pool;
 
@@ -28,7 +28,7 @@ final class GuardedRequests {
     }
 
     /** Records a malformed or oversized request. Repeated ones lead to a ban. */
-    void abused(InetAddress address) {
+    void reportAbuse(InetAddress address) {
         pool.guard().ifPresent(guard -> guard.onMisbehaviour(address, null, Misbehaviour.HTTP_ABUSE));
     }
 
@@ -36,25 +36,25 @@ final class GuardedRequests {
      * Combines a limit with the guard's. This also catches banned clients behind a proxy, which the connection check cannot
      * see.
      */
-    RequestLimit with(RequestLimit own) {
+    RequestLimit combineWith(RequestLimit limit) {
         return new RequestLimit() {
             @Override
             public long waitNs(InetAddress address) {
-                return withGuard(address, own.waitNs(address));
+                return withGuard(address, limit.waitNs(address));
             }
 
             @Override
             public long forwardedWaitNs(InetAddress proxy) {
-                return withGuard(proxy, own.forwardedWaitNs(proxy));
+                return withGuard(proxy, limit.forwardedWaitNs(proxy));
             }
         };
     }
 
-    private long withGuard(InetAddress address, long ownWaitNs) {
-        boolean admitted = ownWaitNs > 0
+    private long withGuard(InetAddress address, long limitWaitNs) {
+        boolean admitted = limitWaitNs > 0
                 || pool.guard()
                         .map(guard -> !guard.isBanned(address) && guard.admitRequest(address))
                         .orElse(true);
-        return admitted ? ownWaitNs : COME_AGAIN_NS;
+        return admitted ? limitWaitNs : RETRY_AFTER_NS;
     }
 }

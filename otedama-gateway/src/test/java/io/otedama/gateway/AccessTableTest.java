@@ -119,7 +119,7 @@ class AccessTableTest {
     @Test
     void nobodyGetsInWithoutAGoodCredential() {
         for (ApiRoute route : rig.gateway.routes()) {
-            int open = route.need() == Permission.OPEN ? 200 : 401;
+            int open = route.permission() == Permission.OPEN ? 200 : 401;
             assertThat(ask(route, null, RigPool.ALICE).statusCode())
                     .as("no credential: " + route.path())
                     .isEqualTo(open);
@@ -138,7 +138,7 @@ class AccessTableTest {
         for (ApiRoute route : rig.gateway.routes()) {
             GOOD.forEach((what, credential) -> {
                 String scope = what.replace(" token", "");
-                boolean opens = opens(route.need(), scope);
+                boolean opens = opens(route.permission(), scope);
                 int status = ask(route, credential, RigPool.ALICE).statusCode();
                 String as = what + ": " + route.method() + " " + route.path() + " answers " + status;
                 if (opens) {
@@ -164,7 +164,7 @@ class AccessTableTest {
     void aMinersCredentialOpensHisOwnAccountOnly() {
         String miner = GOOD.get("miner");
         for (ApiRoute route : rig.gateway.routes()) {
-            if (route.need() == Permission.ACCOUNT || route.need() == Permission.ACCOUNT_OF_WHAT_IS_FOUND) {
+            if (route.permission() == Permission.ACCOUNT || route.permission() == Permission.ACCOUNT_OF_WHAT_IS_FOUND) {
                 assertThat(ask(route, miner, RigPool.BOB).statusCode())
                         .as(route.path())
                         .isEqualTo(403);

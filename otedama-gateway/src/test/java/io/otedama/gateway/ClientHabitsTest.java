@@ -110,7 +110,7 @@ class ClientHabitsTest {
         assertThat(rig.get("/health/ready", "Authorization", "Bearer old").statusCode())
                 .as("a probe is answered whatever it sends")
                 .isEqualTo(200);
-        ComponentHealth told = HealthProbe.forStrangers(ComponentHealth.degraded("node", "http://10.0.0.1:8332 is away")
+        ComponentHealth told = HealthProbe.redacted(ComponentHealth.degraded("node", "http://10.0.0.1:8332 is away")
                 .with("workFrom", "10.0.0.1:8332")
                 .with("workHeight", 7)
                 .with(ComponentHealth.down("10.0.0.1:8332", "/var/lib/pool is full")));

@@ -49,7 +49,7 @@ class GuardedRequestsTest {
         GuardedRequests door = door(Optional.of(guard));
         assertThat(door.admits(address())).isTrue();
         for (int i = 0; i < 20; i++) {
-            door.abused(address());
+            door.reportAbuse(address());
         }
         assertThat(door.admits(address())).isFalse();
         assertThat(door.admits(InetAddress.getByName("203.0.113.8")))
@@ -59,12 +59,12 @@ class GuardedRequestsTest {
 
     @Test
     void bothLimitsHold() throws UnknownHostException {
-        RequestLimit free = door(Optional.of(guard)).with(address -> 0);
+        RequestLimit free = door(Optional.of(guard)).combineWith(address -> 0);
         for (int i = 0; i < BURST; i++) {
             assertThat(free.waitNs(address())).isZero();
         }
         assertThat(free.waitNs(address())).as("one past the guard's").isPositive();
-        assertThat(door(Optional.of(guard)).with(address -> 7).waitNs(address()))
+        assertThat(door(Optional.of(guard)).combineWith(address -> 7).waitNs(address()))
                 .as("its own")
                 .isEqualTo(7);
     }
@@ -72,8 +72,8 @@ class GuardedRequestsTest {
     @Test
     void beforeThePoolHasStartedEverybodyMayAsk() throws UnknownHostException {
         GuardedRequests door = door(Optional.empty());
-        door.abused(address());
+        door.reportAbuse(address());
         assertThat(door.admits(address())).isTrue();
-        assertThat(door.with(address -> 0).waitNs(address())).isZero();
+        assertThat(door.combineWith(address -> 0).waitNs(address())).isZero();
     }
 }

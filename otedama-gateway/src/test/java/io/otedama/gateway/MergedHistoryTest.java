@@ -248,7 +248,9 @@ class MergedHistoryTest {
     @Test
     void aCoinIsNeverPassedOver() throws Exception {
         for (ApiRoute route : gateway.routes()) {
-            if (!route.method().equals("GET") || route.need().isAdmin() || route.need() == Permission.OPEN) {
+            if (!route.method().equals("GET")
+                    || route.permission().isAdmin()
+                    || route.permission() == Permission.OPEN) {
                 continue;
             }
             String path = route.path()
@@ -260,10 +262,10 @@ class MergedHistoryTest {
             assertThat(answer.body())
                     .as(path)
                     .contains(
-                            route.ofCoins()
+                            route.acceptsCoin()
                                     ? "No coin 'NONE' is merge-mined, only NMC; leave coin out for the pool's own"
                                     : "This route is not specific to a coin: leave coin out");
-            assertThat(answer.statusCode()).as(path).isEqualTo(route.ofCoins() ? 404 : 400);
+            assertThat(answer.statusCode()).as(path).isEqualTo(route.acceptsCoin() ? 404 : 400);
             assertThat(DOCUMENT.errors("GET " + route.path(), answer)).isEmpty();
         }
         assertThat(get("/api/v1/merged?coin=BTC").statusCode())

@@ -26,7 +26,7 @@ final class OpenApiDocument {
 
     OpenApiDocument() {
         try {
-            document = GatewayRig.JSON.readTree(MetaRoutes.description());
+            document = GatewayRig.JSON.readTree(MetaRoutes.openApiDocument());
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

@@ -101,7 +101,7 @@ class ReportedPoolTest {
         int compared = 0;
         for (ApiRoute route : own.gateway.routes()) {
             if (!route.isRead()
-                    || route.need().isAdmin()
+                    || route.permission().isAdmin()
                     || !route.path().startsWith("/api/")
                     || isOfTheMoment(route)) {
                 continue;
@@ -210,9 +210,10 @@ class ReportedPoolTest {
 
     @Test
     void ordersAreSentWhereThePoolCanBeReached() {
-        assertThat(GatewayAssembly.at("")).isEmpty();
-        assertThat(GatewayAssembly.at("http://192.0.2.1:8080")).isEqualTo(" at http://192.0.2.1:8080");
-        assertThat(GatewayAssembly.at("https://0.0.0.0:8080")).isEqualTo(" at port 8080 of the pool's host (https)");
-        assertThat(GatewayAssembly.at("http://[::1]:8080")).contains("only from the pool's host");
+        assertThat(GatewayAssembly.describeLocation("")).isEmpty();
+        assertThat(GatewayAssembly.describeLocation("http://192.0.2.1:8080")).isEqualTo(" at http://192.0.2.1:8080");
+        assertThat(GatewayAssembly.describeLocation("https://0.0.0.0:8080"))
+                .isEqualTo(" at port 8080 of the pool's host (https)");
+        assertThat(GatewayAssembly.describeLocation("http://[::1]:8080")).contains("only from the pool's host");
     }
 }

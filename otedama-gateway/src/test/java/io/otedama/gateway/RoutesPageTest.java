@@ -32,7 +32,7 @@ class RoutesPageTest {
         Map<String, String> served = new TreeMap<>(Map.of(LIVE, "pool"));
         try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
             for (ApiRoute route : rig.gateway.routes()) {
-                served.put(route.method() + " " + route.path(), access(route.need()));
+                served.put(route.method() + " " + route.path(), access(route.permission()));
             }
         }
         assertThat(listed).isEqualTo(served);

@@ -76,7 +76,7 @@ class NewPartsTest {
         events.forEach(ring::onEvent);
 
         assertThat(shown)
-                .hasSameSizeAs(events.stream().filter(EventView::isForEverybody).toList())
+                .hasSameSizeAs(events.stream().filter(EventView::isPublic).toList())
                 .extracting(EventView::type)
                 .doesNotHaveDuplicates();
     }

@@ -94,7 +94,7 @@ class PromisedListsTest {
 
     @Test
     void everyRouteIsServed() throws IOException {
-        JsonNode api = new ObjectMapper().readTree(MetaRoutes.description());
+        JsonNode api = new ObjectMapper().readTree(MetaRoutes.openApiDocument());
         SortedSet<String> facts = new TreeSet<>();
         for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
             for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {

@@ -15,19 +15,19 @@ public final class AddressTable<T> {
     private static final int PREFIX_BYTES = 8;
 
     private final Map<ByteBuffer, T> table;
-    private final Supplier<T> maker;
+    private final Supplier<T> valueFactory;
 
     /**
      * @param maxAddresses the capacity
      */
-    public AddressTable(int maxAddresses, Supplier<T> maker) {
-        this.maker = maker;
+    public AddressTable(int maxAddresses, Supplier<T> valueFactory) {
+        this.valueFactory = valueFactory;
         this.table = RecentMap.byUse(maxAddresses);
     }
 
     /** Applies an action to the value of an address, under the table's lock. */
     public synchronized <R> R with(InetAddress address, Function<T, R> action) {
-        return action.apply(table.computeIfAbsent(source(address), s -> maker.get()));
+        return action.apply(table.computeIfAbsent(keyOf(address), s -> valueFactory.get()));
     }
 
     /** Returns the number of entries. */
@@ -35,7 +35,7 @@ public final class AddressTable<T> {
         return table.size();
     }
 
-    private static ByteBuffer source(InetAddress address) {
+    private static ByteBuffer keyOf(InetAddress address) {
         byte[] bytes = address.getAddress();
         return ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, PREFIX_BYTES));
     }

@@ -33,11 +33,11 @@ public record ApiKey(
         return expiresAt == null || epochMillis < expiresAt;
     }
 
-    ApiKey usedAt(long epochMillis) {
+    ApiKey withLastUsedAt(long epochMillis) {
         return new ApiKey(id, name, scopes, subject, createdAt, expiresAt, epochMillis, maker);
     }
 
-    ApiKey madeBy(@Nullable String other) {
-        return new ApiKey(id, name, scopes, subject, createdAt, expiresAt, lastUsedAt, other);
+    ApiKey withMaker(@Nullable String makerId) {
+        return new ApiKey(id, name, scopes, subject, createdAt, expiresAt, lastUsedAt, makerId);
     }
 }

@@ -32,7 +32,7 @@ public final class ApiKeys {
     private static final int SECRET_BYTES = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final byte[] nobody = hash("nobody has this");
+    private final byte[] dummyHash = hash("nobody has this");
     private final PoolClock clock;
     private final CredentialStore store;
     private final int maxKeys;
@@ -48,7 +48,7 @@ public final class ApiKeys {
      *
      * @param key the complete key with its secret, which is available only this once
      */
-    public record Made(String id, String key) {
+    public record CreatedKey(String id, String key) {
         @Override
         public String toString() {
             return "a new key " + id;
@@ -59,22 +59,22 @@ public final class ApiKeys {
      * Creates and stores a key.
      *
      * @param expiresAt epoch milliseconds, or null for no expiry
-     * @param maker the ID of the creating credential, whose deletion also deletes this key; may be null
+     * @param creatorId the ID of the creating credential, whose deletion also deletes this key; may be null
      * @throws PoolException if the key limit is reached or the key cannot be saved; no key is created then
      */
-    public Made make(
+    public CreatedKey create(
             String name,
             Set<Scope> scopes,
             @Nullable String subject,
             @Nullable Long expiresAt,
-            @Nullable String maker) {
+            @Nullable String creatorId) {
         byte[] idBytes = ByteArrays.random(random, ID_BYTES);
         byte[] secretBytes = ByteArrays.random(random, SECRET_BYTES);
         String id = HexFormat.of().formatHex(idBytes);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(secretBytes);
-        ApiKey key = new ApiKey(id, name, scopes, subject, clock.epochMillis(), expiresAt, null, maker);
+        ApiKey key = new ApiKey(id, name, scopes, subject, clock.epochMillis(), expiresAt, null, creatorId);
         store.add(new CredentialStore.Entry(key, hash(secret)), maxKeys);
-        return new Made(id, PREFIX + id + "_" + secret);
+        return new CreatedKey(id, PREFIX + id + "_" + secret);
     }
 
     /** Returns all keys, newest first. */
@@ -86,32 +86,32 @@ public final class ApiKeys {
      * Deletes a key and every credential created with it. A key that deletes its own creator stays, and takes the creator's
      * place.
      *
-     * @param by the ID of the credential that requests the deletion; empty if there is none
+     * @param requesterId the ID of the credential that requests the deletion; empty if there is none
      * @return the IDs of the deleted keys and tokens; empty if there was no such key
      * @throws PoolException if this would delete the last admin key, or the change cannot be saved; nothing is deleted then
      */
-    public Set<String> delete(String id, String by) {
-        return store.find(id).filter(entry -> !entry.isToken()).isPresent() ? store.end(id, by) : Set.of();
+    public Set<String> delete(String id, String requesterId) {
+        return store.find(id).filter(entry -> !entry.isToken()).isPresent() ? store.delete(id, requesterId) : Set.of();
     }
 
     /**
      * Verifies a key.
      *
-     * @param text the complete key, as in {@link Made#key}
+     * @param text the complete key, as in {@link CreatedKey#key}
      * @throws RefusedException if it is not a valid key
      */
-    public Caller check(String text) {
+    public Caller verify(String text) {
         String id = idOf(text);
-        byte[] given = hash(id.isEmpty() ? "" : text.substring(PREFIX.length() + id.length() + 1));
+        byte[] presentedHash = hash(id.isEmpty() ? "" : text.substring(PREFIX.length() + id.length() + 1));
         Optional<CredentialStore.Entry> found = store.find(id).filter(entry -> !entry.isToken());
         boolean matches = MessageDigest.isEqual(
-                given, found.map(CredentialStore.Entry::hash).orElse(nobody));
+                presentedHash, found.map(CredentialStore.Entry::hash).orElse(dummyHash));
         if (found.isEmpty() || !matches) {
-            throw new RefusedException("Unknown API key");
+            throw new InvalidCredentialException("Unknown API key");
         }
         ApiKey key = found.get().key();
         if (!key.isValidAt(clock.epochMillis())) {
-            throw RefusedException.outdated("The API key has expired");
+            throw InvalidCredentialException.outdated("The API key has expired");
         }
         store.markUsed(id);
         return new Caller(id, key.subject(), key.scopes(), key.expiresAt() == null ? Long.MAX_VALUE : key.expiresAt());
@@ -124,8 +124,8 @@ public final class ApiKeys {
     }
 
     /** Saves the last-used times of keys and tokens, at most once a minute. Blocks on disk I/O. */
-    public void saveUse() {
-        store.saveUse();
+    public void saveLastUsed() {
+        store.saveLastUsed();
     }
 
     /** Saves any unsaved changes. */

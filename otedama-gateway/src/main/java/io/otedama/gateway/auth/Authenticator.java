@@ -20,8 +20,8 @@ public final class Authenticator {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PoolClock clock;
-    private volatile Credentials good;
-    private String learned = "";
+    private volatile Credentials credentials;
+    private String lastImported = "";
 
     private record Credentials(CredentialStore store, ApiKeys keys, Tokens tokens) {}
 
@@ -39,11 +39,11 @@ public final class Authenticator {
         Path file = keyFile(directory);
         if (directory != null && file != null && Files.notExists(file)) {
             // Deleting the key file must also invalidate the tokens that those keys created.
-            Tokens.forgetAll(directory);
+            Tokens.invalidateAll(directory);
         }
         this.clock = clock;
         CredentialStore store = new CredentialStore(file, clock);
-        this.good = new Credentials(
+        this.credentials = new Credentials(
                 store,
                 new ApiKeys(store, clock, ApiKeys.MAX_KEYS),
                 Tokens.open(store, directory, clock, "otedama:" + poolName, "otedama-gateway:" + poolName));
@@ -61,11 +61,11 @@ public final class Authenticator {
         }
     }
 
-    /** Serializes all valid credentials, without secrets, for {@link #learn} on other hosts. */
+    /** Serializes all valid credentials, without secrets, for {@link #importCredentials} on other hosts. */
     public String published() {
         try {
-            return JSON.writeValueAsString(
-                    new Published(new String(good.store.content(), StandardCharsets.UTF_8), good.tokens.published()));
+            return JSON.writeValueAsString(new Published(
+                    new String(credentials.store.content(), StandardCharsets.UTF_8), credentials.tokens.published()));
         } catch (JsonProcessingException e) {
             throw new PoolException("Failed to serialize the API credentials", e);
         }
@@ -77,16 +77,16 @@ public final class Authenticator {
      * @param published the result of {@link #published} on that host
      * @throws PoolException if it cannot be parsed; the previous credentials then stay valid
      */
-    public synchronized void learn(String published) {
-        if (published.equals(learned)) {
+    public synchronized void importCredentials(String published) {
+        if (published.equals(lastImported)) {
             return;
         }
         try {
-            Published theirs = JSON.readValue(published, Published.class);
-            CredentialStore store = CredentialStore.of(theirs.keys.getBytes(StandardCharsets.UTF_8), clock);
-            good = new Credentials(
-                    store, new ApiKeys(store, clock, ApiKeys.MAX_KEYS), Tokens.of(store, theirs.tokens, clock));
-            learned = published;
+            Published parsed = JSON.readValue(published, Published.class);
+            CredentialStore store = CredentialStore.of(parsed.keys.getBytes(StandardCharsets.UTF_8), clock);
+            credentials = new Credentials(
+                    store, new ApiKeys(store, clock, ApiKeys.MAX_KEYS), Tokens.of(store, parsed.tokens, clock));
+            lastImported = published;
         } catch (JsonProcessingException e) {
             throw new PoolException(
                     "Failed to parse the API credentials published by the pool: " + e.getOriginalMessage());
@@ -98,20 +98,20 @@ public final class Authenticator {
     }
 
     public ApiKeys keys() {
-        return good.keys;
+        return credentials.keys;
     }
 
     public Tokens tokens() {
-        return good.tokens;
+        return credentials.tokens;
     }
 
     /** Creates an admin key if there is none, and passes it to the callback, which is the only time it is revealed. */
     public void ensureAdmin(Consumer<String> oneTimeKey) {
-        if (!good.store.hasAdmin()) {
+        if (!credentials.store.hasAdmin()) {
             Set<Scope> all = Set.of(Scope.READ, Scope.ADMIN_READ, Scope.ADMIN_WRITE);
-            ApiKeys.Made made = good.keys.make("first admin key", all, null, null, null);
-            LOG.info("Created the first admin key {}", made.id());
-            oneTimeKey.accept(made.key());
+            ApiKeys.CreatedKey created = credentials.keys.create("first admin key", all, null, null, null);
+            LOG.info("Created the first admin key {}", created.id());
+            oneTimeKey.accept(created.key());
         }
     }
 
@@ -119,13 +119,16 @@ public final class Authenticator {
      * @param credential an API key or a token
      * @throws RefusedException if it is invalid
      */
-    public Caller check(String credential) {
-        return credential.startsWith(ApiKeys.PREFIX) ? good.keys.check(credential) : good.tokens.check(credential);
+    public Caller verify(String credential) {
+        return credential.startsWith(ApiKeys.PREFIX)
+                ? credentials.keys.verify(credential)
+                : credentials.tokens.verify(credential);
     }
 
     /** Returns whether a credential with this ID exists. It is cheap and does not verify the secret. */
     public boolean isListed(String credential) {
-        return good.store
+        return credentials
+                .store
                 .find(credential.startsWith(ApiKeys.PREFIX) ? ApiKeys.idOf(credential) : Tokens.idOf(credential))
                 .isPresent();
     }
@@ -134,7 +137,7 @@ public final class Authenticator {
      * Returns false once a caller's credential has been deleted, revoked or has expired, which long-lived connections must
      * notice. It is cheap and uses no cryptography.
      */
-    public boolean isStillGood(Caller caller) {
-        return caller.isAnybody() || good.store.isGood(caller.id());
+    public boolean isStillValid(Caller caller) {
+        return caller.isAnonymous() || credentials.store.isValid(caller.id());
     }
 }

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authenticated client of a request, or {@link #ANYBODY}.
+ * The authenticated client of a request, or {@link #ANONYMOUS}.
  *
  * @param id the ID of its key or token, for logs; empty for an anonymous client
  * @param subject the account that {@link Scope#MINER} grants access to, or null
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Caller(String id, @Nullable String subject, Set<Scope> scopes, long untilMillis) {
     /** An anonymous client. */
-    public static final Caller ANYBODY = new Caller("", null, Set.of(), Long.MAX_VALUE);
+    public static final Caller ANONYMOUS = new Caller("", null, Set.of(), Long.MAX_VALUE);
 
     public Caller {
         scopes = Set.copyOf(scopes);
     }
 
-    public boolean isAnybody() {
+    public boolean isAnonymous() {
         return id.isEmpty();
     }
 
@@ -27,9 +27,9 @@ public record Caller(String id, @Nullable String subject, Set<Scope> scopes, lon
     }
 
     /** Returns whether the caller may create such a credential: it must hold all of its scopes for at least as long. */
-    public boolean mayGive(Set<Scope> wanted, long wantedUntilMillis) {
-        return wantedUntilMillis <= untilMillis
-                && wanted.stream().allMatch(scope -> has(scope) || (scope == Scope.MINER && has(Scope.READ)));
+    public boolean mayGrant(Set<Scope> requestedScopes, long requestedUntilMillis) {
+        return requestedUntilMillis <= untilMillis
+                && requestedScopes.stream().allMatch(scope -> has(scope) || (scope == Scope.MINER && has(Scope.READ)));
     }
 
     /** Returns whether the caller may read this account's private data as its owner. */

@@ -34,12 +34,12 @@ final class CredentialStore {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialStore.class);
     private static final ObjectMapper JSON =
             new ObjectMapper().setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE);
-    private static final long SAVE_MILLIS = 60_000;
+    private static final long SAVE_INTERVAL_MILLIS = 60_000;
 
     private final PoolClock clock;
     private final PrivateFile file;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
-    private volatile boolean unsaved;
+    private volatile boolean dirty;
     private long savedMillis;
 
     /** Set when the file was deleted while in use. All credentials are then invalid, and the file is not written again. */
@@ -94,16 +94,16 @@ final class CredentialStore {
     /**
      * Adds and saves a credential.
      *
-     * @param most the maximum number of unexpired credentials of its kind
+     * @param limit the maximum number of unexpired credentials of its kind
      * @throws PoolException if the limit is reached or the change cannot be saved; nothing is added then
      */
-    synchronized void add(Entry entry, int most) {
+    synchronized void add(Entry entry, int limit) {
         long now = clock.epochMillis();
         // Expired keys are kept while there is room, so that their users get an "expired" error.
-        boolean full = count(entry.isToken()) >= most;
+        boolean full = count(entry.isToken()) >= limit;
         entries.values().removeIf(old -> (full || old.isToken()) && !old.key.isValidAt(now));
-        if (count(entry.isToken()) >= most) {
-            throw new PoolException("the limit of " + most + (entry.isToken() ? " tokens" : " keys")
+        if (count(entry.isToken()) >= limit) {
+            throw new PoolException("the limit of " + limit + (entry.isToken() ? " tokens" : " keys")
                     + " is reached: delete some, or let them expire sooner");
         }
         entries.put(entry.key.id(), entry);
@@ -124,7 +124,7 @@ final class CredentialStore {
     /** Lists a valid token that was issued by a version that did not list tokens. */
     synchronized boolean adopt(ApiKey token) {
         if (!deleted && entries.putIfAbsent(token.id(), new Entry(token, null)) == null) {
-            unsaved = true;
+            dirty = true;
         }
         return !deleted;
     }
@@ -135,7 +135,7 @@ final class CredentialStore {
     }
 
     /** Returns whether the credential exists and has not expired. */
-    boolean isGood(String id) {
+    boolean isValid(String id) {
         return find(id).filter(entry -> entry.key.isValidAt(clock.epochMillis()))
                 .isPresent();
     }
@@ -155,10 +155,10 @@ final class CredentialStore {
         return hasAdmin(id -> true);
     }
 
-    private boolean hasAdmin(Predicate<String> among) {
+    private boolean hasAdmin(Predicate<String> idFilter) {
         long now = clock.epochMillis();
         return entries.values().stream()
-                .filter(entry -> !entry.isToken() && among.test(entry.key.id()))
+                .filter(entry -> !entry.isToken() && idFilter.test(entry.key.id()))
                 .map(Entry::key)
                 .anyMatch(key -> key.isValidAt(now) && key.scopes().contains(Scope.ADMIN_WRITE));
     }
@@ -167,51 +167,51 @@ final class CredentialStore {
      * Deletes a credential and every credential created with it. A key that deletes its own creator stays, and takes the
      * creator's place.
      *
-     * @param by the ID of the credential that requests the deletion; empty if none is to be spared
+     * @param requesterId the ID of the credential that requests the deletion; empty if none is to be spared
      * @return the deleted IDs; empty if there was no such credential
      * @throws PoolException if no admin key would remain, or the change cannot be saved; nothing is deleted then
      */
-    synchronized Set<String> end(String id, String by) {
-        Entry first = entries.get(id);
-        if (first == null) {
+    synchronized Set<String> delete(String id, String requesterId) {
+        Entry target = entries.get(id);
+        if (target == null) {
             return Set.of();
         }
-        Set<String> ending = withAllItMade(id);
-        Entry heir = by.equals(id) || !ending.contains(by) ? null : entries.get(by);
-        if (heir != null && !heir.isToken()) {
-            ending.removeAll(withAllItMade(by));
+        Set<String> toDelete = withDescendants(id);
+        Entry successor = requesterId.equals(id) || !toDelete.contains(requesterId) ? null : entries.get(requesterId);
+        if (successor != null && !successor.isToken()) {
+            toDelete.removeAll(withDescendants(requesterId));
         }
-        if (!hasAdmin(left -> !ending.contains(left))
-                && hasAdmin(other -> !other.equals(id) && ending.contains(other))) {
+        if (!hasAdmin(remaining -> !toDelete.contains(remaining))
+                && hasAdmin(other -> !other.equals(id) && toDelete.contains(other))) {
             throw new PoolException(
                     "Deleting key " + id
                             + " also deletes the keys created with it, and no admin key would remain. Send this request with the key that should stay");
         }
-        Map<String, Entry> before = new HashMap<>(entries);
-        entries.keySet().removeAll(ending);
-        if (heir != null && !heir.isToken()) {
-            entries.put(by, new Entry(heir.key.madeBy(first.key.maker()), heir.hash));
+        Map<String, Entry> backup = new HashMap<>(entries);
+        entries.keySet().removeAll(toDelete);
+        if (successor != null && !successor.isToken()) {
+            entries.put(requesterId, new Entry(successor.key.withMaker(target.key.maker()), successor.hash));
         }
         try {
             save();
         } catch (PoolException e) {
-            entries.putAll(before);
+            entries.putAll(backup);
             throw e;
         }
-        return ending;
+        return toDelete;
     }
 
-    private Set<String> withAllItMade(String id) {
+    private Set<String> withDescendants(String id) {
         Set<String> found = new HashSet<>(Set.of(id));
-        Set<String> newest = found;
-        while (!newest.isEmpty()) {
-            Set<String> makers = newest;
-            newest = entries.values().stream()
+        Set<String> frontier = found;
+        while (!frontier.isEmpty()) {
+            Set<String> creators = frontier;
+            frontier = entries.values().stream()
                     .map(Entry::key)
-                    .filter(key -> key.maker() != null && makers.contains(key.maker()) && !found.contains(key.id()))
+                    .filter(key -> key.maker() != null && creators.contains(key.maker()) && !found.contains(key.id()))
                     .map(ApiKey::id)
                     .collect(Collectors.toSet());
-            found.addAll(newest);
+            found.addAll(frontier);
         }
         return found;
     }
@@ -219,28 +219,28 @@ final class CredentialStore {
     /** Updates a credential's last-used time. Never blocks on disk I/O. */
     void markUsed(String id) {
         long now = clock.epochMillis();
-        if (entries.computeIfPresent(id, (i, e) -> new Entry(e.key.usedAt(now), e.hash)) != null) {
-            unsaved = true;
+        if (entries.computeIfPresent(id, (i, e) -> new Entry(e.key.withLastUsedAt(now), e.hash)) != null) {
+            dirty = true;
         }
     }
 
     /** Saves the last-used times, at most once a minute. Blocks on disk I/O. */
-    synchronized void saveUse() {
-        if (!isDeleted() && unsaved && clock.epochMillis() - savedMillis >= SAVE_MILLIS) {
+    synchronized void saveLastUsed() {
+        if (!isDeleted() && dirty && clock.epochMillis() - savedMillis >= SAVE_INTERVAL_MILLIS) {
             save();
         }
     }
 
     /** Saves any unsaved changes. */
     synchronized void close() {
-        if (!isDeleted() && unsaved) {
+        if (!isDeleted() && dirty) {
             save();
         }
     }
 
     /** Returns whether the key file has been deleted, which is how an operator invalidates every credential in it. */
     private boolean isDeleted() {
-        if (!deleted && file.isGone()) {
+        if (!deleted && file.wasDeleted()) {
             deleted = true;
             entries.clear();
             LOG.warn(
@@ -254,7 +254,7 @@ final class CredentialStore {
             throw new PoolException("The API key file was deleted; restart the pool to get a new admin key");
         }
         file.write(content());
-        unsaved = false;
+        dirty = false;
         savedMillis = clock.epochMillis();
     }
 

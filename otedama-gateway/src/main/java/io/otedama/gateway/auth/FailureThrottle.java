@@ -15,7 +15,7 @@ public final class FailureThrottle {
     public static final int MAX_FAILURES = 10;
 
     /** One failure expires after each such interval. */
-    public static final Duration FORGET = Duration.ofSeconds(30);
+    public static final Duration FAILURE_EXPIRY = Duration.ofSeconds(30);
 
     /** The maximum number of addresses to track. */
     public static final int MAX_ADDRESSES = 10_000;
@@ -29,7 +29,8 @@ public final class FailureThrottle {
     public FailureThrottle(PoolClock clock, int maxFailures) {
         this.clock = clock;
         this.table = new AddressTable<>(
-                MAX_ADDRESSES, () -> new StrikeCounter(maxFailures, maxFailures, FORGET.toNanos(), clock.nanoTime()));
+                MAX_ADDRESSES,
+                () -> new StrikeCounter(maxFailures, maxFailures, FAILURE_EXPIRY.toNanos(), clock.nanoTime()));
     }
 
     /**
@@ -37,11 +38,12 @@ public final class FailureThrottle {
      */
     public long waitSeconds(InetAddress address) {
         return table.with(
-                address, counter -> counter.verdict(clock.nanoTime()) == StrikeVerdict.CLOSE ? FORGET.toSeconds() : 0L);
+                address,
+                counter -> counter.verdict(clock.nanoTime()) == StrikeVerdict.CLOSE ? FAILURE_EXPIRY.toSeconds() : 0L);
     }
 
     /** Records an invalid credential from this address. */
-    public void onRefused(InetAddress address) {
+    public void onRejected(InetAddress address) {
         table.with(address, counter -> counter.strike(clock.nanoTime()));
     }
 }

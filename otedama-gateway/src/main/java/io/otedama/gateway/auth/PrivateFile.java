@@ -16,7 +16,7 @@ final class PrivateFile {
 
     private final @Nullable Path path;
 
-    private boolean seen;
+    private boolean existed;
 
     PrivateFile(@Nullable Path path) {
         this.path = path;
@@ -31,7 +31,7 @@ final class PrivateFile {
         if (path == null || !Files.exists(path)) {
             return Optional.empty();
         }
-        seen = true;
+        existed = true;
         try {
             return Optional.of(SecretFile.read(path, "gateway's file", MAX_BYTES));
         } catch (IOException e) {
@@ -40,8 +40,8 @@ final class PrivateFile {
     }
 
     /** Returns whether the file was deleted since this object last read or wrote it. */
-    synchronized boolean isGone() {
-        return path != null && seen && Files.notExists(path);
+    synchronized boolean wasDeleted() {
+        return path != null && existed && Files.notExists(path);
     }
 
     /**
@@ -55,7 +55,7 @@ final class PrivateFile {
         }
         try {
             WholeFile.writeSecret(path, content);
-            seen = true;
+            existed = true;
         } catch (IOException e) {
             throw new PoolException(path.getFileName() + " cannot be written", e);
         }

@@ -19,16 +19,16 @@ public enum Scope {
     /** Making changes through the admin routes. */
     ADMIN_WRITE("admin:write");
 
-    private final String word;
+    private final String wireName;
 
-    Scope(String word) {
-        this.word = word;
+    Scope(String wireName) {
+        this.wireName = wireName;
     }
 
     /** Returns the name used in tokens, requests and files. */
     @JsonValue
     public String word() {
-        return word;
+        return wireName;
     }
 
     /**
@@ -36,11 +36,11 @@ public enum Scope {
      *
      * @throws IllegalArgumentException for an unknown name
      */
-    public static Set<Scope> parse(Collection<String> words) {
+    public static Set<Scope> parse(Collection<String> names) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
-        for (String word : words) {
+        for (String wireName : names) {
             scopes.add(Arrays.stream(values())
-                    .filter(scope -> scope.word.equals(word))
+                    .filter(scope -> scope.wireName.equals(wireName))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("Unknown scope; the scopes are "
                             + Arrays.stream(values()).map(Scope::word).collect(Collectors.joining(", ")))));
@@ -49,7 +49,7 @@ public enum Scope {
     }
 
     /** Returns the names of the scopes, in declaration order. */
-    public static List<String> words(Set<Scope> scopes) {
+    public static List<String> wireNames(Set<Scope> scopes) {
         return Arrays.stream(values()).filter(scopes::contains).map(Scope::word).toList();
     }
 }

@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("JavaUtilDate") // The JWT library represents times as Date.
 public final class Tokens {
     /** How far ahead the issuer's clock may be. Expiry has no such tolerance. */
-    public static final Duration SKEW = Duration.ofSeconds(60);
+    public static final Duration CLOCK_SKEW = Duration.ofSeconds(60);
 
     /** The maximum lifetime of a token. */
-    public static final Duration MAX_LIFE = Duration.ofDays(30);
+    public static final Duration MAX_LIFETIME = Duration.ofDays(30);
 
     /** The maximum token length; longer ones are rejected without being parsed. */
     public static final int MAX_CHARS = 4_096;
@@ -51,10 +51,10 @@ public final class Tokens {
 
     static final String KEY_FILE = "gateway-token-key.json";
     private static final String REVOKED_FILE = "gateway-revoked.json";
-    private static final String SCOPE = "scope";
+    private static final String SCOPE_CLAIM = "scope";
 
     /** The claim that names the creating credential. Tokens from versions that kept no token list lack it. */
-    private static final String MAKER = "maker";
+    private static final String CREATOR_CLAIM = "maker";
 
     private final ECKey key;
 
@@ -93,7 +93,7 @@ public final class Tokens {
      */
     static Tokens open(
             CredentialStore store, @Nullable Path directory, PoolClock clock, String issuer, String audience) {
-        ECKey key = loadOrMake(directory == null ? null : directory.resolve(KEY_FILE));
+        ECKey key = loadOrCreateKey(directory == null ? null : directory.resolve(KEY_FILE));
         Path revoked = directory == null ? null : directory.resolve(REVOKED_FILE);
         return new Tokens(
                 store, key, new RevokedTokens(revoked, clock, RevokedTokens.MAX_TOKENS), clock, issuer, audience);
@@ -114,7 +114,7 @@ public final class Tokens {
     /** Returns a verifier for the tokens of a pool on another host. It cannot issue any. */
     static Tokens of(CredentialStore store, Published published, PoolClock clock) {
         RevokedTokens revoked = new RevokedTokens(null, clock, RevokedTokens.MAX_TOKENS);
-        revoked.learn(published.revoked);
+        revoked.importAll(published.revoked);
         try {
             return new Tokens(
                     store,
@@ -134,7 +134,7 @@ public final class Tokens {
      * @param token the signed token, which is available only this once
      * @param expiresAt epoch milliseconds
      */
-    public record Made(String id, String token, long expiresAt) {
+    public record IssuedToken(String id, String token, long expiresAt) {
         @Override
         public String toString() {
             return "a new token " + id;
@@ -144,14 +144,15 @@ public final class Tokens {
     /**
      * Issues a token.
      *
-     * @param life its lifetime, up to {@link #MAX_LIFE}
-     * @param maker the ID of the creating credential, whose deletion also revokes this token
+     * @param lifetime its lifetime, up to {@link #MAX_LIFETIME}
+     * @param creatorId the ID of the creating credential, whose deletion also revokes this token
      * @throws IllegalArgumentException if the lifetime is under a second or too long
      * @throws PoolException if the token limit is reached or the token cannot be saved; no token is issued then
      */
-    public Made make(Set<Scope> scopes, @Nullable String subject, Duration life, String maker) {
-        if (life.toSeconds() < 1 || life.compareTo(MAX_LIFE) > 0) {
-            throw new IllegalArgumentException("A token's lifetime must be 1 to " + MAX_LIFE.toSeconds() + " seconds");
+    public IssuedToken issue(Set<Scope> scopes, @Nullable String subject, Duration lifetime, String creatorId) {
+        if (lifetime.toSeconds() < 1 || lifetime.compareTo(MAX_LIFETIME) > 0) {
+            throw new IllegalArgumentException(
+                    "A token's lifetime must be 1 to " + MAX_LIFETIME.toSeconds() + " seconds");
         }
         if (signer == null) {
             throw new PoolException("Tokens can be issued only by the pool's own gateway");
@@ -165,9 +166,9 @@ public final class Tokens {
                 .subject(subject)
                 .issueTime(new Date(now))
                 .notBeforeTime(new Date(now))
-                .expirationTime(new Date(now + life.toMillis()))
-                .claim(SCOPE, String.join(" ", Scope.words(scopes)))
-                .claim(MAKER, maker)
+                .expirationTime(new Date(now + lifetime.toMillis()))
+                .claim(SCOPE_CLAIM, String.join(" ", Scope.wireNames(scopes)))
+                .claim(CREATOR_CLAIM, creatorId)
                 .build();
         SignedJWT token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(), claims);
@@ -176,14 +177,14 @@ public final class Tokens {
         } catch (JOSEException e) {
             throw new PoolException("Failed to sign the token", e);
         }
-        long until = now + life.toMillis();
-        ApiKey listed = new ApiKey(id, "", scopes, subject, now, until, null, maker);
+        long until = now + lifetime.toMillis();
+        ApiKey listed = new ApiKey(id, "", scopes, subject, now, until, null, creatorId);
         store.add(new CredentialStore.Entry(listed, null), MAX_TOKENS);
-        return new Made(id, token.serialize(), until);
+        return new IssuedToken(id, token.serialize(), until);
     }
 
     /** Invalidates every token that was ever issued from this directory. Call it before {@link #open}. */
-    static void forgetAll(Path directory) {
+    static void invalidateAll(Path directory) {
         for (String name : List.of(KEY_FILE, REVOKED_FILE)) {
             try {
                 Files.deleteIfExists(directory.resolve(name));
@@ -205,15 +206,15 @@ public final class Tokens {
      * @throws PoolException if the change cannot be saved
      */
     public Set<String> revoke(String id) {
-        Optional<CredentialStore.Entry> known = store.find(id);
-        if (known.filter(entry -> !entry.isToken()).isPresent()) {
+        Optional<CredentialStore.Entry> existing = store.find(id);
+        if (existing.filter(entry -> !entry.isToken()).isPresent()) {
             return Set.of();
         }
         // A token that predates the token list would be adopted again on its next use.
-        if (known.map(entry -> entry.key().maker()).isEmpty()) {
-            revoked.add(id, clock.epochMillis() + MAX_LIFE.plus(SKEW).toMillis());
+        if (existing.map(entry -> entry.key().maker()).isEmpty()) {
+            revoked.add(id, clock.epochMillis() + MAX_LIFETIME.plus(CLOCK_SKEW).toMillis());
         }
-        return store.end(id, "");
+        return store.delete(id, "");
     }
 
     /**
@@ -221,21 +222,21 @@ public final class Tokens {
      *
      * @throws RefusedException if this pool did not issue it, or it is not currently valid
      */
-    public Caller check(String text) {
+    public Caller verify(String text) {
         if (text.length() > MAX_CHARS) {
-            throw new RefusedException("the token is too long");
+            throw new InvalidCredentialException("the token is too long");
         }
         try {
             SignedJWT token = SignedJWT.parse(text);
             boolean pinned = JWSAlgorithm.ES256.equals(token.getHeader().getAlgorithm())
                     && (token.getHeader().getCriticalParams() == null);
             if (!pinned || !token.verify(verifier)) {
-                throw new RefusedException("the token is not signed by this pool");
+                throw new InvalidCredentialException("the token is not signed by this pool");
             }
             return caller(token.getJWTClaimsSet());
         } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
             // The cause is omitted because it may quote the token.
-            throw new RefusedException("the token cannot be read");
+            throw new InvalidCredentialException("the token cannot be read");
         }
     }
 
@@ -256,32 +257,33 @@ public final class Tokens {
         Date expires = claims.getExpirationTime();
         String id = claims.getJWTID();
         if (!issuer.equals(claims.getIssuer()) || !claims.getAudience().contains(audience)) {
-            throw new RefusedException("the token has the wrong issuer or audience");
+            throw new InvalidCredentialException("the token has the wrong issuer or audience");
         }
         if (expires == null || now >= expires.getTime()) {
-            throw RefusedException.outdated("the token has expired");
+            throw InvalidCredentialException.outdated("the token has expired");
         }
-        if (isLater(claims.getNotBeforeTime(), now) || isLater(claims.getIssueTime(), now)) {
-            throw RefusedException.outdated("the token is not valid yet");
+        if (isInFuture(claims.getNotBeforeTime(), now) || isInFuture(claims.getIssueTime(), now)) {
+            throw InvalidCredentialException.outdated("the token is not valid yet");
         }
         if (id == null || revoked.contains(id)) {
-            throw RefusedException.outdated("the token has been revoked");
+            throw InvalidCredentialException.outdated("the token has been revoked");
         }
-        String words = claims.getStringClaim(SCOPE);
-        Set<Scope> scopes = Scope.parse(words == null || words.isBlank() ? List.of() : List.of(words.split(" ", -1)));
-        boolean known = claims.getClaim(MAKER) == null
+        String scopeNames = claims.getStringClaim(SCOPE_CLAIM);
+        Set<Scope> scopes = Scope.parse(
+                scopeNames == null || scopeNames.isBlank() ? List.of() : List.of(scopeNames.split(" ", -1)));
+        boolean listed = claims.getClaim(CREATOR_CLAIM) == null
                 ? store.adopt(new ApiKey(id, "", scopes, claims.getSubject(), now, expires.getTime(), null, null))
                 : store.find(id).isPresent();
-        if (!known) {
-            throw RefusedException.outdated(
+        if (!listed) {
+            throw InvalidCredentialException.outdated(
                     "the token has been revoked, or the credential that created it was deleted");
         }
         store.markUsed(id);
         return new Caller(id, claims.getSubject(), scopes, expires.getTime());
     }
 
-    private static boolean isLater(@Nullable Date time, long now) {
-        return time != null && time.getTime() > now + SKEW.toMillis();
+    private static boolean isInFuture(@Nullable Date time, long now) {
+        return time != null && time.getTime() > now + CLOCK_SKEW.toMillis();
     }
 
     @Override
@@ -295,7 +297,7 @@ public final class Tokens {
      * @param path the key file; null for a new key that is kept in memory only
      * @throws PoolException if the file exists and does not hold a suitable key
      */
-    private static ECKey loadOrMake(@Nullable Path path) {
+    private static ECKey loadOrCreateKey(@Nullable Path path) {
         PrivateFile file = new PrivateFile(path);
         Optional<byte[]> bytes = file.read();
         try {
@@ -306,17 +308,17 @@ public final class Tokens {
                 }
                 return key;
             }
-            ECKey made =
+            ECKey generated =
                     new ECKeyGenerator(Curve.P_256).keyIDFromThumbprint(true).generate();
-            file.write(made.toJSONString().getBytes(StandardCharsets.UTF_8));
-            return made;
+            file.write(generated.toJSONString().getBytes(StandardCharsets.UTF_8));
+            return generated;
         } catch (ParseException e) {
             throw new PoolException(
                     "the token key cannot be read: delete gateway-token-key.json to generate a new one"); // The cause
-                                                                                                          // is omitted
-                                                                                                          // because it
-                                                                                                          // may quote
-                                                                                                          // the key.
+            // is omitted
+            // because it
+            // may quote
+            // the key.
         } catch (JOSEException e) {
             throw new PoolException("Failed to generate a token signing key", e);
         }
@@ -335,13 +337,13 @@ public final class Tokens {
         private final int maxTokens;
 
         /** The time at which each revoked token would have expired, in epoch milliseconds, by ID. */
-        private final Map<String, Long> untilById;
+        private final Map<String, Long> expiryById;
 
         RevokedTokens(@Nullable Path path, PoolClock clock, int maxTokens) {
             this.maxTokens = maxTokens;
             this.clock = clock;
             this.file = new PrivateFile(path);
-            this.untilById = file.read().map(RevokedTokens::read).orElseGet(HashMap::new);
+            this.expiryById = file.read().map(RevokedTokens::read).orElseGet(HashMap::new);
         }
 
         private static Map<String, Long> read(byte[] bytes) {
@@ -356,16 +358,16 @@ public final class Tokens {
         }
 
         /** Imports the revocation list that a pool on another host has published. */
-        synchronized void learn(Map<String, Long> published) {
-            untilById.putAll(published);
+        synchronized void importAll(Map<String, Long> published) {
+            expiryById.putAll(published);
         }
 
         synchronized Map<String, Long> published() {
-            return Map.copyOf(untilById);
+            return Map.copyOf(expiryById);
         }
 
         synchronized boolean contains(String id) {
-            return untilById.containsKey(id);
+            return expiryById.containsKey(id);
         }
 
         /**
@@ -376,18 +378,18 @@ public final class Tokens {
          */
         synchronized void add(String id, long untilMillis) {
             long now = clock.epochMillis();
-            untilById.values().removeIf(until -> until < now);
-            if (untilById.size() >= maxTokens && !untilById.containsKey(id)) {
+            expiryById.values().removeIf(until -> until < now);
+            if (expiryById.size() >= maxTokens && !expiryById.containsKey(id)) {
                 throw new PoolException(
                         maxTokens
                                 + " tokens are revoked, which is the limit: delete the token key and restart, which invalidates all existing tokens");
             }
-            Long before = untilById.put(id, untilMillis);
+            Long previous = expiryById.put(id, untilMillis);
             try {
-                file.write(JSON.writeValueAsBytes(untilById));
+                file.write(JSON.writeValueAsBytes(expiryById));
             } catch (IOException | PoolException e) {
-                if (before == null) {
-                    untilById.remove(id);
+                if (previous == null) {
+                    expiryById.remove(id);
                 }
                 throw new PoolException("the list of revoked tokens cannot be written", e);
             }

@@ -13,34 +13,38 @@ import org.jspecify.annotations.Nullable;
  * of its credential and on which data the operator has made public.
  */
 public final class AccessRule {
-    private final PublicAccess open;
+    private final PublicAccess publicAccess;
     private final Supplier<PoolSite> site;
-    private final UnaryOperator<String> names;
-    private final boolean mayBeRebound;
+    private final UnaryOperator<String> canonicalizer;
+    private final boolean rebindingSuspected;
 
     /**
      * @param site read for every decision, because a separate gateway receives it from the pool
-     * @param names maps any accepted spelling of an account or worker to the canonical one
+     * @param canonicalizer maps any accepted spelling of an account or worker to the canonical one
      */
-    public AccessRule(PublicAccess open, Supplier<PoolSite> site, UnaryOperator<String> names) {
-        this(open, site, names, false);
+    public AccessRule(PublicAccess publicAccess, Supplier<PoolSite> site, UnaryOperator<String> canonicalizer) {
+        this(publicAccess, site, canonicalizer, false);
     }
 
-    private AccessRule(PublicAccess open, Supplier<PoolSite> site, UnaryOperator<String> names, boolean mayBeRebound) {
-        this.open = open;
+    private AccessRule(
+            PublicAccess publicAccess,
+            Supplier<PoolSite> site,
+            UnaryOperator<String> canonicalizer,
+            boolean rebindingSuspected) {
+        this.publicAccess = publicAccess;
         this.site = site;
-        this.names = names;
-        this.mayBeRebound = mayBeRebound;
+        this.canonicalizer = canonicalizer;
+        this.rebindingSuspected = rebindingSuspected;
     }
 
     /** Returns the rule for one request, which is stricter if the {@link HostRule} suspects DNS rebinding. */
     public AccessRule of(RoutingContext request) {
-        return HostRule.mayBeRebound(request) ? new AccessRule(open, site, names, true) : this;
+        return HostRule.isRebindingSuspected(request) ? new AccessRule(publicAccess, site, canonicalizer, true) : this;
     }
 
     /** Returns the canonical name of an account or worker, given any spelling that a login accepts. */
-    public String known(String typed) {
-        return names.apply(typed);
+    public String canonicalName(String name) {
+        return canonicalizer.apply(name);
     }
 
     /**
@@ -48,22 +52,24 @@ public final class AccessRule {
      *
      * @param account the account whose private data is requested, or null
      */
-    public boolean allows(Permission need, Caller caller, @Nullable String account) {
-        return switch (need) {
+    public boolean allows(Permission permission, Caller caller, @Nullable String account) {
+        return switch (permission) {
             case OPEN -> true;
-            case POOL -> open != PublicAccess.NONE || caller.has(Scope.READ) || caller.has(Scope.MINER);
-            case MINERS -> (listsMiners() && !mayBeRebound) || caller.has(Scope.READ);
+            case POOL -> publicAccess != PublicAccess.NONE || caller.has(Scope.READ) || caller.has(Scope.MINER);
+            case MINERS -> (listsMiners() && !rebindingSuspected) || caller.has(Scope.READ);
             case ACCOUNT ->
-                open == PublicAccess.MINERS || caller.has(Scope.READ) || (account != null && owns(caller, account));
+                publicAccess == PublicAccess.MINERS
+                        || caller.has(Scope.READ)
+                        || (account != null && owns(caller, account));
             case ACCOUNT_OF_WHAT_IS_FOUND ->
-                open == PublicAccess.MINERS || caller.has(Scope.READ) || caller.has(Scope.MINER);
+                publicAccess == PublicAccess.MINERS || caller.has(Scope.READ) || caller.has(Scope.MINER);
             case ADMIN_READ -> caller.has(Scope.ADMIN_READ);
             case ADMIN_WRITE -> caller.has(Scope.ADMIN_WRITE);
         };
     }
 
     private boolean listsMiners() {
-        return open == PublicAccess.MINERS && site.get().leaderboard();
+        return publicAccess == PublicAccess.MINERS && site.get().leaderboard();
     }
 
     /** Returns whether the caller may see which devices this account mines with. */
@@ -74,7 +80,9 @@ public final class AccessRule {
     private boolean owns(Caller caller, String account) {
         String subject = caller.subject();
         return caller.owns(account)
-                || (subject != null && caller.owns(subject) && known(subject).equals(known(account)));
+                || (subject != null
+                        && caller.owns(subject)
+                        && canonicalName(subject).equals(canonicalName(account)));
     }
 
     /**
@@ -83,14 +91,14 @@ public final class AccessRule {
      * @param account the account whose private data is requested, or null
      * @throws ProblemException if access is denied
      */
-    public void require(Permission need, Caller caller, @Nullable String account) {
-        if (allows(need, caller, account)) {
+    public void require(Permission permission, Caller caller, @Nullable String account) {
+        if (allows(permission, caller, account)) {
             return;
         }
-        if (need == Permission.MINERS && listsMiners()) {
+        if (permission == Permission.MINERS && listsMiners()) {
             throw HostRule.unknownHost();
         }
-        throw caller.isAnybody()
+        throw caller.isAnonymous()
                 ? new ProblemException(ProblemType.UNAUTHORIZED, "Send an API key or a token: Authorization: Bearer …")
                 : new ProblemException(
                         ProblemType.FORBIDDEN, "The credential lacks the scope that this route requires");

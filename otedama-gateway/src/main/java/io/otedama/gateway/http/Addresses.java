@@ -45,11 +45,11 @@ public final class Addresses {
         InetAddress address = of(request.remoteAddress());
         List<String> entries = isProxy(address) ? entries(request) : List.of();
         for (String entry : entries) {
-            InetAddress before = parse(entry);
-            if (before == null) {
+            InetAddress forwardedFor = parse(entry);
+            if (forwardedFor == null) {
                 return address;
             }
-            address = before;
+            address = forwardedFor;
             if (!isProxy(address)) {
                 return address;
             }

@@ -4,7 +4,7 @@ import io.otedama.gateway.auth.AddressTable;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.FailureThrottle;
-import io.otedama.gateway.auth.RefusedException;
+import io.otedama.gateway.auth.InvalidCredentialException;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
@@ -30,19 +30,19 @@ public record ApiContext(
      *
      * @throws ProblemException if the credential is invalid; with a retry time if its address is being throttled
      */
-    public Caller caller(String credential, InetAddress address) {
+    public Caller authenticate(String credential, InetAddress address) {
         long waitSeconds = throttle.waitSeconds(address);
         if (waitSeconds > 0 && !authenticator.isListed(credential)) {
-            throw tooMany(waitSeconds);
+            throw throttledError(waitSeconds);
         }
         try {
-            return authenticator.check(credential);
-        } catch (RefusedException e) {
+            return authenticator.verify(credential);
+        } catch (InvalidCredentialException e) {
             if (e.isGuess()) {
-                throttle.onRefused(address);
+                throttle.onRejected(address);
             }
             throw waitSeconds > 0
-                    ? tooMany(waitSeconds)
+                    ? throttledError(waitSeconds)
                     : new ProblemException(ProblemType.UNAUTHORIZED, String.valueOf(e.getMessage()));
         }
     }
@@ -63,7 +63,7 @@ public record ApiContext(
         });
     }
 
-    private static ProblemException tooMany(long waitSeconds) {
+    private static ProblemException throttledError(long waitSeconds) {
         return new ProblemException(
                 ProblemType.TOO_MANY_REQUESTS, "Too many invalid credentials from this IP address", waitSeconds);
     }

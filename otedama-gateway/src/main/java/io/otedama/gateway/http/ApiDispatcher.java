@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Checks a request on the event loop, runs its handler on a worker thread, and writes the response back on the event loop. */
 final class ApiDispatcher {
     /** The path parameters that name an account or worker. The guard's routes also use the name as it was typed. */
-    private static final List<String> NAMES = List.of("account", "name");
+    private static final List<String> NAME_PARAMETERS = List.of("account", "name");
 
-    private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] EMPTY_OBJECT = "{}".getBytes(StandardCharsets.US_ASCII);
     private static final Logger LOG = LoggerFactory.getLogger(ApiDispatcher.class);
     private static final String BEARER = "Bearer ";
 
@@ -35,50 +35,56 @@ final class ApiDispatcher {
     private static final String BASIC = "Basic ";
 
     private static final int MAX_CREDENTIAL_CHARS = 4_200;
-    private static final long BUSY_SECONDS = 1;
-    private static final int MAX_ORDER_CHARS = 500;
+    private static final long RETRY_AFTER_SECONDS = 1;
+    private static final int MAX_LOGGED_BODY_CHARS = 500;
 
-    private final ApiContext terms;
+    private final ApiContext apiContext;
     private final RepeatLog log = new RepeatLog(LOG);
 
-    ApiDispatcher(ApiContext terms) {
-        this.terms = terms;
+    ApiDispatcher(ApiContext apiContext) {
+        this.apiContext = apiContext;
     }
 
     /** Checks a request and queues it for a worker thread. Runs on the event loop. */
     void handle(RoutingContext context, ApiRoute route) {
         try {
             HttpServerRequest request = context.request();
-            InetAddress address = terms.addresses().of(request);
-            boolean probe = route.need()
+            InetAddress address = apiContext.addresses().of(request);
+            boolean probe = route.permission()
                     == Permission.OPEN; // Health probes are never rate-limited or queued behind other requests.
             String credential = credential(request, probe);
-            ProblemException tooOften = probe ? null : tooOften(request, address);
-            if (tooOften != null
-                    && (credential == null || !terms.authenticator().isListed(credential))) {
-                throw tooOften;
+            ProblemException rateLimitError = probe ? null : rateLimitError(request, address);
+            if (rateLimitError != null
+                    && (credential == null || !apiContext.authenticator().isListed(credential))) {
+                throw rateLimitError;
             }
             if (!route.isRead()) {
-                terms.origins().requireForChange(request);
+                apiContext.origins().requireForChange(request);
             }
-            byte[] body = body(context, route);
+            byte[] body = readBody(context, route);
             Map<String, String> path = new HashMap<>(context.pathParams());
             List<Map.Entry<String, String>> query = context.queryParams().entries();
-            Asked asked = new Asked(
-                    request, address, credential, tooOften, terms.access().of(context));
+            ClientRequest clientRequest = new ClientRequest(
+                    request,
+                    address,
+                    credential,
+                    rateLimitError,
+                    apiContext.access().of(context));
             Context loop = Vertx.currentContext();
-            boolean taken = terms.pools().offer(route, credential != null, () -> {
-                ReplyWriter.Rendered rendered = work(asked, route, path, query, body);
-                loop.runOnContext(back -> ReplyWriter.write(context, rendered));
+            boolean queued = apiContext.pools().offer(route, credential != null, () -> {
+                ReplyWriter.Rendered rendered = process(clientRequest, route, path, query, body);
+                loop.runOnContext(ignored -> ReplyWriter.write(context, rendered));
             });
-            if (!taken) {
+            if (!queued) {
                 throw new ProblemException(
-                        ProblemType.UNAVAILABLE, "Too many requests are queued; try again shortly", BUSY_SECONDS);
+                        ProblemType.UNAVAILABLE,
+                        "Too many requests are queued; try again shortly",
+                        RETRY_AFTER_SECONDS);
             }
         } catch (ProblemException e) {
-            ReplyWriter.refuse(context, e);
+            ReplyWriter.sendProblem(context, e);
         } catch (IllegalArgumentException e) { // The query cannot be decoded.
-            ProblemException bad = ApiRequest.bad("The request's path or query is malformed");
+            ProblemException bad = ApiRequest.badRequest("The request's path or query is malformed");
             ReplyWriter.write(context, ReplyWriter.render(bad, "/"));
         }
     }
@@ -86,14 +92,14 @@ final class ApiDispatcher {
     /**
      * A request, its client, and the result of the rate limit check.
      *
-     * @param tooOften the error to return because the client exceeded its rate limit, unless it presents a valid
+     * @param rateLimitError the error to return because the client exceeded its rate limit, unless it presents a valid
      *     credential
      */
-    private record Asked(
+    private record ClientRequest(
             HttpServerRequest request,
             InetAddress address,
             @Nullable String credential,
-            @Nullable ProblemException tooOften,
+            @Nullable ProblemException rateLimitError,
             AccessRule access) {}
 
     /**
@@ -102,26 +108,26 @@ final class ApiDispatcher {
      * @return null for a read-only route
      * @throws ProblemException if the content type is not JSON
      */
-    private static byte @Nullable [] body(RoutingContext context, ApiRoute route) {
+    private static byte @Nullable [] readBody(RoutingContext context, ApiRoute route) {
         if (route.isRead()) {
             return null;
         }
-        Buffer sent = context.body().buffer();
-        if (sent == null || sent.length() == 0) {
-            return NOTHING;
+        Buffer buffer = context.body().buffer();
+        if (buffer == null || buffer.length() == 0) {
+            return EMPTY_OBJECT;
         }
         if (route.takesBody() && !isJson(context.request().getHeader("Content-Type"))) {
             throw new ProblemException(ProblemType.NOT_JSON, "Send Content-Type: application/json");
         }
-        return sent.getBytes();
+        return buffer.getBytes();
     }
 
     private static boolean isJson(@Nullable String type) {
         return type != null && type.split(";", -1)[0].trim().equalsIgnoreCase("application/json");
     }
 
-    private @Nullable ProblemException tooOften(HttpServerRequest request, InetAddress address) {
-        long waitNs = terms.waitNs(request, address);
+    private @Nullable ProblemException rateLimitError(HttpServerRequest request, InetAddress address) {
+        long waitNs = apiContext.waitNs(request, address);
         return waitNs == 0
                 ? null
                 : new ProblemException(
@@ -146,27 +152,28 @@ final class ApiDispatcher {
     }
 
     /** Authenticates and authorizes the request, runs its handler and renders the response. Runs on a worker thread. */
-    private ReplyWriter.Rendered work(
-            Asked asked,
+    private ReplyWriter.Rendered process(
+            ClientRequest clientRequest,
             ApiRoute route,
             Map<String, String> path,
-            List<Map.Entry<String, String>> given,
+            List<Map.Entry<String, String>> queryEntries,
             byte @Nullable [] body) {
-        String requestPath = asked.request.path();
+        String requestPath = clientRequest.request.path();
         try {
-            Caller caller = caller(asked, route);
-            NAMES.forEach(name ->
-                    path.computeIfPresent(name, (n, typed) -> terms.access().known(withDots(typed))));
-            asked.access.require(route.need(), caller, path.get("account"));
+            Caller caller = authenticate(clientRequest, route);
+            NAME_PARAMETERS.forEach(name -> path.computeIfPresent(
+                    name, (n, spelling) -> apiContext.access().canonicalName(restoreDots(spelling))));
+            clientRequest.access.require(route.permission(), caller, path.get("account"));
             JsonNode json = body == null ? null : Json.object(body);
-            GivenKeys.requireUnderstood(route, given, json);
+            RequestKeyValidator.validate(route, queryEntries, json);
             Map<String, String> query = new HashMap<>();
-            given.forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
-            query.computeIfPresent("account", (n, typed) -> terms.access().known(typed));
-            Reply reply =
-                    route.handler().handle(new ApiRequest(path, query, json, caller, asked.access, terms.coins()));
+            queryEntries.forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
+            query.computeIfPresent(
+                    "account", (n, spelling) -> apiContext.access().canonicalName(spelling));
+            Reply reply = route.handler()
+                    .handle(new ApiRequest(path, query, json, caller, clientRequest.access, apiContext.coins()));
             if (!route.isRead()) {
-                log(asked.request, json, caller, reply);
+                audit(clientRequest.request, json, caller, reply);
             }
             return ReplyWriter.render(route, reply, caller);
         } catch (ProblemException e) {
@@ -176,18 +183,19 @@ final class ApiDispatcher {
         }
     }
 
-    private Caller caller(Asked asked, ApiRoute route) {
-        boolean probe = route.need() == Permission.OPEN;
-        if (asked.credential == null || (probe && !terms.authenticator().isListed(asked.credential))) {
-            return Caller.ANYBODY; // Verifying the signatures of unknown tokens would delay other health probes.
+    private Caller authenticate(ClientRequest clientRequest, ApiRoute route) {
+        boolean probe = route.permission() == Permission.OPEN;
+        if (clientRequest.credential == null
+                || (probe && !apiContext.authenticator().isListed(clientRequest.credential))) {
+            return Caller.ANONYMOUS; // Verifying the signatures of unknown tokens would delay other health probes.
         }
         try {
-            return terms.caller(asked.credential, asked.address);
+            return apiContext.authenticate(clientRequest.credential, clientRequest.address);
         } catch (ProblemException e) {
             if (probe) {
-                return Caller.ANYBODY;
+                return Caller.ANONYMOUS;
             }
-            throw asked.tooOften == null ? e : asked.tooOften;
+            throw clientRequest.rateLimitError == null ? e : clientRequest.rateLimitError;
         }
     }
 
@@ -195,23 +203,26 @@ final class ApiDispatcher {
      * Writes the audit log entry for a change: the caller, the request with its body truncated to one line, and the
      * outcome.
      */
-    private static void log(HttpServerRequest asked, @Nullable JsonNode body, Caller caller, Reply reply) {
-        String order = body == null || body.isEmpty() ? "" : " " + body;
+    private static void audit(HttpServerRequest request, @Nullable JsonNode body, Caller caller, Reply reply) {
+        String bodyText = body == null || body.isEmpty() ? "" : " " + body;
         LOG.info(
                 "{} {}{} by key or token {}{}",
-                asked.method(),
-                asked.uri(),
-                order.length() > MAX_ORDER_CHARS ? order.substring(0, MAX_ORDER_CHARS) + "…" : order,
+                request.method(),
+                request.uri(),
+                bodyText.length() > MAX_LOGGED_BODY_CHARS
+                        ? bodyText.substring(0, MAX_LOGGED_BODY_CHARS) + "…"
+                        : bodyText,
                 caller.id(),
-                reply.about().isEmpty() ? "" : ": " + reply.about());
+                reply.auditNote().isEmpty() ? "" : ": " + reply.auditNote());
     }
 
     private ProblemException asProblem(Throwable e, ApiRoute route) {
         if (e instanceof BusyException) {
-            return new ProblemException(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()), BUSY_SECONDS);
+            return new ProblemException(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()), RETRY_AFTER_SECONDS);
         }
         if (e instanceof NotStartedException) {
-            return new ProblemException(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()), 2 * BUSY_SECONDS);
+            return new ProblemException(
+                    ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()), 2 * RETRY_AFTER_SECONDS);
         }
         if (e instanceof StoreException) {
             log.warn("store", "The query store failed for " + route.path() + ": " + e.getMessage());
@@ -228,7 +239,7 @@ final class ApiDispatcher {
      * URL normalization removes the path segments {@code .} and {@code ..} even when they are percent-encoded, so a client writes those
      * names with fullwidth full stops. Names are ASCII, which makes this unambiguous.
      */
-    private static String withDots(String name) {
+    private static String restoreDots(String name) {
         return name.replace('\uff0e', '.');
     }
 }

@@ -50,7 +50,7 @@ public record ApiRequest(
     }
 
     /** Returns whether the caller may read health details, which can contain addresses, paths and the operator's notes. */
-    public boolean readsWords() {
+    public boolean mayReadHealthDetails() {
         return caller.has(Scope.READ) || caller.has(Scope.ADMIN_READ);
     }
 
@@ -62,16 +62,16 @@ public record ApiRequest(
     public Optional<String> text(String name) {
         String value = query.get(name);
         if (value != null && value.length() > MAX_TEXT_CHARS && !name.equals("cursor")) {
-            throw bad(name + " has more than " + MAX_TEXT_CHARS + " characters");
+            throw badRequest(name + " has more than " + MAX_TEXT_CHARS + " characters");
         }
         return Optional.ofNullable(value).filter(v -> !v.isEmpty());
     }
 
     /** Returns a query parameter that must be one of the given choices. The first choice is the default. */
-    public String word(String name, List<String> words) {
-        String value = text(name).orElse(words.get(0));
-        if (!words.contains(value)) {
-            throw bad(name + " must be one of " + String.join(", ", words));
+    public String choice(String name, List<String> choices) {
+        String value = text(name).orElse(choices.get(0));
+        if (!choices.contains(value)) {
+            throw badRequest(name + " must be one of " + String.join(", ", choices));
         }
         return value;
     }
@@ -79,14 +79,14 @@ public record ApiRequest(
     public Optional<Long> number(String name) {
         return text(name)
                 .map(value -> Calls.parsed(() -> Long.valueOf(value))
-                        .orElseThrow(() -> bad(name + " is not a whole number")));
+                        .orElseThrow(() -> badRequest(name + " is not a whole number")));
     }
 
     /** Returns the requested page size. */
     public int limit() {
         long limit = number("limit").orElse((long) DEFAULT_LIMIT);
         if (limit < 1 || limit > PoolQuery.MAX_PAGE) {
-            throw bad("limit must be 1 to " + PoolQuery.MAX_PAGE);
+            throw badRequest("limit must be 1 to " + PoolQuery.MAX_PAGE);
         }
         return (int) limit;
     }
@@ -109,9 +109,9 @@ public record ApiRequest(
      *
      * @throws ProblemException if the named coin is not among the candidates
      */
-    public Optional<CoinViews> coinAmong(List<CoinViews> among) {
+    public Optional<CoinViews> coinAmong(List<CoinViews> candidates) {
         return text(ApiRoute.COIN)
-                .map(name -> among.stream()
+                .map(name -> candidates.stream()
                         .filter(coin -> coin.name().isCalled(name))
                         .findFirst()
                         .orElseThrow(() -> unknownCoin(name)));
@@ -139,43 +139,43 @@ public record ApiRequest(
     /**
      * Returns the requested page of a store's rows.
      *
-     * @param question fetches rows newest first, given an exclusive upper key and a limit
-     * @param number extracts the key that pages are ordered by
+     * @param fetchRows fetches rows newest first, given an exclusive upper key and a limit
+     * @param keyOf extracts the key that pages are ordered by
      */
-    public <T> Page<T> rows(BiFunction<Long, Integer, List<T>> question, ToLongFunction<T> number) {
+    public <T> Page<T> rows(BiFunction<Long, Integer, List<T>> fetchRows, ToLongFunction<T> keyOf) {
         String cursor = cursor();
         long before = cursor == null
                 ? PoolQuery.NEWEST
                 : page(() -> Long.parseLong(Cursor.parts(cursor, 1).get(0)));
         int limit = limit();
-        List<T> rows = question.apply(before, limit);
+        List<T> rows = fetchRows.apply(before, limit);
         // A full last page is followed by an empty one, because fetching one extra row would double the number of
         // cached pages.
         return rows.size() < limit
                 ? Page.whole(rows)
-                : new Page<>(rows, Cursor.of(Long.toString(number.applyAsLong(rows.get(rows.size() - 1)))));
+                : new Page<>(rows, Cursor.of(Long.toString(keyOf.applyAsLong(rows.get(rows.size() - 1)))));
     }
 
     /** Runs a paging operation, and reports an invalid or foreign cursor as a bad request. */
     public static <T> T page(Supplier<T> list) {
         // The original error describes the cursor's content, which is internal.
         return Calls.parsed(list)
-                .orElseThrow(() ->
-                        bad("The cursor does not belong to this list and sort order: leave it out for the first page"));
+                .orElseThrow(() -> badRequest(
+                        "The cursor does not belong to this list and sort order: leave it out for the first page"));
     }
 
     /** Runs an action, and reports its IllegalArgumentException as a bad request. */
-    public static <T> T valid(Supplier<T> action) {
+    public static <T> T validated(Supplier<T> action) {
         try {
             return action.get();
         } catch (IllegalArgumentException e) {
-            throw bad(String.valueOf(e.getMessage()));
+            throw badRequest(String.valueOf(e.getMessage()));
         }
     }
 
     /** Returns a required string field of the body. */
     public String bodyText(String name, int maxChars) {
-        return optionalBodyText(name, maxChars).orElseThrow(() -> bad("the body needs a string '" + name + "'"));
+        return optionalBodyText(name, maxChars).orElseThrow(() -> badRequest("the body needs a string '" + name + "'"));
     }
 
     /** Returns a decimal field of the body as text. Clients send it either as a string or as a number. */
@@ -186,8 +186,8 @@ public record ApiRequest(
 
     public Optional<String> optionalBodyText(String name, int maxChars) {
         Predicate<String> fits = text -> !text.isEmpty() && text.length() <= maxChars;
-        String form = "a string of 1 to " + maxChars + " characters";
-        return field(name, form, node -> node.isTextual() && fits.test(node.textValue()))
+        String expected = "a string of 1 to " + maxChars + " characters";
+        return field(name, expected, node -> node.isTextual() && fits.test(node.textValue()))
                 .map(JsonNode::textValue);
     }
 
@@ -197,10 +197,10 @@ public record ApiRequest(
     }
 
     /** Returns the body's {@code seconds} field as a duration. */
-    public Duration bodySeconds(Duration most) {
+    public Duration bodySeconds(Duration max) {
         long seconds = bodyNumber("seconds").orElse(0L);
-        if (seconds < 1 || seconds > most.toSeconds()) {
-            throw bad("'seconds' must be 1 to " + most.toSeconds());
+        if (seconds < 1 || seconds > max.toSeconds()) {
+            throw badRequest("'seconds' must be 1 to " + max.toSeconds());
         }
         return Duration.ofSeconds(seconds);
     }
@@ -216,12 +216,12 @@ public record ApiRequest(
     public List<String> bodyTexts(String name, int maxTexts) {
         JsonNode node = node(name);
         if (node == null || !node.isArray() || node.size() > maxTexts) {
-            throw bad("the body needs a list '" + name + "' of at most " + maxTexts + " strings");
+            throw badRequest("the body needs a list '" + name + "' of at most " + maxTexts + " strings");
         }
         List<String> texts = new ArrayList<>();
         for (JsonNode item : node) {
             if (!item.isTextual()) {
-                throw bad("'" + name + "' must be a list of strings");
+                throw badRequest("'" + name + "' must be a list of strings");
             }
             texts.add(item.textValue());
         }
@@ -230,14 +230,14 @@ public record ApiRequest(
 
     /** Returns a required object of the body that maps names to whole numbers, in the order given. */
     public Map<String, Long> bodyAmounts(String name) {
-        String form = "an object of names and whole numbers";
-        JsonNode object =
-                field(name, form, JsonNode::isObject).orElseThrow(() -> bad("the body needs '" + name + "', " + form));
+        String expected = "an object of names and whole numbers";
+        JsonNode object = field(name, expected, JsonNode::isObject)
+                .orElseThrow(() -> badRequest("the body needs '" + name + "', " + expected));
         Map<String, Long> amounts = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> entry : object.properties()) {
             JsonNode amount = entry.getValue();
             if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
-                throw bad("'" + name + "' must be " + form);
+                throw badRequest("'" + name + "' must be " + expected);
             }
             amounts.put(entry.getKey(), amount.longValue());
         }
@@ -245,10 +245,10 @@ public record ApiRequest(
     }
 
     /** Returns a body field, or empty if it is absent. A value of the wrong type is rejected. */
-    private Optional<JsonNode> field(String name, String form, Predicate<JsonNode> hasForm) {
+    private Optional<JsonNode> field(String name, String expected, Predicate<JsonNode> isValid) {
         JsonNode node = node(name);
-        if (node != null && !hasForm.test(node)) {
-            throw bad("'" + name + "' must be " + form);
+        if (node != null && !isValid.test(node)) {
+            throw badRequest("'" + name + "' must be " + expected);
         }
         return Optional.ofNullable(node);
     }
@@ -258,7 +258,7 @@ public record ApiRequest(
     }
 
     /** Creates a 400 Bad Request error. */
-    public static ProblemException bad(String detail) {
+    public static ProblemException badRequest(String detail) {
         return new ProblemException(ProblemType.BAD_REQUEST, detail);
     }
 

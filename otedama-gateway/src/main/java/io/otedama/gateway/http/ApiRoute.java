@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param query the query parameters that it accepts
  */
 public record ApiRoute(
-        String method, String path, Permission need, List<String> keys, List<String> query, Handler handler) {
+        String method, String path, Permission permission, List<String> keys, List<String> query, Handler handler) {
     /** The query parameter that selects a coin. */
     public static final String COIN = "coin";
 
@@ -40,18 +40,18 @@ public record ApiRoute(
      *
      * @param view computes the object that is serialized as the JSON response
      */
-    public static ApiRoute get(String path, Permission need, Function<ApiRequest, Object> view) {
-        return read(path, need, request -> Reply.ok(view.apply(request)));
+    public static ApiRoute get(String path, Permission permission, Function<ApiRequest, Object> view) {
+        return read(path, permission, request -> Reply.ok(view.apply(request)));
     }
 
     /** Creates a GET route for a list that is not paginated. */
-    public static ApiRoute list(String path, Permission need, Function<ApiRequest, List<?>> items) {
-        return get(path, need, request -> Page.whole(items.apply(request)));
+    public static ApiRoute list(String path, Permission permission, Function<ApiRequest, List<?>> items) {
+        return get(path, permission, request -> Page.whole(items.apply(request)));
     }
 
     /** Creates a GET route whose response is not JSON or has its own status code. */
-    public static ApiRoute read(String path, Permission need, Handler handler) {
-        return new ApiRoute("GET", path, need, List.of(), List.of(), handler);
+    public static ApiRoute read(String path, Permission permission, Handler handler) {
+        return new ApiRoute("GET", path, permission, List.of(), List.of(), handler);
     }
 
     /**
@@ -72,29 +72,29 @@ public record ApiRoute(
     }
 
     /** Returns a copy that also accepts these query parameters. */
-    public ApiRoute taking(String... parameters) {
+    public ApiRoute withQueryParameters(String... parameters) {
         List<String> all = Stream.concat(query.stream(), Stream.of(parameters)).toList();
-        return new ApiRoute(method, path, need, keys, all, handler);
+        return new ApiRoute(method, path, permission, keys, all, handler);
     }
 
     /** Returns a copy that accepts the pagination parameters. */
-    public ApiRoute inPages() {
-        return taking("limit", "cursor");
+    public ApiRoute paginated() {
+        return withQueryParameters("limit", "cursor");
     }
 
     /** Returns a copy that accepts the {@code coin} parameter. */
     public ApiRoute withCoins() {
-        return taking(COIN);
+        return withQueryParameters(COIN);
     }
 
     /** Returns whether the route accepts the {@code coin} parameter. */
-    public boolean ofCoins() {
+    public boolean acceptsCoin() {
         return query.contains(COIN);
     }
 
     /** Returns whether this route imitates the API of other pool software, and so is not part of this API. */
-    public boolean isForeign() {
-        return !path.startsWith("/api/v1/") && !path.equals("/metrics") && need != Permission.OPEN;
+    public boolean isCompatibilityRoute() {
+        return !path.startsWith("/api/v1/") && !path.equals("/metrics") && permission != Permission.OPEN;
     }
 
     /** Returns whether the route is read-only. */
@@ -103,8 +103,8 @@ public record ApiRoute(
     }
 
     /** Returns a copy with another handler. */
-    public ApiRoute answeredBy(Handler other) {
-        return new ApiRoute(method, path, need, keys, query, other);
+    public ApiRoute withHandler(Handler newHandler) {
+        return new ApiRoute(method, path, permission, keys, query, newHandler);
     }
 
     /** Returns whether the route takes a JSON object as its body. */

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 /** Mounts the API's routes on a Vert.x router, with CORS handling and problem responses for unknown paths and methods. */
 public final class ApiRouter {
     /** The paths that belong to the gateway, in addition to {@code /}. */
-    private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
+    private static final List<String> GATEWAY_PATHS = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
 
     private final List<ApiRoute> routes;
-    private final ApiContext terms;
+    private final ApiContext apiContext;
 
-    public ApiRouter(List<ApiRoute> routes, ApiContext terms) {
+    public ApiRouter(List<ApiRoute> routes, ApiContext apiContext) {
         this.routes = List.copyOf(routes);
-        this.terms = terms;
+        this.apiContext = apiContext;
     }
 
     public List<ApiRoute> routes() {
@@ -29,9 +29,9 @@ public final class ApiRouter {
     }
 
     public void mountOn(Router router) {
-        ApiDispatcher dispatcher = new ApiDispatcher(terms);
+        ApiDispatcher dispatcher = new ApiDispatcher(apiContext);
         // The origins that may read from a browser. If there are none, CORS is off.
-        List<String> corsOrigins = terms.origins().allowed();
+        List<String> corsOrigins = apiContext.origins().allowed();
         if (!corsOrigins.isEmpty()) {
             CorsHandler cors = cors(corsOrigins);
             router.routeWithRegex("/(api|users|pool)/.*").handler(context -> {
@@ -46,11 +46,11 @@ public final class ApiRouter {
         for (ApiRoute route : routes) {
             Route mounted = router.route(HttpMethod.valueOf(route.method()), route.routerPath());
             if (route.isRead()) {
-                mounted.method(HttpMethod.HEAD).handler(ApiRouter::withoutBody);
+                mounted.method(HttpMethod.HEAD).handler(ApiRouter::requireNoBody);
             } else {
                 mounted.handler(BodyHandler.create(false).setBodyLimit(HttpLimits.MAX_BODY_BYTES));
             }
-            mounted.handler(context -> dispatcher.handle(context, route)).failureHandler(ApiRouter::failed);
+            mounted.handler(context -> dispatcher.handle(context, route)).failureHandler(ApiRouter::handleFailure);
         }
     }
 
@@ -64,23 +64,24 @@ public final class ApiRouter {
     }
 
     /** Mounts the fallback for unknown paths and methods. Call after all other routes have been mounted. */
-    public void mountRest(Router router) {
-        for (String path : OWN) {
-            router.route(path).handler(this::nothingHere).failureHandler(ApiRouter::failed);
+    public void mountFallback(Router router) {
+        for (String path : GATEWAY_PATHS) {
+            router.route(path).handler(this::handleUnmatched).failureHandler(ApiRouter::handleFailure);
         }
     }
 
-    private static void withoutBody(RoutingContext context) {
+    private static void requireNoBody(RoutingContext context) {
         HttpServerRequest request = context.request();
         String length = request.getHeader("Content-Length");
         if ((length != null && !length.equals("0")) || request.getHeader("Transfer-Encoding") != null) {
-            end(context, new ProblemException(ProblemType.BODY_TOO_LARGE, "This route takes no request body"));
+            rejectAndClose(
+                    context, new ProblemException(ProblemType.BODY_TOO_LARGE, "This route takes no request body"));
         } else {
             context.next();
         }
     }
 
-    private void nothingHere(RoutingContext context) {
+    private void handleUnmatched(RoutingContext context) {
         String path = context.request().path();
         String methods = routes.stream()
                 .filter(route -> route.matches(path))
@@ -93,26 +94,26 @@ public final class ApiRouter {
             context.response().putHeader("Allow", methods);
             problem = new ProblemException(ProblemType.METHOD_NOT_ALLOWED, "Use " + methods);
         }
-        ReplyWriter.refuse(context, problem);
+        ReplyWriter.sendProblem(context, problem);
     }
 
     /** Responds to a malformed request and closes its connection. */
-    public static void failed(RoutingContext context) {
+    public static void handleFailure(RoutingContext context) {
         if (context.statusCode() == ProblemType.BODY_TOO_LARGE.status()) {
-            end(
+            rejectAndClose(
                     context,
                     new ProblemException(
                             ProblemType.BODY_TOO_LARGE,
                             "The body must not exceed " + HttpLimits.MAX_BODY_BYTES + " bytes"));
         } else {
-            end(context, ApiRequest.bad("The request is malformed"));
+            rejectAndClose(context, ApiRequest.badRequest("The request is malformed"));
         }
     }
 
     /** Sends the error and closes the connection, without reading the rest of the request. */
-    private static void end(RoutingContext context, ProblemException problem) {
+    private static void rejectAndClose(RoutingContext context, ProblemException problem) {
         context.response().putHeader("Connection", "close");
         context.response().endHandler(ended -> context.request().connection().close());
-        ReplyWriter.refuse(context, problem);
+        ReplyWriter.sendProblem(context, problem);
     }
 }

@@ -24,40 +24,40 @@ public final class ConnectionWatch {
 
     private final HttpLimits limits;
     private final PoolClock clock;
-    private final Predicate<InetAddress> welcome;
-    private final Predicate<InetAddress> proxy;
+    private final Predicate<InetAddress> isAllowed;
+    private final Predicate<InetAddress> isProxy;
     private final AddressCounter counter;
-    private final AddressCounter proxies;
+    private final AddressCounter proxyCounter;
 
     /** Ordered by the time of the last request, oldest first. */
     private final Map<HttpConnection, Watched> open = new LinkedHashMap<>();
 
-    private record Watched(InetAddress address, boolean patient, long deadlineNs) {}
+    private record Watched(InetAddress address, boolean exempt, long deadlineNs) {}
 
     /**
-     * @param welcome false for an address that is banned or connects too often
-     * @param proxy whether an address is a trusted reverse proxy, which is always admitted and has no per-address limit
+     * @param isAllowed false for an address that is banned or connects too often
+     * @param isProxy whether an address is a trusted reverse proxy, which is always admitted and has no per-address limit
      */
     public ConnectionWatch(
-            HttpLimits limits, PoolClock clock, Predicate<InetAddress> welcome, Predicate<InetAddress> proxy) {
+            HttpLimits limits, PoolClock clock, Predicate<InetAddress> isAllowed, Predicate<InetAddress> isProxy) {
         this.limits = limits;
-        this.welcome = welcome;
-        this.proxy = proxy;
+        this.isAllowed = isAllowed;
+        this.isProxy = isProxy;
         this.clock = clock;
         this.counter = new AddressCounter(limits.maxConnectionsPerAddress(), limits.maxConnections());
-        this.proxies = new AddressCounter(limits.maxConnections(), limits.maxConnections());
+        this.proxyCounter = new AddressCounter(limits.maxConnections(), limits.maxConnections());
     }
 
     /** Admits and counts a new connection, or closes it. */
     public void onConnection(HttpConnection connection) {
         InetAddress address = Addresses.of(connection.remoteAddress());
-        if (!proxy.test(address) && !welcome.test(address)) {
+        if (!isProxy.test(address) && !isAllowed.test(address)) {
             connection.close();
             return;
         }
-        List<HttpConnection> ended = new ArrayList<>();
-        boolean admitted = enter(connection, address, ended);
-        ended.forEach(HttpConnection::close);
+        List<HttpConnection> evicted = new ArrayList<>();
+        boolean admitted = admit(connection, address, evicted);
+        evicted.forEach(HttpConnection::close);
         if (admitted) {
             connection.closeHandler(closed -> onClosed(connection));
         } else {
@@ -65,7 +65,7 @@ public final class ConnectionWatch {
         }
     }
 
-    private synchronized boolean enter(HttpConnection connection, InetAddress address, List<HttpConnection> ended) {
+    private synchronized boolean admit(HttpConnection connection, InetAddress address, List<HttpConnection> evicted) {
         AddressVerdict verdict = counterOf(address).acquire(address);
         while (verdict != AddressVerdict.ADMITTED) {
             HttpConnection oldest = oldest(address, verdict == AddressVerdict.ADDRESS_FULL);
@@ -73,7 +73,7 @@ public final class ConnectionWatch {
                 return false;
             }
             onClosed(oldest);
-            ended.add(oldest);
+            evicted.add(oldest);
             verdict = counterOf(address).acquire(address);
         }
         open.put(connection, new Watched(address, false, deadline(limits.headerTimeout())));
@@ -81,25 +81,25 @@ public final class ConnectionWatch {
     }
 
     private AddressCounter counterOf(InetAddress address) {
-        return proxy.test(address) ? proxies : counter;
+        return isProxy.test(address) ? proxyCounter : counter;
     }
 
-    private @Nullable HttpConnection oldest(InetAddress address, boolean ofThatAddress) {
+    private @Nullable HttpConnection oldest(InetAddress address, boolean sameAddressOnly) {
         AddressCounter full = counterOf(address);
         for (Map.Entry<HttpConnection, Watched> entry : open.entrySet()) {
             Watched watched = entry.getValue();
-            boolean counts = ofThatAddress
+            boolean competes = sameAddressOnly
                     ? AddressCounter.isSame(watched.address, address)
                     : counterOf(watched.address) == full;
-            if (counts && !watched.patient) {
+            if (competes && !watched.exempt) {
                 return entry.getKey();
             }
         }
         return null;
     }
 
-    private long deadline(Duration time) {
-        return clock.nanoTime() + time.toNanos();
+    private long deadline(Duration timeout) {
+        return clock.nanoTime() + timeout.toNanos();
     }
 
     /** Forgets a closed connection. Idempotent. */
@@ -122,25 +122,25 @@ public final class ConnectionWatch {
     }
 
     /** Exempts an upgraded WebSocket from the request timeouts. {@link #onClosed} must still be called for it. */
-    public synchronized void release(HttpConnection connection) {
+    public synchronized void exemptFromTimeouts(HttpConnection connection) {
         open.computeIfPresent(connection, (c, w) -> new Watched(w.address, true, 0));
     }
 
     /** Closes the connections whose deadline has passed. */
     public void sweep() {
-        late().forEach(HttpConnection::close);
+        overdueConnections().forEach(HttpConnection::close);
     }
 
-    private synchronized List<HttpConnection> late() {
+    private synchronized List<HttpConnection> overdueConnections() {
         long now = clock.nanoTime();
         return open.entrySet().stream()
-                .filter(entry -> !entry.getValue().patient && entry.getValue().deadlineNs - now < 0)
+                .filter(entry -> !entry.getValue().exempt && entry.getValue().deadlineNs - now < 0)
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** Returns the number of open connections. */
     public int connections() {
-        return counter.total() + proxies.total();
+        return counter.total() + proxyCounter.total();
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * visitor through address translation, so it is served, but the {@link AccessRule} withholds the lists of miners.
  */
 public final class HostRule {
-    private static final String MAY_BE_REBOUND = HostRule.class.getName();
+    private static final String REBINDING_SUSPECTED = HostRule.class.getName();
     private static final int HTTP_PORT = 80;
 
     /** Local networks use these domains, and the public DNS does not delegate them. */
@@ -31,8 +31,8 @@ public final class HostRule {
 
     private static final AddressRange UNIQUE_LOCAL = AddressRange.parse("fc00::/7");
 
-    private final boolean local;
-    private final Set<String> known;
+    private final boolean loopbackOnly;
+    private final Set<String> trustedHosts;
     private final Addresses addresses;
 
     /**
@@ -40,8 +40,8 @@ public final class HostRule {
      * @param origins the allowed origins; their hosts count as names of this gateway, for example behind a proxy
      */
     public HostRule(InetAddress listen, List<String> origins, Addresses addresses) {
-        this.local = listen.isLoopbackAddress();
-        this.known = origins.stream()
+        this.loopbackOnly = listen.isLoopbackAddress();
+        this.trustedHosts = origins.stream()
                 .map(origin -> URI.create(origin).getHost().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
         this.addresses = addresses;
@@ -55,10 +55,10 @@ public final class HostRule {
     private void check(RoutingContext context) {
         HttpServerRequest request = context.request();
         HostAndPort authority = request.authority();
-        if (authority == null || isKnown(authority.host())) {
+        if (authority == null || isTrusted(authority.host())) {
             context.next();
-        } else if (local) {
-            ReplyWriter.refuse(
+        } else if (loopbackOnly) {
+            ReplyWriter.sendProblem(
                     context,
                     new ProblemException(
                             ProblemType.CROSS_ORIGIN,
@@ -70,7 +70,7 @@ public final class HostRule {
                             Addresses.of(request.remoteAddress()),
                             authority.port(),
                             request.localAddress().port());
-            context.put(MAY_BE_REBOUND, isSuspect).next();
+            context.put(REBINDING_SUSPECTED, isSuspect).next();
         }
     }
 
@@ -89,12 +89,12 @@ public final class HostRule {
     }
 
     /** Returns whether the host is one of the operator's names, or a name that no web site can have. */
-    boolean isKnown(@Nullable String host) {
+    boolean isTrusted(@Nullable String host) {
         if (host == null || host.indexOf('.') < 0) {
             return true; // A name without a dot cannot be registered.
         }
         String name = host.toLowerCase(Locale.ROOT);
-        return isAddress(name) || LOCAL_DOMAINS.stream().anyMatch(name::endsWith) || known.contains(name);
+        return isAddress(name) || LOCAL_DOMAINS.stream().anyMatch(name::endsWith) || trustedHosts.contains(name);
     }
 
     /**
@@ -105,8 +105,8 @@ public final class HostRule {
         return host.indexOf(':') >= 0 || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
     }
 
-    static boolean mayBeRebound(RoutingContext context) {
-        return context.get(MAY_BE_REBOUND, false);
+    static boolean isRebindingSuspected(RoutingContext context) {
+        return context.get(REBINDING_SUSPECTED, false);
     }
 
     static ProblemException unknownHost() {

@@ -74,13 +74,13 @@ public record HttpLimits(
     }
 
     /** Returns a copy that throttles an address after this many invalid credentials. */
-    public HttpLimits withRefusedCredentials(int refused) {
+    public HttpLimits withRefusedCredentials(int maxFailures) {
         return new HttpLimits(
                 maxConnections,
                 maxConnectionsPerAddress,
                 requestsPerSecond,
                 requestBurst,
-                refused,
+                maxFailures,
                 maxWaitingRequests,
                 maxLiveClients,
                 headerTimeout,
@@ -88,9 +88,9 @@ public record HttpLimits(
     }
 
     /** Returns a copy with other limits on connections and WebSocket clients. */
-    public HttpLimits withConnections(int all, int perAddress, int liveClients) {
+    public HttpLimits withConnections(int total, int perAddress, int liveClients) {
         return new HttpLimits(
-                all,
+                total,
                 perAddress,
                 requestsPerSecond,
                 requestBurst,

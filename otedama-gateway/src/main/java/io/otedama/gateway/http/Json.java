@@ -37,17 +37,17 @@ public final class Json {
             .addMixIn(PoolControl.Alarm.class, Moments.class)
             .addMixIn(BackupPool.class, Moments.class)
             .addMixIn(Trouble.class, Moments.class)
-            .addMixIn(ApiKey.class, Named.class);
+            .addMixIn(ApiKey.class, OptionalNameMixIn.class);
 
     /**
      * Renames the time fields of engine records that are serialized directly: {@code untilMillis} to {@code untilAt}, {@code
      * epochMillis} to {@code at}.
      */
-    @JsonNaming(MomentNames.class)
+    @JsonNaming(TimeFieldNaming.class)
     private interface Moments {}
 
     @SuppressWarnings("serial") // It is never serialized.
-    private static final class MomentNames extends PropertyNamingStrategies.NamingBase {
+    private static final class TimeFieldNaming extends PropertyNamingStrategies.NamingBase {
         @Override
         public String translate(String name) {
             return name.equals("epochMillis") ? "at" : name.replaceFirst("Millis$", "At");
@@ -58,7 +58,7 @@ public final class Json {
      * A Jackson mix-in that leaves the {@code name} field out of the JSON when it is empty, as it is for an access
      * token.
      */
-    private interface Named {
+    private interface OptionalNameMixIn {
         @SuppressWarnings("UnusedMethod") // Jackson reads its annotation.
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String name();
@@ -87,8 +87,8 @@ public final class Json {
             }
         } catch (IOException e) {
             // The cause is omitted because it quotes the body.
-            throw ApiRequest.bad("the body is not valid JSON, or has a duplicate key");
+            throw ApiRequest.badRequest("the body is not valid JSON, or has a duplicate key");
         }
-        throw ApiRequest.bad("the body must be a JSON object");
+        throw ApiRequest.badRequest("the body must be a JSON object");
     }
 }

@@ -33,7 +33,7 @@ public final class OriginRule {
             return;
         }
         if (host == null || !origin.equalsIgnoreCase((request.isSSL() ? "https://" : "http://") + host)) {
-            throw refusal();
+            throw rejection();
         }
     }
 
@@ -48,11 +48,11 @@ public final class OriginRule {
                 && site != null
                 && !site.equals("same-origin")
                 && !site.equals("none")) {
-            throw refusal();
+            throw rejection();
         }
     }
 
-    private static ProblemException refusal() {
+    private static ProblemException rejection() {
         return new ProblemException(
                 ProblemType.CROSS_ORIGIN, "Use the gateway's own dashboard, or add this origin to httpOrigins");
     }

@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 /**
  * A handler's response.
  *
- * @param about a description of what a change did, for the audit log; may be empty
+ * @param auditNote a description of what a change did, for the audit log; may be empty
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is never compared.
-public record Reply(int status, byte[] body, String contentType, String about) {
+public record Reply(int status, byte[] body, String contentType, String auditNote) {
     private static final String JSON = "application/json";
 
     public static Reply ok(Object json) {
@@ -25,7 +25,7 @@ public record Reply(int status, byte[] body, String contentType, String about) {
     }
 
     /** Creates a 204 response without a body. */
-    public static Reply nothing() {
+    public static Reply noContent() {
         return new Reply(204, new byte[0], JSON, "");
     }
 
@@ -38,7 +38,7 @@ public record Reply(int status, byte[] body, String contentType, String about) {
     }
 
     /** Returns a copy with a description for the audit log. */
-    public Reply about(String done) {
-        return new Reply(status, body, contentType, done);
+    public Reply auditNote(String description) {
+        return new Reply(status, body, contentType, description);
     }
 }

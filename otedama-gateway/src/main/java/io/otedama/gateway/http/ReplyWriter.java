@@ -44,12 +44,12 @@ public final class ReplyWriter {
             String contentType,
             String cacheControl,
             @Nullable String etag,
-            long retryAfter) {}
+            long retryAfterSeconds) {}
 
     static Rendered render(ApiRoute route, Reply reply, Caller caller) {
         byte[] body = reply.body();
-        boolean cacheable = route.isRead() && !route.need().isAdmin() && reply.status() == 200;
-        String cacheControl = !cacheable ? "no-store" : caller.isAnybody() ? "no-cache" : "private, no-cache";
+        boolean cacheable = route.isRead() && !route.permission().isAdmin() && reply.status() == 200;
+        String cacheControl = !cacheable ? "no-store" : caller.isAnonymous() ? "no-cache" : "private, no-cache";
         String etag = route.isRead() && reply.status() == 200 ? etag(body) : null;
         return new Rendered(reply.status(), body, reply.contentType(), cacheControl, etag, 0);
     }
@@ -68,7 +68,7 @@ public final class ReplyWriter {
     }
 
     /** Responds with a problem document. Call on the event loop. */
-    public static void refuse(RoutingContext context, ProblemException problem) {
+    public static void sendProblem(RoutingContext context, ProblemException problem) {
         write(context, render(problem, context.request().path()));
     }
 
@@ -76,11 +76,12 @@ public final class ReplyWriter {
         HttpServerResponse response = context.response();
         if (response.ended()
                 || response.closed()
-                || !begin(context, rendered.cacheControl, "Authorization, Origin, Accept-Encoding", rendered.etag)) {
+                || !writeCommonHeaders(
+                        context, rendered.cacheControl, "Authorization, Origin, Accept-Encoding", rendered.etag)) {
             return;
         }
-        if (rendered.retryAfter > 0) {
-            response.putHeader("Retry-After", Long.toString(rendered.retryAfter));
+        if (rendered.retryAfterSeconds > 0) {
+            response.putHeader("Retry-After", Long.toString(rendered.retryAfterSeconds));
         }
         if (rendered.status == ProblemType.UNAUTHORIZED.status()) {
             response.putHeader("WWW-Authenticate", "Bearer");
@@ -100,7 +101,7 @@ public final class ReplyWriter {
      *
      * @return false if the client's ETag matched and a 304 was sent
      */
-    static boolean begin(RoutingContext context, String cacheControl, String vary, @Nullable String etag) {
+    static boolean writeCommonHeaders(RoutingContext context, String cacheControl, String vary, @Nullable String etag) {
         HttpServerResponse response = context.response();
         response.putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY);
         response.putHeader("X-Content-Type-Options", "nosniff");
@@ -114,7 +115,7 @@ public final class ReplyWriter {
         response.putHeader("Vary", vary);
         if (etag != null) {
             response.putHeader("ETag", etag);
-            if (isKnown(context.request().getHeader("If-None-Match"), etag)) {
+            if (matchesEtag(context.request().getHeader("If-None-Match"), etag)) {
                 response.setStatusCode(304).end();
                 return false;
             }
@@ -122,11 +123,11 @@ public final class ReplyWriter {
         return true;
     }
 
-    private static boolean isKnown(@Nullable String ifNoneMatch, String etag) {
+    private static boolean matchesEtag(@Nullable String ifNoneMatch, String etag) {
         return ifNoneMatch != null
                 && (ifNoneMatch.equals("*")
                         || Arrays.stream(ifNoneMatch.split(",", -1))
                                 .map(String::trim)
-                                .anyMatch(known -> known.equals(etag) || ("W/" + known).equals(etag)));
+                                .anyMatch(candidate -> candidate.equals(etag) || ("W/" + candidate).equals(etag)));
     }
 }

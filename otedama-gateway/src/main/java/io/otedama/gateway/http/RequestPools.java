@@ -17,15 +17,15 @@ public final class RequestPools implements AutoCloseable {
 
     private final ExecutorService probes = Threads.pool(NAME, 1, MAX_WAITING_PROBES);
     private final ExecutorService metrics = Threads.pool(NAME, 1, MAX_WAITING_PROBES);
-    private final ExecutorService known;
-    private final ExecutorService guests;
+    private final ExecutorService authenticated;
+    private final ExecutorService anonymous;
 
     /**
      * @param maxWaiting the queue capacity for anonymous requests, and separately for authenticated ones
      */
     public RequestPools(int maxWaiting) {
-        this.known = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
-        this.guests = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
+        this.authenticated = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
+        this.anonymous = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
     }
 
     /**
@@ -33,25 +33,26 @@ public final class RequestPools implements AutoCloseable {
      * @return false if the queue is full or closed
      */
     boolean offer(ApiRoute route, boolean hasCredential, Runnable task) {
-        ExecutorService room = route.need() == Permission.OPEN
+        ExecutorService executor = route.permission() == Permission.OPEN
                 ? probes
-                : hasCredential ? known : route.path().equals(METRICS) ? metrics : guests;
-        return Threads.offer(room, task);
+                : hasCredential ? authenticated : route.path().equals(METRICS) ? metrics : anonymous;
+        return Threads.offer(executor, task);
     }
 
     /**
      * Queues a task that is not an HTTP request.
      *
-     * @param isKnown true for the gateway's own tasks and for authenticated clients
+     * @param trusted true for the gateway's own tasks and for authenticated clients
      * @return false if the queue is full or closed
      */
-    public boolean offer(boolean isKnown, Runnable task) {
-        return Threads.offer(isKnown ? known : guests, task);
+    public boolean offer(boolean trusted, Runnable task) {
+        return Threads.offer(trusted ? authenticated : anonymous, task);
     }
 
     /** Shuts down the pools, waiting for running tasks. */
     @Override
     public void close() {
-        List.of(guests, known, metrics, probes).forEach(room -> Threads.shutdownOrInterrupt(room, CLOSE_WAIT_MS));
+        List.of(anonymous, authenticated, metrics, probes)
+                .forEach(executor -> Threads.shutdownOrInterrupt(executor, CLOSE_WAIT_MS));
     }
 }

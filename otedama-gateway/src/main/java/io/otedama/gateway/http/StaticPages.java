@@ -84,7 +84,7 @@ public final class StaticPages {
     private void serve(RoutingContext context, String name, String resource) {
         StaticFile file = files.computeIfAbsent(resource, first -> load(name, resource));
         if (file == null) {
-            ReplyWriter.refuse(context, ApiRequest.notFound("There is no such file"));
+            ReplyWriter.sendProblem(context, ApiRequest.notFound("There is no such file"));
         } else {
             send(context, file);
         }
@@ -115,7 +115,7 @@ public final class StaticPages {
 
     private static void send(RoutingContext context, StaticFile file) {
         HttpServerResponse response = context.response();
-        if (!ReplyWriter.begin(context, "no-cache", "Accept-Encoding", file.etag)) {
+        if (!ReplyWriter.writeCommonHeaders(context, "no-cache", "Accept-Encoding", file.etag)) {
             return;
         }
         response.putHeader("Content-Type", file.type);

@@ -41,7 +41,7 @@ public final class MicrometerMetrics implements MetricsSink {
     private final MeterRegistry registry;
     private final Tags tags;
     private final Set<String> names = new HashSet<>();
-    private final Map<String, ShownGauge> gauges = new HashMap<>();
+    private final Map<String, RegisteredGauge> gauges = new HashMap<>();
 
     /** Creates a sink that adds no tags. */
     public MicrometerMetrics(MeterRegistry registry) {
@@ -63,10 +63,10 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Counter counter(String name, String description) {
-        MeterName named = admit(name);
-        io.micrometer.core.instrument.Counter counter = io.micrometer.core.instrument.Counter.builder(named.name())
+        MeterName meterName = admit(name);
+        io.micrometer.core.instrument.Counter counter = io.micrometer.core.instrument.Counter.builder(meterName.name())
                 .description(description)
-                .tags(named.tags())
+                .tags(meterName.tags())
                 .register(registry);
         return amount -> {
             if (amount > 0) {
@@ -82,10 +82,10 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public LatencyRecorder latency(String name, String description) {
-        MeterName named = admit(name);
-        Timer timer = Timer.builder(named.name())
+        MeterName meterName = admit(name);
+        Timer timer = Timer.builder(meterName.name())
                 .description(description)
-                .tags(named.tags())
+                .tags(meterName.tags())
                 .serviceLevelObjectives(BUCKETS.toArray(Duration[]::new))
                 .register(registry);
         return nanos -> timer.record(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
@@ -98,12 +98,12 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        MeterName named = admit(name);
+        MeterName meterName = admit(name);
         synchronized (gauges) {
-            ShownGauge shown = gauges.computeIfAbsent(name, n -> new ShownGauge(named, description));
-            Gauge part = shown.sum.add(value);
-            shown.show();
-            return () -> shown.end(part);
+            RegisteredGauge registered = gauges.computeIfAbsent(name, n -> new RegisteredGauge(meterName, description));
+            Gauge source = registered.sum.add(value);
+            registered.register();
+            return () -> registered.removeSource(source);
         }
     }
 
@@ -120,30 +120,30 @@ public final class MicrometerMetrics implements MetricsSink {
     }
 
     /** A registered gauge, which is removed from the registry with its last source. Guarded by {@link #gauges}. */
-    private final class ShownGauge {
-        private final MeterName named;
+    private final class RegisteredGauge {
+        private final MeterName meterName;
         private final String description;
         private final GaugeSum sum = new GaugeSum();
         private @Nullable Meter meter;
 
-        private ShownGauge(MeterName named, String description) {
-            this.named = named;
+        private RegisteredGauge(MeterName meterName, String description) {
+            this.meterName = meterName;
             this.description = description;
         }
 
-        private void show() {
+        private void register() {
             if (meter == null) {
-                meter = io.micrometer.core.instrument.Gauge.builder(named.name(), sum, GaugeSum::value)
+                meter = io.micrometer.core.instrument.Gauge.builder(meterName.name(), sum, GaugeSum::value)
                         .description(description)
-                        .tags(named.tags())
+                        .tags(meterName.tags())
                         .strongReference(true)
                         .register(registry);
             }
         }
 
-        private void end(Gauge part) {
+        private void removeSource(Gauge source) {
             synchronized (gauges) {
-                part.close();
+                source.close();
                 if (meter != null && sum.isEmpty()) {
                     registry.remove(meter);
                     meter = null;

@@ -47,18 +47,18 @@ public final class PrometheusExposition implements AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final MicrometerMetrics metrics = new MicrometerMetrics(registry);
-    private final JvmGcMetrics collections = new JvmGcMetrics();
-    private final MultiGauge probes =
-            rows("otedama.pool.health", "Result of the liveness, readiness or startup probe: 1 passing, 0 failing");
+    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
+    private final MultiGauge probes = multiGauge(
+            "otedama.pool.health", "Result of the liveness, readiness or startup probe: 1 passing, 0 failing");
     private final MultiGauge status =
-            rows("otedama.component.status", "Health of a component: 1 up, 0.5 degraded, 0 down");
-    private final MultiGauge facts = rows(
+            multiGauge("otedama.component.status", "Health of a component: 1 up, 0.5 degraded, 0 down");
+    private final MultiGauge facts = multiGauge(
             "otedama.component.fact",
             "Numeric health details reported by components; the fact label ends with the unit");
-    private final MultiGauge troubles = rows(
+    private final MultiGauge issues = multiGauge(
             "otedama.trouble",
             "Current health issues, labelled with cause and remedy: 1 down, 0.5 degraded, 0 no issue");
-    private volatile @Nullable Supplier<PoolHealth> watched;
+    private volatile @Nullable Supplier<PoolHealth> healthSource;
 
     /**
      * @param version the software version, exported as a label
@@ -69,7 +69,7 @@ public final class PrometheusExposition implements AutoCloseable {
                 .description("Build information: always 1, with the version as a label")
                 .tag("version", version)
                 .register(registry);
-        collections.bindTo(registry);
+        gcMetrics.bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ClassLoaderMetrics().bindTo(registry);
@@ -78,7 +78,7 @@ public final class PrometheusExposition implements AutoCloseable {
         new UptimeMetrics().bindTo(registry);
     }
 
-    private MultiGauge rows(String name, String description) {
+    private MultiGauge multiGauge(String name, String description) {
         return MultiGauge.builder(name).description(description).register(registry);
     }
 
@@ -98,7 +98,7 @@ public final class PrometheusExposition implements AutoCloseable {
      * @param source called once per scrape on the scraping thread, typically {@code pool::health}
      */
     public void watch(Supplier<PoolHealth> source) {
-        watched = source;
+        healthSource = source;
     }
 
     /**
@@ -106,14 +106,14 @@ public final class PrometheusExposition implements AutoCloseable {
      * loop.
      */
     public String scrape() {
-        Optional.ofNullable(watched).ifPresent(this::showHealth);
+        Optional.ofNullable(healthSource).ifPresent(this::exportHealth);
         return registry.scrape();
     }
 
     /** Removes the garbage collection listeners. */
     @Override
     public void close() {
-        collections.close();
+        gcMetrics.close();
         registry.close();
     }
 
@@ -129,25 +129,26 @@ public final class PrometheusExposition implements AutoCloseable {
      *   otedama_trouble{component,cause,remedy}    1 down, 0.5 degraded; one row of 0 without labels when nothing is wrong
      * </pre>
      */
-    private synchronized void showHealth(Supplier<PoolHealth> source) {
+    private synchronized void exportHealth(Supplier<PoolHealth> source) {
         PoolHealth health = source.get();
         probes.register(
                 List.of(row("live", health.live()), row("ready", health.ready()), row("started", health.started())),
                 true);
         List<MultiGauge.Row<?>> statuses = new ArrayList<>();
-        List<MultiGauge.Row<?>> numbers = new ArrayList<>();
+        List<MultiGauge.Row<?>> factRows = new ArrayList<>();
         health.components().stream()
                 .sorted(Comparator.comparingInt(component -> component
                         .parts()
                         .size())) // Smallest first, so that the largest component cannot crowd out the others.
-                .forEach(component -> add(component.component(), component, statuses, numbers));
+                .forEach(component -> addComponent(component.component(), component, statuses, factRows));
         status.register(statuses, true);
-        facts.register(numbers, true);
-        List<MultiGauge.Row<?>> wrong = new ArrayList<>();
+        facts.register(factRows, true);
+        List<MultiGauge.Row<?>> issueRows = new ArrayList<>();
         health.troubles().stream()
                 .limit(MAX_COMPONENTS)
-                .forEach(one -> wrong.add(row(one.component(), one.cause(), one.remedy(), 1 - value(one.status()))));
-        troubles.register(wrong.isEmpty() ? List.of(row("", "", "", 0)) : wrong, true);
+                .forEach(issue -> issueRows.add(
+                        row(issue.component(), issue.cause(), issue.remedy(), 1 - value(issue.status()))));
+        issues.register(issueRows.isEmpty() ? List.of(row("", "", "", 0)) : issueRows, true);
     }
 
     private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {
@@ -155,26 +156,26 @@ public final class PrometheusExposition implements AutoCloseable {
                 Tags.of("component", component.toLowerCase(Locale.ROOT), "cause", cause, "remedy", remedy), weight);
     }
 
-    private static MultiGauge.Row<?> row(String probe, boolean holds) {
-        return MultiGauge.Row.of(Tags.of("probe", probe), holds ? 1 : 0);
+    private static MultiGauge.Row<?> row(String probe, boolean passes) {
+        return MultiGauge.Row.of(Tags.of("probe", probe), passes ? 1 : 0);
     }
 
-    private static void add(
-            String name, ComponentHealth health, List<MultiGauge.Row<?>> statuses, List<MultiGauge.Row<?>> numbers) {
+    private static void addComponent(
+            String name, ComponentHealth health, List<MultiGauge.Row<?>> statuses, List<MultiGauge.Row<?>> factRows) {
         if (statuses.size() >= MAX_COMPONENTS) {
             return;
         }
         String component = name.toLowerCase(Locale.ROOT);
         statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
-        int shown = 0;
+        int exported = 0;
         for (var fact : health.facts().entrySet()) {
             // Non-numeric facts are skipped.
             double number = Calls.parsed(() -> Double.valueOf(fact.getValue())).orElse(Double.NaN);
-            if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
-                numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
+            if (!Double.isNaN(number) && exported++ < MAX_FACTS) {
+                factRows.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
             }
         }
-        health.parts().forEach(part -> add(name + "/" + part.component(), part, statuses, numbers));
+        health.parts().forEach(part -> addComponent(name + "/" + part.component(), part, statuses, factRows));
     }
 
     private static double value(ComponentHealth.Status status) {

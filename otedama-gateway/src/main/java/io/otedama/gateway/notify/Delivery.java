@@ -11,17 +11,17 @@ interface Delivery {
     /**
      * Sends a message, and returns once the target's server has accepted it.
      *
-     * @throws IOException with a reason that is safe to log; a {@link NotTakenException} if the server responded with a
+     * @throws IOException with a reason that is safe to log; a {@link DeliveryRejectedException} if the server responded with a
      *     rejection
      */
     void send(Digest digest) throws IOException, InterruptedException;
 
     /** The target's server responded, but did not accept the message. */
-    final class NotTakenException extends IOException {
+    final class DeliveryRejectedException extends IOException {
         private static final long serialVersionUID = 1L;
 
         private final Scope scope;
-        private final Duration pause;
+        private final Duration retryAfter;
 
         /**
          * Which notifications are affected when the recipient's server rejects a delivery.
@@ -35,19 +35,19 @@ interface Delivery {
             THIS_MESSAGE_FOR_GOOD
         }
 
-        /** @param pause how long the server asks the client to wait; zero if it does not specify */
-        NotTakenException(String reason, Scope scope, Duration pause) {
+        /** @param retryAfter how long the server asks the client to wait; zero if it does not specify */
+        DeliveryRejectedException(String reason, Scope scope, Duration retryAfter) {
             super(reason);
             this.scope = scope;
-            this.pause = pause;
+            this.retryAfter = retryAfter;
         }
 
         Scope scope() {
             return scope;
         }
 
-        Duration pause() {
-            return pause;
+        Duration retryAfter() {
+            return retryAfter;
         }
     }
 }

@@ -17,20 +17,20 @@ record Digest(Kind kind, long count, List<Notification> newest) {
         newest = List.copyOf(newest);
     }
 
-    static Digest of(Notification news) {
-        return new Digest(news.kind(), 1, List.of(news));
+    static Digest of(Notification notification) {
+        return new Digest(notification.kind(), 1, List.of(notification));
     }
 
-    Digest with(Notification news) {
+    Digest with(Notification notification) {
         List<Notification> all = new ArrayList<>(newest);
-        all.add(news);
-        return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - kind.shown()), all.size()));
+        all.add(notification);
+        return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - kind.maxListed()), all.size()));
     }
 
     /** Returns the notifications added since an earlier state of this digest. The count is 0 if there are none. */
     Digest since(Digest earlier) {
-        long more = count - earlier.count;
-        return new Digest(kind, more, newest.subList((int) Math.max(0, newest.size() - more), newest.size()));
+        long added = count - earlier.count;
+        return new Digest(kind, added, newest.subList((int) Math.max(0, newest.size() - added), newest.size()));
     }
 
     String title() {

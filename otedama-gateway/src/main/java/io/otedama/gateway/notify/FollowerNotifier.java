@@ -22,64 +22,64 @@ import org.slf4j.LoggerFactory;
  */
 @Deprecated(forRemoval = true)
 public final class FollowerNotifier implements AutoCloseable {
-    private static final RepeatLog REPEATS = new RepeatLog(LoggerFactory.getLogger(Notifier.class));
+    private static final RepeatLog REPEAT_LOG = new RepeatLog(LoggerFactory.getLogger(Notifier.class));
 
     private final Supplier<PoolHealth> health;
-    private final BooleanSupplier follows;
+    private final BooleanSupplier isFollower;
     private final ShareJournal journal;
 
     private final Outbox outbox;
-    private final HealthNotifications troubles;
+    private final HealthNotifications healthNotifications;
 
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-news");
 
     /**
      * @param health this cluster node's health
-     * @param follows whether another node is the leader
+     * @param isFollower whether another node is the leader
      * @param file the outbox file of this node's {@link Notifier}; only one of the two may be open at a time
      */
     public FollowerNotifier(
             Supplier<PoolHealth> health,
-            BooleanSupplier follows,
+            BooleanSupplier isFollower,
             ShareJournal journal,
             List<NotifyTarget> targets,
             Path file) {
         this.health = health;
-        this.follows = follows;
+        this.isFollower = isFollower;
         this.journal = journal;
 
         this.outbox = new Outbox(file, targets, journal.durableSequence());
-        this.troubles = new HealthNotifications(outbox, System.currentTimeMillis());
+        this.healthNotifications = new HealthNotifications(outbox, System.currentTimeMillis());
     }
 
     /** Starts the notifier, which also delivers any notifications left over from when this node was the leader. */
     public void start() {
         outbox.start();
-        var unused = thread.scheduleWithFixedDelay(this::look, 0, Notifier.LOOK_MS, TimeUnit.MILLISECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(this::poll, 0, Notifier.POLL_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         try {
-            look(System.currentTimeMillis());
+            poll(System.currentTimeMillis());
         } catch (RuntimeException e) { // An uncaught exception would cancel the periodic task.
-            REPEATS.warn("news", "Failed to collect notifications: " + e.getMessage());
+            REPEAT_LOG.warn("news", "Failed to collect notifications: " + e.getMessage());
         }
     }
 
-    void look(long nowMillis) {
-        long last = journal.durableSequence();
-        PoolHealth own = health.get();
-        if (follows.getAsBoolean()) {
-            outbox.add(troubles.look(own, List.of(), nowMillis), last, Set.of());
+    void poll(long nowMillis) {
+        long lastSequence = journal.durableSequence();
+        PoolHealth localHealth = health.get();
+        if (isFollower.getAsBoolean()) {
+            outbox.add(healthNotifications.check(localHealth, List.of(), nowMillis), lastSequence, Set.of());
         } else {
-            outbox.add(troubles.look(own, nowMillis));
+            outbox.add(healthNotifications.check(localHealth, nowMillis));
             outbox.saveChanges();
         }
     }
 
     @Override
     public void close() {
-        Threads.shutdownOrInterrupt(thread, Notifier.CLOSE_MS);
+        Threads.shutdownOrInterrupt(scheduler, Notifier.CLOSE_TIMEOUT_MS);
         outbox.close();
     }
 }

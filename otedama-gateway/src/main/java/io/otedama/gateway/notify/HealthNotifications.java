@@ -19,69 +19,70 @@ import java.util.Map;
  */
 final class HealthNotifications {
     /** An issue that ends sooner is not reported. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
     /** An issue reported longer than this before a restart may have ended and recurred unseen, so it is reported again. */
-    static final Duration MEMORY = Duration.ofHours(1);
+    static final Duration MAX_REPORT_AGE = Duration.ofHours(1);
 
     /** After a start, the outcome checks need this long to gather the evidence for an issue again. */
-    private static final Duration OUTCOME_PATIENCE = Duration.ofMinutes(20);
+    private static final Duration OUTCOME_GRACE_PERIOD = Duration.ofMinutes(20);
 
     private static final String OUTCOMES = "outcomes";
 
     private final Outbox outbox;
     private final long startMillis;
-    private final Map<String, Long> troubledSince = new HashMap<>();
+    private final Map<String, Long> unhealthySince = new HashMap<>();
 
     /** Kept until the component recovers, so that alternating causes are not reported repeatedly. */
-    private final List<Told> told = new ArrayList<>();
+    private final List<ReportedIssue> reported = new ArrayList<>();
 
     /** A health issue that recipients were already notified of. */
-    record Told(String component, String cause, long atMillis) {}
+    record ReportedIssue(String component, String cause, long atMillis) {}
 
     HealthNotifications(Outbox outbox, long nowMillis) {
         this.outbox = outbox;
         this.startMillis = nowMillis;
-        told.addAll(outbox.toldTroubles());
-        told.removeIf(one -> nowMillis - one.atMillis > MEMORY.toMillis());
+        reported.addAll(outbox.reportedIssues());
+        reported.removeIf(entry -> nowMillis - entry.atMillis > MAX_REPORT_AGE.toMillis());
     }
 
-    List<Notification> look(PoolHealth health, long nowMillis) {
-        return look(health, health.troubles(), nowMillis);
+    List<Notification> check(PoolHealth health, long nowMillis) {
+        return check(health, health.troubles(), nowMillis);
     }
 
     /**
-     * @param troubles the issues in {@code health} that no other cluster node reports
+     * @param issues the issues in {@code health} that no other cluster node reports
      */
-    List<Notification> look(PoolHealth health, List<Trouble> troubles, long nowMillis) {
-        List<Notification> news = new ArrayList<>();
-        troubledSince
+    List<Notification> check(PoolHealth health, List<Trouble> issues, long nowMillis) {
+        List<Notification> notifications = new ArrayList<>();
+        unhealthySince
                 .keySet()
-                .retainAll(troubles.stream().map(Trouble::component).toList());
-        for (Trouble trouble : troubles) {
-            long since = troubledSince.computeIfAbsent(trouble.component(), first -> nowMillis);
-            if (nowMillis - since >= PATIENCE.toMillis()
-                    && !causesOf(trouble.component()).contains(trouble.cause())) {
-                told.add(new Told(trouble.component(), trouble.cause(), nowMillis));
-                news.add(begun(trouble, nowMillis));
+                .retainAll(issues.stream().map(Trouble::component).toList());
+        for (Trouble issue : issues) {
+            long since = unhealthySince.computeIfAbsent(issue.component(), first -> nowMillis);
+            if (nowMillis - since >= GRACE_PERIOD.toMillis()
+                    && !causesOf(issue.component()).contains(issue.cause())) {
+                reported.add(new ReportedIssue(issue.component(), issue.cause(), nowMillis));
+                notifications.add(issueNotification(issue, nowMillis));
             }
         }
-        for (String name : told.stream().map(Told::component).distinct().toList()) {
-            if (canJudge(name, health, nowMillis)
-                    && !troubledSince.containsKey(name)
-                    && troubles.stream().map(Trouble::cause).noneMatch(causesOf(name)::contains)) {
-                told.removeIf(one -> one.component.equals(name));
-                news.add(ended(name, health, nowMillis));
+        for (String name :
+                reported.stream().map(ReportedIssue::component).distinct().toList()) {
+            if (canDetectRecovery(name, health, nowMillis)
+                    && !unhealthySince.containsKey(name)
+                    && issues.stream().map(Trouble::cause).noneMatch(causesOf(name)::contains)) {
+                reported.removeIf(entry -> entry.component.equals(name));
+                notifications.add(recoveryNotification(name, health, nowMillis));
             }
         }
-        outbox.toldTroubles(told);
-        return news;
+        outbox.reportedIssues(reported);
+        return notifications;
     }
 
     private List<String> causesOf(String component) {
-        return told.stream()
-                .filter(one -> one.component.equals(component))
-                .map(Told::cause)
+        return reported.stream()
+                .filter(entry -> entry.component.equals(component))
+                .map(ReportedIssue::cause)
                 .toList();
     }
 
@@ -89,39 +90,39 @@ final class HealthNotifications {
      * Returns whether the absence of an issue means that the component has recovered. After a start, an issue takes a
      * while to reappear, and only a running pool has all of its components.
      */
-    private boolean canJudge(String name, PoolHealth health, long nowMillis) {
-        Duration patience = name.equals(OUTCOMES) ? OUTCOME_PATIENCE : PATIENCE;
-        return nowMillis - startMillis >= patience.toMillis()
+    private boolean canDetectRecovery(String name, PoolHealth health, long nowMillis) {
+        Duration gracePeriod = name.equals(OUTCOMES) ? OUTCOME_GRACE_PERIOD : GRACE_PERIOD;
+        return nowMillis - startMillis >= gracePeriod.toMillis()
                 && (health.state() == PoolState.RUNNING
                         || health.components().stream()
-                                .anyMatch(one -> one.component().equals(name)));
+                                .anyMatch(entry -> entry.component().equals(name)));
     }
 
     /** Creates the notification for a new issue. The detail comes last, because some recipients truncate the text. */
-    private static Notification begun(Trouble trouble, long nowMillis) {
+    private static Notification issueNotification(Trouble issue, long nowMillis) {
         Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("component", trouble.component());
-        facts.put("status", trouble.status().name());
-        facts.put("cause", trouble.cause());
-        facts.put("remedy", trouble.remedy());
-        if (trouble.sinceMillis() != null) {
-            facts.put("since", Instant.ofEpochMilli(trouble.sinceMillis()).toString());
+        facts.put("component", issue.component());
+        facts.put("status", issue.status().name());
+        facts.put("cause", issue.cause());
+        facts.put("remedy", issue.remedy());
+        if (issue.sinceMillis() != null) {
+            facts.put("since", Instant.ofEpochMilli(issue.sinceMillis()).toString());
         }
-        Kind kind = concernsPayments(trouble) ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
+        Kind kind = concernsPayments(issue) ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
         return new Notification(
-                kind, nowMillis, trouble.cause() + ". " + trouble.remedy() + " (" + trouble.detail() + ")", facts);
+                kind, nowMillis, issue.cause() + ". " + issue.remedy() + " (" + issue.detail() + ")", facts);
     }
 
     /**
      * Returns whether an issue concerns payments. The detail of a failed outcome check starts with the check's name.
      */
-    private static boolean concernsPayments(Trouble trouble) {
-        return trouble.component().equals(OUTCOMES)
-                ? trouble.detail().startsWith("payment") || trouble.detail().startsWith("payability")
-                : trouble.component().startsWith("payments");
+    private static boolean concernsPayments(Trouble issue) {
+        return issue.component().equals(OUTCOMES)
+                ? issue.detail().startsWith("payment") || issue.detail().startsWith("payability")
+                : issue.component().startsWith("payments");
     }
 
-    private static Notification ended(String name, PoolHealth health, long nowMillis) {
+    private static Notification recoveryNotification(String name, PoolHealth health, long nowMillis) {
         String detail = health.components().stream()
                 .filter(component -> component.component().equals(name))
                 .map(ComponentHealth::detail)

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.otedama.gateway.notify.Delivery.NotTakenException;
-import io.otedama.gateway.notify.Delivery.NotTakenException.Scope;
+import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
+import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.internal.Sha256;
@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HttpDelivery implements Delivery {
     /** The header that carries the HMAC-SHA256 of the body, keyed with the target's secret. */
-    static final String SIGNATURE = "Otedama-Signature";
+    static final String SIGNATURE_HEADER = "Otedama-Signature";
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpDelivery.class);
     private static final String VERSION = PoolCard.of("").version();
@@ -65,7 +65,7 @@ final class HttpDelivery implements Delivery {
     /** The Discord flag that suppresses link previews. */
     private static final int SUPPRESS_EMBEDS = 4;
 
-    private static final int MAX_ANSWER = 1_000;
+    private static final int MAX_RESPONSE_BYTES = 1_000;
 
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -84,52 +84,52 @@ final class HttpDelivery implements Delivery {
 
     @Override
     public void send(Digest digest) throws IOException, InterruptedException {
-        Optional<HttpRejection> refusal = post(digest);
-        Optional<String> moved = refusal.flatMap(HttpRejection::newChat);
-        if (moved.isPresent()) {
-            chat = moved.get();
+        Optional<HttpRejection> rejection = post(digest);
+        Optional<String> migratedChat = rejection.flatMap(HttpRejection::migratedChatId);
+        if (migratedChat.isPresent()) {
+            chat = migratedChat.get();
             LOG.warn("Telegram has migrated {} to chat ID {}; update notify.to", target.name(), chat);
-            refusal = post(digest);
+            rejection = post(digest);
         }
-        if (refusal.isPresent()) {
-            throw refusal.get().exception(clock.epochMillis());
+        if (rejection.isPresent()) {
+            throw rejection.get().toException(clock.epochMillis());
         }
     }
 
     /** Posts a digest. Returns the rejection, or empty if the message was accepted. */
     private Optional<HttpRejection> post(Digest digest) throws IOException, InterruptedException {
-        AtomicBoolean taken =
+        AtomicBoolean accepted =
                 new AtomicBoolean(); // The status line decides, because the body may be cut off or never end.
-        CompletableFuture<HttpResponse<String>> answer = client.sendAsync(request(digest), info -> {
-            taken.set(isTaken(info.statusCode()));
-            return taken.get() ? nothing() : firstOf(MAX_ANSWER);
+        CompletableFuture<HttpResponse<String>> future = client.sendAsync(request(digest), info -> {
+            accepted.set(isSuccess(info.statusCode()));
+            return accepted.get() ? discardBody() : bodyPrefix(MAX_RESPONSE_BYTES);
         });
         try {
-            HttpResponse<String> response = answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            return taken.get() ? Optional.empty() : Optional.of(new HttpRejection(target.form(), response));
+            HttpResponse<String> response = future.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            return accepted.get() ? Optional.empty() : Optional.of(new HttpRejection(target.form(), response));
         } catch (ExecutionException e) {
-            if (!taken.get()) {
-                boolean isMute = e.getCause() instanceof ConnectException; // A ConnectException has no message.
-                String reason = isMute ? "cannot be reached; check its address" : String.valueOf(e.getCause());
+            if (!accepted.get()) {
+                boolean connectFailed = e.getCause() instanceof ConnectException; // A ConnectException has no message.
+                String reason = connectFailed ? "cannot be reached; check its address" : String.valueOf(e.getCause());
                 throw new IOException(reason, e.getCause());
             }
             return Optional.empty();
         } catch (TimeoutException e) {
             throw new IOException("did not respond within " + TIMEOUT_MS / 1_000 + " s", e);
         } finally {
-            answer.cancel(true);
+            future.cancel(true);
         }
     }
 
-    private static boolean isTaken(int status) {
+    private static boolean isSuccess(int status) {
         return status / 100 == 2;
     }
 
     /** Discards the body of a successful response without waiting for it, because it may never end. */
-    private static HttpResponse.BodySubscriber<String> nothing() {
-        return BodySubscribers.mapping(BodySubscribers.ofInputStream(), rest -> {
+    private static HttpResponse.BodySubscriber<String> discardBody() {
+        return BodySubscribers.mapping(BodySubscribers.ofInputStream(), body -> {
             try {
-                rest.close();
+                body.close();
             } catch (IOException e) {
                 // The message was accepted anyway.
             }
@@ -138,27 +138,28 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Keeps the first bytes of a response body, and reads and discards the rest. */
-    private static HttpResponse.BodySubscriber<String> firstOf(int bytes) {
-        ByteArrayOutputStream begin = new ByteArrayOutputStream();
+    private static HttpResponse.BodySubscriber<String> bodyPrefix(int bytes) {
+        ByteArrayOutputStream prefix = new ByteArrayOutputStream();
         return BodySubscribers.mapping(
                 BodySubscribers.ofByteArrayConsumer(part ->
-                        part.ifPresent(more -> begin.write(more, 0, Math.min(more.length, bytes - begin.size())))),
-                end -> begin.toString(StandardCharsets.UTF_8));
+                        part.ifPresent(chunk -> prefix.write(chunk, 0, Math.min(chunk.length, bytes - prefix.size())))),
+                end -> prefix.toString(StandardCharsets.UTF_8));
     }
 
     private HttpRequest request(Digest digest) throws IOException {
         return switch (target.form()) {
             case NTFY ->
-                authorized(target.to())
+                newAuthorizedRequest(target.to())
                         .header("Title", digest.title())
-                        .POST(BodyPublishers.ofString(cut(digest.text(), MAX_TEXT)))
+                        .POST(BodyPublishers.ofString(truncate(digest.text(), MAX_TEXT)))
                         .build();
             case DISCORD ->
                 json(
-                        waiting(target.to()),
+                        withWaitParameter(target.to()),
                         Map.of(
                                 "content",
-                                "**" + digest.title() + "**\n" + plain(cut(digest.text(), MAX_DISCORD_TEXT)),
+                                "**" + digest.title() + "**\n"
+                                        + escapeMarkdown(truncate(digest.text(), MAX_DISCORD_TEXT)),
                                 "flags",
                                 SUPPRESS_EMBEDS,
                                 "allowed_mentions",
@@ -171,20 +172,20 @@ final class HttpDelivery implements Delivery {
                                 "chat_id",
                                 chat,
                                 "text",
-                                cut(digest.title() + "\n" + digest.text(), MAX_TEXT),
+                                truncate(digest.title() + "\n" + digest.text(), MAX_TEXT),
                                 "link_preview_options",
                                 Map.of("is_disabled", true)));
-            default -> json(target.to(), content(digest));
+            default -> json(target.to(), webhookPayload(digest));
         };
     }
 
     /** Adds {@code wait=true}. Without it, Discord responds before it has saved the message and hides any error. */
-    private static String waiting(String url) {
+    private static String withWaitParameter(String url) {
         return url.matches(".*[?&]wait=.*") ? url : url + (url.contains("?") ? "&" : "?") + "wait=true";
     }
 
     /** Starts a request with a User-Agent header. Discord requires its own format and may block others. */
-    private HttpRequest.Builder to(String url) {
+    private HttpRequest.Builder newRequest(String url) {
         String agent = target.form() == NotifyTarget.Form.DISCORD
                 ? "DiscordBot (urn:otedama, " + VERSION + ")"
                 : "Otedama/" + VERSION;
@@ -192,33 +193,33 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Starts a request with the bearer token, if there is one. ntfy requires it for protected topics. */
-    private HttpRequest.Builder authorized(String url) {
-        HttpRequest.Builder request = to(url);
+    private HttpRequest.Builder newAuthorizedRequest(String url) {
+        HttpRequest.Builder request = newRequest(url);
         return target.secret().isEmpty() ? request : request.header("Authorization", "Bearer " + target.secret());
     }
 
     private HttpRequest json(String url, Map<String, Object> content) throws IOException {
         byte[] body = JSON.writeValueAsBytes(content);
-        HttpRequest.Builder request = to(url).header("Content-Type", "application/json");
+        HttpRequest.Builder request = newRequest(url).header("Content-Type", "application/json");
         if (target.form() == NotifyTarget.Form.WEBHOOK && !target.secret().isEmpty()) {
-            request.header(SIGNATURE, "sha256=" + signature(target.secret(), body));
+            request.header(SIGNATURE_HEADER, "sha256=" + signature(target.secret(), body));
         }
         return request.POST(BodyPublishers.ofByteArray(body)).build();
     }
 
     /** Builds the webhook's JSON payload. Fields may be added, but existing ones never change. */
-    private static Map<String, Object> content(Digest digest) {
+    private static Map<String, Object> webhookPayload(Digest digest) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("kind", digest.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         content.put("count", digest.count());
         content.put("title", digest.title());
         List<Object> newest = new ArrayList<>();
-        for (Notification news : digest.newest()) {
-            Map<String, Object> one = new LinkedHashMap<>();
-            one.put("time", Instant.ofEpochMilli(news.epochMillis()).toString());
-            one.put("text", news.text());
-            one.putAll(news.facts());
-            newest.add(one);
+        for (Notification notification : digest.newest()) {
+            Map<String, Object> entry = new LinkedHashMap<>();
+            entry.put("time", Instant.ofEpochMilli(notification.epochMillis()).toString());
+            entry.put("text", notification.text());
+            entry.putAll(notification.facts());
+            newest.add(entry);
         }
         content.put("newest", newest);
         return content;
@@ -230,29 +231,29 @@ final class HttpDelivery implements Delivery {
     }
 
     /** Escapes punctuation, which Discord would interpret as formatting, links or mentions. */
-    private static String plain(String text) {
+    private static String escapeMarkdown(String text) {
         return text.replaceAll("([^\\p{L}\\p{N}\\s.,])", "\\\\$1");
     }
 
-    private static String cut(String text, int most) {
-        int end = Math.min(most, text.length());
-        boolean isWithinSign = end < text.length() && Character.isLowSurrogate(text.charAt(end));
-        return end == text.length() ? text : text.substring(0, isWithinSign ? end - 1 : end) + "…";
+    private static String truncate(String text, int maxChars) {
+        int end = Math.min(maxChars, text.length());
+        boolean splitsSurrogatePair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
+        return end == text.length() ? text : text.substring(0, splitsSurrogatePair ? end - 1 : end) + "…";
     }
 
     /** Interprets an unsuccessful HTTP response: whether to retry, and when. */
-    private record HttpRejection(Form form, HttpResponse<String> answer) {
+    private record HttpRejection(Form form, HttpResponse<String> response) {
         /** The cap on a retry delay that a server requests. */
-        private static final Duration MAX_PAUSE = Duration.ofDays(1);
+        private static final Duration MAX_RETRY_AFTER = Duration.ofDays(1);
 
         private static final Duration UNTIL_RESTART = Duration.ofDays(36_500);
 
-        NotTakenException exception(long nowMillis) {
-            int status = answer.statusCode();
-            String reason = "responded with " + status + " " + RepeatLog.clean(answer.body());
+        DeliveryRejectedException toException(long nowMillis) {
+            int status = response.statusCode();
+            String reason = "responded with " + status + " " + RepeatLog.clean(response.body());
             // Discord blocks an IP address that keeps calling a deleted webhook.
             if (form == Form.DISCORD && status == 404) {
-                return new NotTakenException(
+                return new DeliveryRejectedException(
                         reason + "; it will not be retried until the pool restarts", Scope.EVERYTHING, UNTIL_RESTART);
             }
             Scope scope = switch (status) {
@@ -262,22 +263,23 @@ final class HttpDelivery implements Delivery {
                 default -> status / 100 == 4 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.EVERYTHING;
             };
             double seconds = Math.max(
-                    secondsInHeader(nowMillis), body().findPath("retry_after").asDouble());
-            return new NotTakenException(
+                    retryAfterSeconds(nowMillis), body().findPath("retry_after").asDouble());
+            return new DeliveryRejectedException(
                     reason,
                     scope,
-                    Duration.ofMillis(Math.min((long) Math.ceil(seconds * 1_000), MAX_PAUSE.toMillis())));
+                    Duration.ofMillis(Math.min((long) Math.ceil(seconds * 1_000), MAX_RETRY_AFTER.toMillis())));
         }
 
         /** Returns the new chat ID of a Telegram group that has been migrated to a supergroup. */
-        Optional<String> newChat() {
+        Optional<String> migratedChatId() {
             JsonNode chat = body().path("parameters").path("migrate_to_chat_id");
             return form == Form.TELEGRAM && chat.isIntegralNumber() ? Optional.of(chat.asText()) : Optional.empty();
         }
 
         /** Returns the Retry-After delay in seconds. The header holds either a number or a date. */
-        private double secondsInHeader(long nowMillis) {
-            String text = answer.headers().firstValue("Retry-After").orElse("0").strip();
+        private double retryAfterSeconds(long nowMillis) {
+            String text =
+                    response.headers().firstValue("Retry-After").orElse("0").strip();
             try {
                 return text.matches("[0-9]+(\\.[0-9]+)?")
                         ? Double.parseDouble(text)
@@ -291,7 +293,7 @@ final class HttpDelivery implements Delivery {
 
         private JsonNode body() {
             try {
-                return JSON.readTree(answer.body());
+                return JSON.readTree(response.body());
             } catch (JsonProcessingException e) {
                 return MissingNode.getInstance();
             }

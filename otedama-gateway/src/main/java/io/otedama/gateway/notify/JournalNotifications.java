@@ -33,16 +33,16 @@ final class JournalNotifications implements AutoCloseable {
      * The number of blocks and payments to remember for deduplication, because the journal may record the same status
      * twice.
      */
-    private static final int REMEMBERED = 1_024;
+    private static final int MAX_RECENT = 1_024;
 
     private final Pool pool;
     private final JournalCursor records;
-    private final BackgroundPause courtesy = new BackgroundPause();
+    private final BackgroundPause throttle = new BackgroundPause();
     private final BlockRecord block = new BlockRecord();
     private final PaymentIntentRecord intent = new PaymentIntentRecord();
     private final PaymentStatusRecord status = new PaymentStatusRecord();
     private final MergedRecord merged = new MergedRecord();
-    private final Map<String, Object> told = RecentMap.byAge(REMEMBERED);
+    private final Map<String, Object> recent = RecentMap.byAge(MAX_RECENT);
     private final Set<String> sentPayments;
     private long sequence;
 
@@ -68,19 +68,19 @@ final class JournalNotifications implements AutoCloseable {
     }
 
     List<Notification> read() {
-        List<Notification> news = new ArrayList<>();
+        List<Notification> notifications = new ArrayList<>();
         for (int i = 0; i < MAX_RECORDS && records.next(); i++) {
             RecordView record = records.record();
             sequence = record.sequence();
-            Notification found = record.type() == RecordType.MERGED
-                    ? of(((MergedRecord) merged.wrap(record)).record(), merged.chain())
-                    : of(record, "");
-            if (found != null) {
-                news.add(found);
+            Notification notification = record.type() == RecordType.MERGED
+                    ? toNotification(((MergedRecord) merged.wrap(record)).record(), merged.chain())
+                    : toNotification(record, "");
+            if (notification != null) {
+                notifications.add(notification);
             }
-            courtesy.afterRecord();
+            throttle.afterRecord();
         }
-        return news;
+        return notifications;
     }
 
     /**
@@ -88,29 +88,29 @@ final class JournalNotifications implements AutoCloseable {
      *
      * @param chain the merge-mined chain; empty for the pool's main coin
      */
-    private @Nullable Notification of(RecordView record, String chain) {
+    private @Nullable Notification toNotification(RecordView record, String chain) {
         return switch (record.type()) {
-            case BLOCK -> block((BlockRecord) block.wrap(record), coin(chain));
+            case BLOCK -> blockNotification((BlockRecord) block.wrap(record), coin(chain));
             case PAYMENT_INTENT -> {
                 Network coin = coin(chain);
                 intent.wrap(record);
-                told.put(key(intent.paymentId(), coin), payment(intent, coin));
+                recent.put(key(intent.paymentId(), coin), describePayment(intent, coin));
                 yield null;
             }
-            case PAYMENT_STATUS -> sent((PaymentStatusRecord) status.wrap(record), coin(chain));
+            case PAYMENT_STATUS -> paymentNotification((PaymentStatusRecord) status.wrap(record), coin(chain));
             default -> null;
         };
     }
 
     /** Resolves a chain name, which may belong to a coin that the pool no longer merge-mines. */
     private Network coin(String chain) {
-        Network own = pool.coins().get(0).chain();
+        Network mainChain = pool.coins().get(0).chain();
         return chain.isEmpty()
-                ? own
+                ? mainChain
                 : pool.coin(chain)
                         .map(PoolCoin::chain)
                         .or(() -> Network.named(chain))
-                        .orElse(own);
+                        .orElse(mainChain);
     }
 
     /** Returns a payment's key. It includes the coin because each coin numbers its payments from 1. */
@@ -118,39 +118,39 @@ final class JournalNotifications implements AutoCloseable {
         return coin.name() + " " + payment;
     }
 
-    private @Nullable Notification block(BlockRecord found, Network coin) {
-        Kind kind = switch (found.status()) {
+    private @Nullable Notification blockNotification(BlockRecord record, Network coin) {
+        Kind kind = switch (record.status()) {
             case FOUND -> Kind.BLOCK_FOUND;
             case MATURE -> Kind.BLOCK_MATURE;
             case ORPHANED, LOST -> Kind.BLOCK_ORPHANED;
             case IN_CHAIN -> null;
         };
-        if (kind == null || told.put(kind + found.hash().toString(), kind) != null) {
+        if (kind == null || recent.put(kind + record.hash().toString(), kind) != null) {
             return null;
         }
         String name = coin.name();
-        String worker = worker(found.workerId());
-        String value = CoinUnit.of(coin).format(found.coinbaseValue());
+        String worker = workerName(record.workerId());
+        String value = CoinUnit.of(coin).format(record.coinbaseValue());
         Map<String, Object> facts = facts(coin);
-        facts.put("height", found.height());
-        facts.put("hash", found.hash().toString());
+        facts.put("height", record.height());
+        facts.put("hash", record.hash().toString());
         facts.put("value", value);
         facts.put("worker", worker);
         String text = switch (kind) {
             case BLOCK_FOUND ->
-                "found " + name + " block " + found.height() + ", worth " + value + " "
+                "found " + name + " block " + record.height() + ", worth " + value + " "
                         + coin.rules().ticker() + (worker.isEmpty() ? "" : ", by " + worker);
-            case BLOCK_MATURE -> name + " block " + found.height() + " has matured";
+            case BLOCK_MATURE -> name + " block " + record.height() + " has matured";
             default ->
-                name + " block " + found.height()
-                        + (found.status() == BlockRecord.Status.LOST
+                name + " block " + record.height()
+                        + (record.status() == BlockRecord.Status.LOST
                                 ? " was mature and has been lost to a chain reorganisation"
                                 : " was orphaned: the network chose another block");
         };
-        return new Notification(kind, found.epochMillis(), text, facts);
+        return new Notification(kind, record.epochMillis(), text, facts);
     }
 
-    private String worker(int id) {
+    private String workerName(int id) {
         return pool.snapshot().workers().stream()
                 .filter(worker -> worker.hasId(id))
                 .map(WorkerSnapshot::name)
@@ -166,7 +166,7 @@ final class JournalNotifications implements AutoCloseable {
     }
 
     /** Describes a payment, for use once it is broadcast. */
-    private static String payment(PaymentIntentRecord payment, Network coin) {
+    private static String describePayment(PaymentIntentRecord payment, Network coin) {
         long sum = 0;
         for (int i = 0; i < payment.outputs(); i++) {
             sum += payment.output(i).sent();
@@ -175,13 +175,14 @@ final class JournalNotifications implements AutoCloseable {
                 + (payment.outputs() == 1 ? " account" : " accounts");
     }
 
-    private @Nullable Notification sent(PaymentStatusRecord payment, Network coin) {
+    private @Nullable Notification paymentNotification(PaymentStatusRecord payment, Network coin) {
         String key = key(payment.paymentId(), coin);
         switch (payment.status()) {
             case CONFIRMED, CANCELLED -> sentPayments.remove(key);
             case BROADCAST -> {
                 if (sentPayments.add(key)) {
-                    return sent(payment, coin, told.getOrDefault(key, " an amount decided before the last restart"));
+                    return paymentNotification(
+                            payment, coin, recent.getOrDefault(key, " an amount decided before the last restart"));
                 }
             }
             case CONFLICTED, UNDONE -> {
@@ -191,11 +192,11 @@ final class JournalNotifications implements AutoCloseable {
         return null;
     }
 
-    private Notification sent(PaymentStatusRecord payment, Network coin, Object what) {
+    private Notification paymentNotification(PaymentStatusRecord payment, Network coin, Object description) {
         Map<String, Object> facts = facts(coin);
         facts.put("payment", payment.paymentId());
         facts.put("txid", payment.txid().toString());
-        String text = coin.name() + " payment " + payment.paymentId() + " sends" + what;
+        String text = coin.name() + " payment " + payment.paymentId() + " sends" + description;
         return new Notification(Kind.PAYMENT_SENT, payment.epochMillis(), text, facts);
     }
 

@@ -1,7 +1,7 @@
 package io.otedama.gateway.notify;
 
-import io.otedama.gateway.notify.Delivery.NotTakenException;
-import io.otedama.gateway.notify.Delivery.NotTakenException.Scope;
+import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
+import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.security.RepeatLog;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
@@ -28,9 +28,9 @@ final class MailDelivery implements Delivery {
      * A server may scan a message for this long before acknowledging it (RFC 5321, 4.5.3.2.6). Giving up sooner would
      * cause duplicates.
      */
-    private static final int SCAN_MS = (int) Duration.ofMinutes(10).toMillis();
+    private static final int DATA_TIMEOUT_MS = (int) Duration.ofMinutes(10).toMillis();
 
-    private static final String END_OF_TEXT = ".";
+    private static final String END_OF_DATA = ".";
 
     private final NotifyTarget target;
     private final URI server;
@@ -50,10 +50,10 @@ final class MailDelivery implements Delivery {
     private Session session(Socket socket) {
         String protocol = "mail." + server.getScheme() + ".";
         Properties properties = new Properties();
-        for (String wait : new String[] {"connectiontimeout", "timeout", "writetimeout"}) {
-            properties.setProperty(protocol + wait, String.valueOf(timeoutMs));
+        for (String timeoutKey : new String[] {"connectiontimeout", "timeout", "writetimeout"}) {
+            properties.setProperty(protocol + timeoutKey, String.valueOf(timeoutMs));
         }
-        properties.put(protocol + "socketFactory", new GivenSocket(socket));
+        properties.put(protocol + "socketFactory", new FixedSocketFactory(socket));
         properties.setProperty(protocol + "socketFactory.fallback", "false");
         properties.setProperty(protocol + "quitwait", "false");
         properties.setProperty(protocol + "starttls.enable", "true");
@@ -88,14 +88,14 @@ final class MailDelivery implements Delivery {
                 } else {
                     transport.connect(server.getHost(), server.getPort(), null, null);
                 }
-                socket.setSoTimeout(SCAN_MS);
+                socket.setSoTimeout(DATA_TIMEOUT_MS);
                 transport.sendMessage(mail, mail.getAllRecipients());
                 socket.setSoTimeout(timeoutMs);
             } finally {
                 quit(transport);
             }
         } catch (MessagingException e) {
-            throw refusal(e);
+            throw toIoException(e);
         }
     }
 
@@ -108,13 +108,13 @@ final class MailDelivery implements Delivery {
     }
 
     /** Converts a mail error. Only the response to the message content is specific to this one message. */
-    private static IOException refusal(MessagingException e) {
+    private static IOException toIoException(MessagingException e) {
         String reason = RepeatLog.clean(String.valueOf(e.getMessage()).strip());
-        if (e instanceof SMTPSendFailedException refused
-                && END_OF_TEXT.equals(refused.getCommand())
-                && refused.getReturnCode() > 0) {
-            Scope scope = refused.getReturnCode() >= 500 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.THIS_MESSAGE;
-            return new NotTakenException(reason, scope, Duration.ZERO);
+        if (e instanceof SMTPSendFailedException rejected
+                && END_OF_DATA.equals(rejected.getCommand())
+                && rejected.getReturnCode() > 0) {
+            Scope scope = rejected.getReturnCode() >= 500 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.THIS_MESSAGE;
+            return new DeliveryRejectedException(reason, scope, Duration.ZERO);
         }
         return new IOException(reason, e);
     }
@@ -123,10 +123,10 @@ final class MailDelivery implements Delivery {
      * Supplies Jakarta Mail with an unconnected socket that this class keeps a reference to, so that its timeout can be
      * changed during the session.
      */
-    private static final class GivenSocket extends SocketFactory {
+    private static final class FixedSocketFactory extends SocketFactory {
         private final Socket socket;
 
-        GivenSocket(Socket socket) {
+        FixedSocketFactory(Socket socket) {
             this.socket = socket;
         }
 

@@ -27,13 +27,13 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
         TEST("", "test notification", "test notifications");
 
         private final String topic;
-        private final String one;
-        private final String several;
+        private final String singular;
+        private final String plural;
 
-        Kind(String topic, String one, String several) {
+        Kind(String topic, String singular, String plural) {
             this.topic = topic;
-            this.one = one;
-            this.several = several;
+            this.singular = singular;
+            this.plural = plural;
         }
 
         /** Returns the topic by which {@code only} selects this kind; empty if it is always sent. */
@@ -45,17 +45,17 @@ record Notification(Kind kind, long epochMillis, String text, Map<String, Object
          * Returns how long notifications of this kind are batched after a message has been sent. Health issues wait
          * less than other kinds.
          */
-        Duration gathered(Duration pause) {
-            return this == COMPONENT_DOWN ? pause.dividedBy(12) : pause;
+        Duration batchInterval(Duration baseInterval) {
+            return this == COMPONENT_DOWN ? baseInterval.dividedBy(12) : baseInterval;
         }
 
         /** Returns how many notifications a message lists in full. Health issues get more, because each has its own remedy. */
-        int shown() {
+        int maxListed() {
             return this == COMPONENT_DOWN ? 12 : 5;
         }
 
         String title(long count) {
-            return count == 1 ? one : count + " " + several;
+            return count == 1 ? singular : count + " " + plural;
         }
     }
 }

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * Close it before the pool. Thread-safe.
  */
 public final class Notifier implements AutoCloseable {
-    static final long LOOK_MS = 1_000;
-    static final long CLOSE_MS = 5_000;
+    static final long POLL_MS = 1_000;
+    static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
     private static final String NAME = "news";
@@ -38,16 +38,16 @@ public final class Notifier implements AutoCloseable {
     private final ShareJournal journal;
     private final List<NotifyTarget> targets;
     private final Path file;
-    private final RepeatLog repeats = new RepeatLog(LOG);
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
+    private final RepeatLog repeatLog = new RepeatLog(LOG);
+    private final ScheduledExecutorService journalThread = Threads.scheduler("otedama-news");
 
     /** Runs the health checks. It never blocks on the disk, because it may have to report that the disk hangs. */
-    private final ScheduledExecutorService watcher = Threads.scheduler("otedama-news-health");
+    private final ScheduledExecutorService healthThread = Threads.scheduler("otedama-news-health");
 
     private final Map<ScheduledExecutorService, String> failures = new ConcurrentHashMap<>();
     private @Nullable Outbox outbox;
-    private @Nullable JournalNotifications blocksAndPayments; // Confined to the journal thread.
-    private @Nullable PoolNotifications conduct; // Confined to the health thread.
+    private @Nullable JournalNotifications journalNotifications; // Confined to the journal thread.
+    private @Nullable PoolNotifications poolNotifications; // Confined to the health thread.
 
     /**
      * @param file where undelivered notifications are kept across restarts
@@ -64,21 +64,22 @@ public final class Notifier implements AutoCloseable {
      * such as an unreachable node.
      */
     public synchronized void start() {
-        if (outbox != null || watcher.isShutdown()) {
+        if (outbox != null || healthThread.isShutdown()) {
             return;
         }
-        Outbox box = new Outbox(file, targets, journal.durableSequence());
-        outbox = box;
+        Outbox activeOutbox = new Outbox(file, targets, journal.durableSequence());
+        outbox = activeOutbox;
 
-        PoolNotifications said = new PoolNotifications(pool, box, targets, System.currentTimeMillis());
-        conduct = said;
-        box.start();
-        repeat(watcher, () -> box.add(said.look(System.currentTimeMillis())));
-        repeat(thread, () -> {
-            box.saveChanges(); // Save even while the journal cannot be read.
+        PoolNotifications notifications =
+                new PoolNotifications(pool, activeOutbox, targets, System.currentTimeMillis());
+        poolNotifications = notifications;
+        activeOutbox.start();
+        schedulePeriodically(healthThread, () -> activeOutbox.add(notifications.check(System.currentTimeMillis())));
+        schedulePeriodically(journalThread, () -> {
+            activeOutbox.saveChanges(); // Save even while the journal cannot be read.
             try {
                 if (pool.state() == PoolState.RUNNING) {
-                    readJournal(box);
+                    readJournal(activeOutbox);
                 }
             } catch (PoolException e) {
                 if (!pool.health().isJournalDown()) { // A journal outage is already reported as a health issue.
@@ -86,35 +87,36 @@ public final class Notifier implements AutoCloseable {
                 }
             }
         });
-        pool.addHealth(() -> watcher.isShutdown() ? null : health(box));
+        pool.addHealth(() -> healthThread.isShutdown() ? null : health(activeOutbox));
     }
 
-    private void repeat(ScheduledExecutorService on, Runnable part) {
+    private void schedulePeriodically(ScheduledExecutorService executor, Runnable task) {
         Runnable attempt = () -> {
             try {
-                part.run();
-                failures.remove(on);
+                task.run();
+                failures.remove(executor);
             } catch (RuntimeException | Error e) { // Either would cancel the periodic task.
-                String words = "Failed to collect notifications: " + e.getMessage();
-                failures.put(on, words);
-                repeats.error("news", words, null);
+                String message = "Failed to collect notifications: " + e.getMessage();
+                failures.put(executor, message);
+                repeatLog.error("news", message, null);
             }
         };
-        var unused = on.scheduleWithFixedDelay(attempt, 0, LOOK_MS, TimeUnit.MILLISECONDS);
+        var unused = executor.scheduleWithFixedDelay(attempt, 0, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
      * Returns the notifier's health, with one part per target. Parts are named by their position in the settings,
      * because a target's address may be secret.
      */
-    private ComponentHealth health(Outbox box) {
+    private ComponentHealth health(Outbox activeOutbox) {
         List<ComponentHealth> parts = new ArrayList<>();
-        for (TargetQueue queue : box.queues()) {
-            ComponentHealth its = queue.health();
-            parts.add(its.named(its.component() + " " + (parts.size() + 1)));
+        for (TargetQueue queue : activeOutbox.queues()) {
+            ComponentHealth queueHealth = queue.health();
+            parts.add(queueHealth.named(queueHealth.component() + " " + (parts.size() + 1)));
         }
-        long reached = parts.stream().filter(part -> part.status() == Status.UP).count();
-        String failure = failures.values().stream().findFirst().orElseGet(box::failure);
+        long reachable =
+                parts.stream().filter(part -> part.status() == Status.UP).count();
+        String failure = failures.values().stream().findFirst().orElseGet(activeOutbox::failure);
         if (failure != null) {
             parts.add(ComponentHealth.degraded("outbox", failure)
                     .because(
@@ -123,22 +125,22 @@ public final class Notifier implements AutoCloseable {
         }
         return ComponentHealth.of(
                         NAME,
-                        reached == parts.size() ? Status.UP : Status.DEGRADED,
-                        reached + " of " + box.queues().size() + " notification recipients reachable")
+                        reachable == parts.size() ? Status.UP : Status.DEGRADED,
+                        reachable + " of " + activeOutbox.queues().size() + " notification recipients reachable")
                 .withParts(parts);
     }
 
-    private void readJournal(Outbox box) {
-        JournalNotifications records = blocksAndPayments;
-        if (records == null) {
-            records = new JournalNotifications(pool, journal, box.sequence(), box.sentPayments());
+    private void readJournal(Outbox activeOutbox) {
+        JournalNotifications reader = journalNotifications;
+        if (reader == null) {
+            reader = new JournalNotifications(pool, journal, activeOutbox.sequence(), activeOutbox.sentPayments());
         }
-        blocksAndPayments = records;
+        journalNotifications = reader;
         try {
-            box.add(records.read(), records.sequence(), records.sentPayments());
+            activeOutbox.add(reader.read(), reader.sequence(), reader.sentPayments());
         } catch (RuntimeException | Error e) {
-            blocksAndPayments = null; // The next poll restarts from the outbox's position.
-            records.close();
+            journalNotifications = null; // The next poll restarts from the outbox's position.
+            reader.close();
             throw e;
         }
     }
@@ -146,11 +148,11 @@ public final class Notifier implements AutoCloseable {
     /** Stops the notifier. A message that was being sent is sent again after the next start. */
     @Override
     public synchronized void close() {
-        Threads.shutdownOrInterrupt(watcher, CLOSE_MS);
-        if (!Threads.shutdownOrInterrupt(thread, CLOSE_MS)) {
+        Threads.shutdownOrInterrupt(healthThread, CLOSE_TIMEOUT_MS);
+        if (!Threads.shutdownOrInterrupt(journalThread, CLOSE_TIMEOUT_MS)) {
             LOG.warn("The notification thread did not stop in time");
         }
-        Stream.of(conduct, blocksAndPayments, outbox).forEach(SafeClose::close);
+        Stream.of(poolNotifications, journalNotifications, outbox).forEach(SafeClose::close);
     }
 
     /**
@@ -159,13 +161,13 @@ public final class Notifier implements AutoCloseable {
      * @return the error; null if the target accepted the message
      */
     public static @Nullable String test(NotifyTarget target) {
-        Notification news = new Notification(
+        Notification notification = new Notification(
                 Notification.Kind.TEST,
                 System.currentTimeMillis(),
                 "This is a test notification from 'notify test'",
                 Map.of());
         try {
-            TargetQueue.delivery(target, PoolClock.system()).send(Digest.of(news));
+            TargetQueue.createDelivery(target, PoolClock.system()).send(Digest.of(notification));
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -36,7 +36,7 @@ public record NotifyTarget(
     private static final Pattern CHAT = Pattern.compile("-?\\d+|@\\w+");
     private static final Pattern BOT_TOKEN = Pattern.compile("[\\w:-]+");
     private static final Pattern HEADER = Pattern.compile("[!-~]*");
-    private static final String WRITE_URL = "Write https://HOST/…";
+    private static final String URL_HINT = "Write https://HOST/…";
 
     /** The service that a target uses. */
     public enum Form {
@@ -71,16 +71,16 @@ public record NotifyTarget(
                         "Give the chat ID, or @ and the channel name");
                 String remedy = "Give the token that @BotFather issued";
                 checks.require(BOT_TOKEN.matcher(secret).matches(), "secret", "is not a bot token", remedy);
-                checks.require(server.isEmpty() || isUrl(server, "https?"), "server", "is not a URL", WRITE_URL);
+                checks.require(server.isEmpty() || isUrl(server, "https?"), "server", "is not a URL", URL_HINT);
             }
-            default -> checks.require(isUrl(to, "https?"), "to", "is not a URL", WRITE_URL);
+            default -> checks.require(isUrl(to, "https?"), "to", "is not a URL", URL_HINT);
         }
-        boolean fits = form != Form.NTFY || HEADER.matcher(secret).matches();
-        checks.require(fits, "secret", "contains a space or a non-ASCII character", "Copy the token again");
+        boolean validToken = form != Form.NTFY || HEADER.matcher(secret).matches();
+        checks.require(validToken, "secret", "contains a space or a non-ASCII character", "Copy the token again");
         for (String topic : only) {
-            String words = String.join(", ", TOPICS);
+            String topics = String.join(", ", TOPICS);
             checks.require(
-                    TOPICS.contains(topic), "only", "'" + topic + "' is not a notification topic", "Use " + words);
+                    TOPICS.contains(topic), "only", "'" + topic + "' is not a notification topic", "Use " + topics);
         }
         checks.throwIfAny();
     }

@@ -2,7 +2,7 @@ package io.otedama.gateway.notify;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.gateway.notify.HealthNotifications.Told;
+import io.otedama.gateway.notify.HealthNotifications.ReportedIssue;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.PoolClock;
@@ -43,17 +43,20 @@ final class Outbox implements AutoCloseable {
     private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
     private final Map<String, Map<Kind, Digest>> waiting = new HashMap<>();
     private Set<String> sentPayments;
-    private List<Told> toldTroubles;
+    private List<ReportedIssue> reportedIssues;
     private long sequence;
     private long savedSequence;
     private boolean changed;
-    private final Object writing = new Object();
+    private final Object writeLock = new Object();
     private volatile @Nullable String failure;
 
     /** The file format. Its field names must not change. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Content(
-            long sequence, Map<String, List<Digest>> waiting, Set<String> sentPayments, List<Told> toldTroubles) {
+            long sequence,
+            Map<String, List<Digest>> waiting,
+            Set<String> sentPayments,
+            List<ReportedIssue> toldTroubles) {
         private Content {
             toldTroubles = Objects.requireNonNullElse(toldTroubles, List.of());
             waiting = Objects.requireNonNullElse(waiting, Map.of());
@@ -72,9 +75,9 @@ final class Outbox implements AutoCloseable {
         Content content = saved == null ? new Content(sequence, Map.of(), Set.of(), List.of()) : saved;
         this.sequence = Math.min(sequence, content.sequence()); // An older journal may have been restored.
         this.sentPayments = content.sentPayments();
-        this.toldTroubles = content.toldTroubles();
+        this.reportedIssues = content.toldTroubles();
         for (NotifyTarget target : targets) {
-            Map<Kind, Digest> digests = of(target);
+            Map<Kind, Digest> digests = digestsOf(target);
             content.waiting().getOrDefault(key(target), List.of()).forEach(d -> digests.put(d.kind(), d));
         }
         if (saved == null) {
@@ -98,8 +101,8 @@ final class Outbox implements AutoCloseable {
     private static String key(NotifyTarget target) {
         String silence =
                 target.workerSilence().isZero() ? "" : target.workerSilence().toString();
-        String all = target.to() + target.server() + String.join(",", target.only()) + silence;
-        return target.form() + "-" + Integer.toHexString(all.hashCode());
+        String identity = target.to() + target.server() + String.join(",", target.only()) + silence;
+        return target.form() + "-" + Integer.toHexString(identity.hashCode());
     }
 
     /** Starts a delivery queue for each target. */
@@ -131,60 +134,63 @@ final class Outbox implements AutoCloseable {
     }
 
     /** Returns the health issues that were reported and are not yet resolved. */
-    synchronized List<Told> toldTroubles() {
-        return toldTroubles;
+    synchronized List<ReportedIssue> reportedIssues() {
+        return reportedIssues;
     }
 
     /** Sets the reported issues. They are saved together with the notifications about the change. */
-    synchronized void toldTroubles(List<Told> now) {
-        toldTroubles = List.copyOf(now);
+    synchronized void reportedIssues(List<ReportedIssue> issues) {
+        reportedIssues = List.copyOf(issues);
     }
 
     /** Atomically adds notifications from the journal and advances the journal position. */
-    void add(List<Notification> news, long readUpTo, Set<String> sent) {
+    void add(List<Notification> notifications, long readUpTo, Set<String> sent) {
         synchronized (this) {
             sequence = readUpTo;
             sentPayments = Set.copyOf(sent);
-            add(news);
+            add(notifications);
             changed |= readUpTo - savedSequence >= MAX_UNSAVED;
         }
         saveChanges();
     }
 
     /** Adds notifications that do not come from the journal. */
-    synchronized void add(List<Notification> news) {
+    synchronized void add(List<Notification> notifications) {
         for (NotifyTarget target : targets) {
-            Map<Kind, Digest> digests = of(target);
-            news.stream()
-                    .filter(one -> hears(target, one))
-                    .forEach(one -> digests.merge(one.kind(), Digest.of(one), (old, first) -> old.with(one)));
+            Map<Kind, Digest> digests = digestsOf(target);
+            notifications.stream()
+                    .filter(notification -> isSubscribed(target, notification))
+                    .forEach(notification -> digests.merge(
+                            notification.kind(), Digest.of(notification), (old, first) -> old.with(notification)));
         }
-        changed |= !news.isEmpty();
+        changed |= !notifications.isEmpty();
     }
 
-    private static boolean hears(NotifyTarget target, Notification news) {
+    private static boolean isSubscribed(NotifyTarget target, Notification notification) {
         long silence = target.workerSilence().toSeconds();
-        return (target.only().isEmpty() || target.only().contains(news.kind().topic()))
-                && (news.kind() != Kind.WORKER_SILENT
-                        || Objects.equals(news.facts().get(PoolNotifications.SECONDS), silence));
+        return (target.only().isEmpty()
+                        || target.only().contains(notification.kind().topic()))
+                && (notification.kind() != Kind.WORKER_SILENT
+                        || Objects.equals(notification.facts().get(PoolNotifications.SECONDS), silence));
     }
 
     /** Returns the oldest waiting digest among the given kinds. */
     synchronized Optional<Digest> next(NotifyTarget target, Predicate<Kind> kinds) {
-        return of(target).values().stream()
+        return digestsOf(target).values().stream()
                 .filter(digest -> kinds.test(digest.kind()))
                 .min((a, b) -> Long.compare(
                         a.newest().get(0).epochMillis(), b.newest().get(0).epochMillis()));
     }
 
     synchronized void delivered(NotifyTarget target, Digest digest) {
-        of(target)
+        digestsOf(target)
                 .computeIfPresent(
-                        digest.kind(), (kind, now) -> now.count() == digest.count() ? null : now.since(digest));
+                        digest.kind(),
+                        (kind, current) -> current.count() == digest.count() ? null : current.since(digest));
         changed = true;
     }
 
-    private Map<Kind, Digest> of(NotifyTarget target) {
+    private Map<Kind, Digest> digestsOf(NotifyTarget target) {
         return waiting.computeIfAbsent(key(target), key -> new EnumMap<>(Kind.class));
     }
 
@@ -200,7 +206,7 @@ final class Outbox implements AutoCloseable {
 
     /** Saves the outbox. A failed write can lose notifications at the next restart, but not while the pool runs. */
     void save() {
-        synchronized (writing) {
+        synchronized (writeLock) {
             try {
                 WholeFile.writeSecret(file, JSON.writeValueAsBytes(content()));
                 failure = null;
@@ -224,6 +230,6 @@ final class Outbox implements AutoCloseable {
         changed = false;
         Map<String, List<Digest>> lists = new HashMap<>();
         waiting.forEach((target, digests) -> lists.put(target, List.copyOf(digests.values())));
-        return new Content(sequence, lists, sentPayments, toldTroubles);
+        return new Content(sequence, lists, sentPayments, reportedIssues);
     }
 }

@@ -21,26 +21,26 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
     static final String SECONDS = "seconds";
 
     /** The interval between scans of all workers, of which there may be a million. */
-    private static final long WORKERS_MS = 30_000;
+    private static final long WORKER_SCAN_MS = 30_000;
 
     private final Pool pool;
     private final Outbox outbox;
 
     /** The distinct offline thresholds that the targets have configured. */
-    private final TreeSet<Duration> silences = new TreeSet<>();
+    private final TreeSet<Duration> offlineThresholds = new TreeSet<>();
 
-    private final HealthNotifications troubles;
+    private final HealthNotifications healthNotifications;
     private long startMillis;
-    private long lookedMillis;
+    private long lastScanMillis;
 
     PoolNotifications(Pool pool, Outbox outbox, List<NotifyTarget> targets, long nowMillis) {
         this.pool = pool;
-        this.troubles = new HealthNotifications(outbox, nowMillis);
+        this.healthNotifications = new HealthNotifications(outbox, nowMillis);
         this.outbox = outbox;
-        targets.forEach(target -> silences.add(target.workerSilence()));
-        silences.remove(Duration.ZERO);
+        targets.forEach(target -> offlineThresholds.add(target.workerSilence()));
+        offlineThresholds.remove(Duration.ZERO);
         this.startMillis = nowMillis;
-        this.lookedMillis = nowMillis;
+        this.lastScanMillis = nowMillis;
         pool.addListener(this);
     }
 
@@ -63,36 +63,38 @@ final class PoolNotifications implements PoolListener, AutoCloseable {
         }
     }
 
-    List<Notification> look(long nowMillis) {
-        List<Notification> news = new ArrayList<>();
+    List<Notification> check(long nowMillis) {
+        List<Notification> notifications = new ArrayList<>();
 
         PoolHealth health = pool.health();
         if (health.live() || health.started()) { // A failed start has closed every component.
-            news.addAll(troubles.look(health, nowMillis));
+            notifications.addAll(healthNotifications.check(health, nowMillis));
         }
         if (!health.started()) {
             startMillis = nowMillis;
-        } else if (!silences.isEmpty() && nowMillis - lookedMillis >= WORKERS_MS) {
-            pool.snapshot().workers().forEach(worker -> look(worker, nowMillis, news));
-            lookedMillis = nowMillis;
+        } else if (!offlineThresholds.isEmpty() && nowMillis - lastScanMillis >= WORKER_SCAN_MS) {
+            pool.snapshot().workers().forEach(worker -> check(worker, nowMillis, notifications));
+            lastScanMillis = nowMillis;
         }
-        return news;
+        return notifications;
     }
 
     /**
      * Reports a worker whose time without a share has crossed a threshold since the last check. After a restart, it
      * gets the full time to reconnect.
      */
-    private void look(WorkerSnapshot worker, long nowMillis, List<Notification> news) {
-        long last = worker.lastShareMillis();
-        for (Duration silence : silences) {
-            long due = Math.max(last, startMillis) + silence.toMillis();
-            if (last > startMillis - Duration.ofDays(1).toMillis() && due > lookedMillis && due <= nowMillis) {
-                long minutes = silence.toMinutes();
-                String time = minutes < 2 ? silence.toSeconds() + " seconds" : minutes + " minutes";
+    private void check(WorkerSnapshot worker, long nowMillis, List<Notification> notifications) {
+        long lastShareMillis = worker.lastShareMillis();
+        for (Duration threshold : offlineThresholds) {
+            long due = Math.max(lastShareMillis, startMillis) + threshold.toMillis();
+            if (lastShareMillis > startMillis - Duration.ofDays(1).toMillis()
+                    && due > lastScanMillis
+                    && due <= nowMillis) {
+                long minutes = threshold.toMinutes();
+                String time = minutes < 2 ? threshold.toSeconds() + " seconds" : minutes + " minutes";
                 String text = worker.name() + " has sent no share for " + time;
-                Map<String, Object> facts = Map.of("worker", worker.name(), SECONDS, silence.toSeconds());
-                news.add(new Notification(Kind.WORKER_SILENT, nowMillis, text, facts));
+                Map<String, Object> facts = Map.of("worker", worker.name(), SECONDS, threshold.toSeconds());
+                notifications.add(new Notification(Kind.WORKER_SILENT, nowMillis, text, facts));
             }
         }
     }

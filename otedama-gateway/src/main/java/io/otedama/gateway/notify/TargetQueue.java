@@ -1,7 +1,7 @@
 package io.otedama.gateway.notify;
 
-import io.otedama.gateway.notify.Delivery.NotTakenException;
-import io.otedama.gateway.notify.Delivery.NotTakenException.Scope;
+import io.otedama.gateway.notify.Delivery.DeliveryRejectedException;
+import io.otedama.gateway.notify.Delivery.DeliveryRejectedException.Scope;
 import io.otedama.gateway.notify.Notification.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.internal.Backoff;
@@ -33,19 +33,19 @@ import org.slf4j.LoggerFactory;
  */
 final class TargetQueue implements AutoCloseable {
     /** After a message has been sent, further notifications of its kind are batched for this long. */
-    static final Duration PAUSE = Duration.ofMinutes(1);
+    static final Duration BATCH_INTERVAL = Duration.ofMinutes(1);
 
     /** A message is dropped after this many permanent rejections. */
-    static final int MAX_REFUSALS = 3;
+    static final int MAX_REJECTIONS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetQueue.class);
-    private static final RepeatLog REPEATS = new RepeatLog(LOG);
+    private static final RepeatLog REPEAT_LOG = new RepeatLog(LOG);
     private static final String NAME = "receiver";
-    private static final long LOOK_MS = 500;
-    private static final long CLOSE_MS = 1_000;
+    private static final long POLL_MS = 500;
+    private static final long CLOSE_TIMEOUT_MS = 1_000;
 
     /** A dropped message degrades health for at least this long, and until another message is delivered. */
-    private static final long LOSS_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long DROP_DEGRADES_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final NotifyTarget target;
     private final Outbox outbox;
@@ -53,20 +53,20 @@ final class TargetQueue implements AutoCloseable {
 
     private final PoolClock clock;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-notify");
-    private final Attempts all;
-    private final Map<Kind, Attempts> kinds = new EnumMap<>(Kind.class);
-    private @Nullable Loss loss;
+    private final RetryState serverRetry;
+    private final Map<Kind, RetryState> retryByKind = new EnumMap<>(Kind.class);
+    private @Nullable DroppedMessage lastDropped;
     private long deliveredNs;
     private volatile ComponentHealth health;
 
-    private record Loss(String words, long atNs) {}
+    private record DroppedMessage(String message, long atNs) {}
 
     /** The retry state: the last failure, and when the next attempt is due. */
-    private final class Attempts {
+    private final class RetryState {
         private final Backoff backoff =
                 new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(15), 20, new SplittableRandom());
         private long dueNs = clock.nanoTime();
-        private int refusals;
+        private int rejections;
         private @Nullable String failure;
 
         boolean isDue() {
@@ -78,14 +78,14 @@ final class TargetQueue implements AutoCloseable {
             dueNs = now + Math.max(dueNs - now, nanos);
         }
 
-        void failed(String words) {
-            failure = words;
+        void failed(String message) {
+            failure = message;
             waitAtLeast(backoff.failed());
         }
 
-        void ended() {
+        void reset() {
             failure = null;
-            refusals = 0;
+            rejections = 0;
             backoff.succeeded();
         }
     }
@@ -93,94 +93,98 @@ final class TargetQueue implements AutoCloseable {
     TargetQueue(NotifyTarget target, Outbox outbox, PoolClock clock) {
         this.target = target;
         this.outbox = outbox;
-        this.delivery = delivery(target, clock);
+        this.delivery = createDelivery(target, clock);
 
         this.clock = clock;
-        this.all = new Attempts();
+        this.serverRetry = new RetryState();
         this.deliveredNs = clock.nanoTime();
         this.health = ComponentHealth.up(NAME, target.name());
     }
 
-    static Delivery delivery(NotifyTarget target, PoolClock clock) {
+    static Delivery createDelivery(NotifyTarget target, PoolClock clock) {
         return target.form() == Form.EMAIL ? new MailDelivery(target) : new HttpDelivery(target, clock);
     }
 
     void start() {
-        var unused = thread.scheduleWithFixedDelay(this::work, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+        var unused = thread.scheduleWithFixedDelay(this::sendNext, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Sends one message, if one is due. */
-    void work() {
-        Optional<Digest> next = outbox.next(target, kind -> all.isDue() && of(kind).isDue());
+    void sendNext() {
+        Optional<Digest> next =
+                outbox.next(target, kind -> serverRetry.isDue() && retryOf(kind).isDue());
         next.ifPresent(this::send);
-        if (loss != null && deliveredNs - loss.atNs > 0 && clock.nanoTime() - loss.atNs >= LOSS_NS) {
-            loss = null;
+        if (lastDropped != null
+                && deliveredNs - lastDropped.atNs > 0
+                && clock.nanoTime() - lastDropped.atNs >= DROP_DEGRADES_NS) {
+            lastDropped = null;
         }
-        ComponentHealth now = Stream.concat(
-                        Stream.concat(Stream.of(all), kinds.values().stream()).map(attempts -> attempts.failure),
-                        Stream.ofNullable(loss).map(Loss::words))
+        ComponentHealth current = Stream.concat(
+                        Stream.concat(Stream.of(serverRetry), retryByKind.values().stream())
+                                .map(retry -> retry.failure),
+                        Stream.ofNullable(lastDropped).map(DroppedMessage::message))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(TargetQueue::failing)
+                .map(TargetQueue::degraded)
                 .orElseGet(() -> ComponentHealth.up(NAME, target.name()));
-        if (now.status() == ComponentHealth.Status.UP && health.status() != now.status()) {
+        if (current.status() == ComponentHealth.Status.UP && health.status() != current.status()) {
             LOG.info("Notifications are being delivered to {} again", target.name());
         }
-        health = now;
+        health = current;
     }
 
-    private Attempts of(Kind kind) {
-        return kinds.computeIfAbsent(kind, first -> new Attempts());
+    private RetryState retryOf(Kind kind) {
+        return retryByKind.computeIfAbsent(kind, first -> new RetryState());
     }
 
     private void send(Digest digest) {
-        Attempts its = of(digest.kind());
+        RetryState kindRetry = retryOf(digest.kind());
         try {
             delivery.send(digest);
             outbox.delivered(target, digest);
             deliveredNs = clock.nanoTime();
-            all.ended();
-            its.ended();
-            its.waitAtLeast(digest.kind().gathered(PAUSE).toNanos());
+            serverRetry.reset();
+            kindRetry.reset();
+            kindRetry.waitAtLeast(digest.kind().batchInterval(BATCH_INTERVAL).toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The queue is closing; the message is sent after the next start.
-        } catch (NotTakenException e) {
-            all.waitAtLeast(e.pause().toNanos());
-            if (e.scope() == Scope.THIS_MESSAGE_FOR_GOOD && ++its.refusals >= MAX_REFUSALS) {
-                putAside(digest, e);
+        } catch (DeliveryRejectedException e) {
+            serverRetry.waitAtLeast(e.retryAfter().toNanos());
+            if (e.scope() == Scope.THIS_MESSAGE_FOR_GOOD && ++kindRetry.rejections >= MAX_REJECTIONS) {
+                drop(digest, e);
             } else {
-                keep(e.scope() == Scope.EVERYTHING ? all : its, e);
+                scheduleRetry(e.scope() == Scope.EVERYTHING ? serverRetry : kindRetry, e);
             }
         } catch (IOException | RuntimeException e) {
-            keep(all, e);
+            scheduleRetry(serverRetry, e);
         }
     }
 
-    private void keep(Attempts attempts, Exception why) {
-        String words =
-                "Cannot deliver notifications to " + target.name() + "; they will be retried: " + why.getMessage();
-        attempts.failed(words);
-        REPEATS.warn(target.name(), words);
+    private void scheduleRetry(RetryState retry, Exception cause) {
+        String message =
+                "Cannot deliver notifications to " + target.name() + "; they will be retried: " + cause.getMessage();
+        retry.failed(message);
+        REPEAT_LOG.warn(target.name(), message);
     }
 
     /** Drops a message that the recipient keeps rejecting, and logs its content instead. */
-    private void putAside(Digest digest, NotTakenException why) {
-        String words = "Notification '" + digest.title() + "' was dropped because " + target.name()
-                + " keeps rejecting it: " + why.getMessage();
+    private void drop(Digest digest, DeliveryRejectedException cause) {
+        String message = "Notification '" + digest.title() + "' was dropped because " + target.name()
+                + " keeps rejecting it: " + cause.getMessage();
         LOG.warn(
                 "{}; its text was: {}",
-                words,
+                message,
                 digest.newest().stream()
-                        .map(news -> RepeatLog.clean(news.text()))
+                        .map(notification -> RepeatLog.clean(notification.text()))
                         .toList());
         outbox.delivered(target, digest);
-        of(digest.kind()).ended();
-        of(digest.kind()).waitAtLeast(PAUSE.toNanos());
-        loss = new Loss(words, clock.nanoTime());
+        retryOf(digest.kind()).reset();
+        retryOf(digest.kind()).waitAtLeast(BATCH_INTERVAL.toNanos());
+        lastDropped = new DroppedMessage(message, clock.nanoTime());
     }
 
-    private static ComponentHealth failing(String words) {
-        return ComponentHealth.degraded(NAME, words)
+    private static ComponentHealth degraded(String message) {
+        return ComponentHealth.degraded(NAME, message)
                 .because(
                         "a recipient is not accepting notifications",
                         "Check its server, and its address and secret under notify; run 'notify test' to try each recipient.");
@@ -194,6 +198,6 @@ final class TargetQueue implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        var unused = Threads.shutdownAndWait(thread, CLOSE_MS);
+        var unused = Threads.shutdownAndWait(thread, CLOSE_TIMEOUT_MS);
     }
 }

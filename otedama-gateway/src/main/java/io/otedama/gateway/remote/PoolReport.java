@@ -96,24 +96,24 @@ record PoolReport(
     }
 
     PoolSnapshot snapshot(Lists lists) {
-        Figures now = figures;
-        if (now == null) {
+        Figures currentFigures = figures;
+        if (currentFigures == null) {
             throw new IllegalStateException("the pool has not started yet");
         }
         return new PoolSnapshot(
                 health.state(),
-                now.network,
-                now.algorithm,
-                now.job,
-                now.connections,
-                now.hashrate,
+                currentFigures.network,
+                currentFigures.algorithm,
+                currentFigures.job,
+                currentFigures.connections,
+                currentFigures.hashrate,
                 lists.workers,
                 lists.blocks,
-                now.earned,
-                now.creditedShares,
-                now.creditedWork,
-                now.counters,
-                now.latencies,
+                currentFigures.earned,
+                currentFigures.creditedShares,
+                currentFigures.creditedWork,
+                currentFigures.counters,
+                currentFigures.latencies,
                 health.components());
     }
 

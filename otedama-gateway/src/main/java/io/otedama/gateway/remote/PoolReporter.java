@@ -31,21 +31,21 @@ import org.slf4j.LoggerFactory;
  * <p>Runs its own thread from {@link #start} to {@link #close}.
  */
 public final class PoolReporter implements PoolListener, AutoCloseable {
-    static final String NOW = "now";
-    static final String LISTS = "lists";
+    static final String STATE_REPORT = "now";
+    static final String LISTS_REPORT = "lists";
 
     private static final Logger LOG = LoggerFactory.getLogger(PoolReporter.class);
     private static final long PERIOD_MS = 1_000;
-    private static final long CLOSE_MS = 2_000;
+    private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     /** The number of recent events in a report. A gateway that starts later shows them as its first events. */
     private static final int MAX_EVENTS = 256;
 
     /** Lists up to this size are written every second, and larger ones proportionally less often. */
-    private static final int BYTES_A_SECOND = 32_768;
+    private static final int BYTES_PER_SECOND = 32_768;
 
     /** The maximum interval between writes of the lists, however large they are. */
-    private static final int MAX_SECONDS = 10;
+    private static final int MAX_LISTS_INTERVAL_SECONDS = 10;
 
     private final PoolSource pool;
     private final ReportStore store;
@@ -54,14 +54,14 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-report");
 
     // The deque is the lock for itself and for the event count.
-    private final Deque<PoolEvent> newest = new ArrayDeque<>();
-    private long events;
-    private volatile boolean blockNews = true;
+    private final Deque<PoolEvent> recentEvents = new ArrayDeque<>();
+    private long eventCount;
+    private volatile boolean blocksChanged = true;
 
     // Confined to the reporter thread.
-    private int secondsToLists;
+    private int secondsUntilLists;
 
-    private @Nullable PoolSnapshot last;
+    private @Nullable PoolSnapshot lastSnapshot;
 
     /** @param about supplies the result of {@link io.otedama.gateway.Gateway#about} */
     public PoolReporter(PoolSource pool, ReportStore store, Supplier<PoolSource.About> about) {
@@ -72,27 +72,27 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
 
     public void start() {
         pool.addListener(this);
-        var unused = thread.scheduleWithFixedDelay(this::round, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        var unused = thread.scheduleWithFixedDelay(this::reportSafely, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void onEvent(PoolEvent event) {
-        if (!EventView.isForEverybody(event)) {
+        if (!EventView.isPublic(event)) {
             return; // A non-public event must not be visible to readers of the store either.
         }
-        synchronized (newest) {
-            events++;
-            newest.addLast(event);
-            if (newest.size() > MAX_EVENTS) {
-                newest.removeFirst();
+        synchronized (recentEvents) {
+            eventCount++;
+            recentEvents.addLast(event);
+            if (recentEvents.size() > MAX_EVENTS) {
+                recentEvents.removeFirst();
             }
         }
         if (EventView.changesBlocks(event)) {
-            blockNews = true;
+            blocksChanged = true;
         }
     }
 
-    private void round() {
+    private void reportSafely() {
         try {
             report();
         } catch (PoolException e) {
@@ -106,34 +106,35 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     }
 
     private void report() {
-        if (blockNews) {
-            blockNews = false; // Clear the flag before taking the snapshot, so that the snapshot includes the block.
-            secondsToLists = 0;
+        if (blocksChanged) {
+            blocksChanged =
+                    false; // Clear the flag before taking the snapshot, so that the snapshot includes the block.
+            secondsUntilLists = 0;
         }
         PoolSnapshot snapshot = snapshot();
-        secondsToLists--;
-        if (snapshot != null && secondsToLists <= 0) {
+        secondsUntilLists--;
+        if (snapshot != null && secondsUntilLists <= 0) {
             byte[] lists = ReportFormat.write(new PoolReport.Lists(
                     snapshot.workers(), snapshot.blocks(), List.copyOf(pool.merged()), forecasts(), accountIssues()));
-            store.report(LISTS, lists);
-            secondsToLists = Math.min(MAX_SECONDS, lists.length / BYTES_A_SECOND + 1);
+            store.report(LISTS_REPORT, lists);
+            secondsUntilLists = Math.min(MAX_LISTS_INTERVAL_SECONDS, lists.length / BYTES_PER_SECOND + 1);
         }
-        store.report(NOW, ReportFormat.write(now(snapshot)));
+        store.report(STATE_REPORT, ReportFormat.write(buildReport(snapshot)));
     }
 
     /** Returns a new snapshot, or the previous one if the ledger does not respond; null before the pool has started. */
     private @Nullable PoolSnapshot snapshot() {
         if (pool.health().isJournalDown()) {
-            return last; // The ledger is blocked on the disk, and gateways still need a report that says so.
+            return lastSnapshot; // The ledger is blocked on the disk, and gateways still need a report that says so.
         }
         try {
-            last = pool.snapshot();
+            lastSnapshot = pool.snapshot();
         } catch (IllegalStateException e) {
             return null;
         } catch (PoolException e) {
             LOG.debug("No snapshot is available; publishing only the health: {}", e.getMessage());
         }
-        return last;
+        return lastSnapshot;
     }
 
     /** Returns the forecasts by ticker; none while the ledger does not respond. */
@@ -157,13 +158,13 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 .collect(Collectors.toMap(ticker -> ticker, pool::accountIssues));
     }
 
-    private PoolReport now(@Nullable PoolSnapshot snapshot) {
+    private PoolReport buildReport(@Nullable PoolSnapshot snapshot) {
         PoolSource.About self = about.get();
-        List<PoolEvent> told;
+        List<PoolEvent> eventsCopy;
         long count;
-        synchronized (newest) {
-            told = List.copyOf(newest);
-            count = events;
+        synchronized (recentEvents) {
+            eventsCopy = List.copyOf(recentEvents);
+            count = eventCount;
         }
         return new PoolReport(
                 System.currentTimeMillis(),
@@ -176,7 +177,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 pool.mergedCoins(),
                 pool.backupPools(),
                 count,
-                told,
+                eventsCopy,
                 pool.outlooks(),
                 pool.sources());
     }
@@ -185,7 +186,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
     @Override
     public void close() {
         pool.removeListener(this);
-        thread.execute(this::round);
-        Threads.shutdownOrInterrupt(thread, CLOSE_MS);
+        thread.execute(this::reportSafely);
+        Threads.shutdownOrInterrupt(thread, CLOSE_TIMEOUT_MS);
     }
 }

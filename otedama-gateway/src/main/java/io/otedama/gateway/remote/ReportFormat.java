@@ -30,7 +30,7 @@ final class ReportFormat {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
             .addMixIn(PoolEvent.class, Typed.class)
-            .registerModule(texts());
+            .registerModule(stringCodecs());
 
     /** A Jackson mix-in that records an event's type. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
@@ -38,15 +38,15 @@ final class ReportFormat {
 
     private ReportFormat() {}
 
-    private static SimpleModule texts() {
+    private static SimpleModule stringCodecs() {
         SimpleModule module = new SimpleModule();
-        addText(module, Hash256.class, Hash256::ofDisplay);
-        addText(module, Target.class, Target::ofHex);
-        addText(module, Difficulty.class, Difficulty::of);
+        addStringCodec(module, Hash256.class, Hash256::ofDisplay);
+        addStringCodec(module, Target.class, Target::ofHex);
+        addStringCodec(module, Difficulty.class, Difficulty::of);
         return module;
     }
 
-    private static <T> void addText(SimpleModule module, Class<T> type, Function<String, T> reader) {
+    private static <T> void addStringCodec(SimpleModule module, Class<T> type, Function<String, T> reader) {
         module.addSerializer(type, ToStringSerializer.instance);
         module.addDeserializer(type, new Reader<>(type, reader));
     }

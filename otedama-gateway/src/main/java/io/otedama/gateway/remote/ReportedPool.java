@@ -40,11 +40,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReportedPool implements PoolSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReportedPool.class);
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final long CLOSE_MS = 10_000;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     /** A pool that has not reported for this long is considered down. */
-    private static final long SILENT_MS = 10_000;
+    private static final long STALE_AFTER_MS = 10_000;
 
     private static final String REPORT = "report";
     private static final String NO_REPORT = "no pool has published a report to the store yet";
@@ -55,13 +55,13 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private final Map<String, QueryStore> coins = new ConcurrentHashMap<>();
     private final List<PoolListener> listeners = new CopyOnWriteArrayList<>();
     private final RepeatLog log = new RepeatLog(LOG);
-    private final Thread thread = Threads.of("otedama-reports", this::follow);
-    private volatile @Nullable PoolReport now;
+    private final Thread thread = Threads.of("otedama-reports", this::pollLoop);
+    private volatile @Nullable PoolReport latest;
     private volatile PoolReport.Lists lists = PoolReport.Lists.NONE;
     private volatile boolean closed;
 
     // Confined to the polling thread.
-    private long nowNumber;
+    private long latestNumber;
     private long listsNumber;
 
     /**
@@ -77,11 +77,11 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
         thread.start();
     }
 
-    private void follow() {
+    private void pollLoop() {
         while (!closed) {
             try {
-                look();
-                reports.awaitReport(LOOK);
+                poll();
+                reports.awaitReport(POLL_INTERVAL);
                 continue;
             } catch (InterruptedException e) {
                 return; // close() interrupted the thread.
@@ -93,7 +93,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
                         "Cannot parse the pool's report; check that the gateway and the pool run the same version",
                         e);
             }
-            if (!Threads.sleep(LOOK.toMillis())) {
+            if (!Threads.sleep(POLL_INTERVAL.toMillis())) {
                 return;
             }
         }
@@ -103,26 +103,26 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
      * Reads any new reports. The lists come first, so that a listener that is notified of a block can already look it
      * up.
      */
-    private void look() throws IOException {
-        Optional<ReportStore.Report> newerLists = reports.newest(PoolReporter.LISTS, listsNumber);
+    private void poll() throws IOException {
+        Optional<ReportStore.Report> newerLists = reports.newest(PoolReporter.LISTS_REPORT, listsNumber);
         if (newerLists.isPresent()) {
             listsNumber = newerLists.get().number();
             lists = ReportFormat.read(newerLists.get().content(), PoolReport.Lists.class);
         }
-        Optional<ReportStore.Report> newer = reports.newest(PoolReporter.NOW, nowNumber);
+        Optional<ReportStore.Report> newer = reports.newest(PoolReporter.STATE_REPORT, latestNumber);
         if (newer.isPresent()) {
-            nowNumber = newer.get().number();
-            PoolReport before = now;
+            latestNumber = newer.get().number();
+            PoolReport previous = latest;
             PoolReport report = ReportFormat.read(newer.get().content(), PoolReport.class);
-            now = report;
-            newsSince(before, report).stream()
+            latest = report;
+            eventsSince(previous, report).stream()
                     .filter(Objects::nonNull) // Null is an event type that only a newer version knows.
                     .forEach(event -> listeners.forEach(listener -> listener.onEvent(event)));
         }
     }
 
-    private static List<PoolEvent> newsSince(@Nullable PoolReport before, PoolReport report) {
-        long seen = before == null || before.startedAt() != report.startedAt() ? 0 : before.events();
+    private static List<PoolEvent> eventsSince(@Nullable PoolReport previous, PoolReport report) {
+        long seen = previous == null || previous.startedAt() != report.startedAt() ? 0 : previous.events();
         long unseen = report.events() - seen;
         List<PoolEvent> newest = report.newest();
         return newest.subList((int) Math.max(0, newest.size() - unseen), newest.size());
@@ -136,29 +136,29 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     /** Returns the pool's last reported health, together with the age of that report. */
     @Override
     public PoolHealth health() {
-        PoolReport report = now;
+        PoolReport report = latest;
         if (report == null) {
-            ComponentHealth none = unheard(NO_REPORT);
+            ComponentHealth none = reportMissing(NO_REPORT);
             return new PoolHealth(PoolState.NEW, true, true, false, List.of(none.detail()), List.of(none));
         }
         long age = Math.max(0, System.currentTimeMillis() - report.at());
-        boolean silent = age > SILENT_MS;
+        boolean stale = age > STALE_AFTER_MS;
         PoolHealth health = report.health();
-        ComponentHealth part = silent
-                ? unheard("the pool has not reported for " + age / 1_000 + " seconds")
+        ComponentHealth part = stale
+                ? reportMissing("the pool has not reported for " + age / 1_000 + " seconds")
                         .with(ComponentHealth.SINCE, report.at())
                 : ComponentHealth.up(REPORT, "");
         List<ComponentHealth> components = new ArrayList<>(health.components());
         components.add(part.with("ageMillis", age));
         List<String> reasons = new ArrayList<>(health.reasons());
-        if (silent) {
+        if (stale) {
             reasons.add(part.detail());
             health.work().ifPresent(work -> components.set(components.indexOf(work), part.named(work.component())));
         }
-        return new PoolHealth(health.state(), true, true, health.ready() && !silent, reasons, components);
+        return new PoolHealth(health.state(), true, true, health.ready() && !stale, reasons, components);
     }
 
-    private static ComponentHealth unheard(String detail) {
+    private static ComponentHealth reportMissing(String detail) {
         return ComponentHealth.down(REPORT, detail)
                 .because(
                         "this gateway receives no reports from the pool",
@@ -167,7 +167,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
 
     @Override
     public PoolSnapshot snapshot() {
-        PoolReport report = now;
+        PoolReport report = latest;
         if (report == null) {
             throw new IllegalStateException(NO_REPORT);
         }
@@ -196,17 +196,17 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
 
     @Override
     public List<OfflineCoin> mergedCoins() {
-        return Optional.ofNullable(now).map(PoolReport::coins).orElse(List.of());
+        return Optional.ofNullable(latest).map(PoolReport::coins).orElse(List.of());
     }
 
     @Override
     public List<CoinOutlook> outlooks() {
-        return Optional.ofNullable(now).map(PoolReport::outlooks).orElse(List.of());
+        return Optional.ofNullable(latest).map(PoolReport::outlooks).orElse(List.of());
     }
 
     @Override
     public List<SourceView> sources() {
-        return Optional.ofNullable(now).map(PoolReport::sources).orElse(List.of());
+        return Optional.ofNullable(latest).map(PoolReport::sources).orElse(List.of());
     }
 
     @Override
@@ -223,12 +223,12 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
 
     @Override
     public List<BackupPool> backupPools() {
-        return Optional.ofNullable(now).map(PoolReport::backups).orElse(List.of());
+        return Optional.ofNullable(latest).map(PoolReport::backups).orElse(List.of());
     }
 
     @Override
     public Optional<About> elsewhere() {
-        PoolReport report = now;
+        PoolReport report = latest;
         return Optional.of(
                 report == null
                         ? new About(UNKNOWN, 0, "", null)
@@ -249,7 +249,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        Threads.join(thread, CLOSE_MS);
+        Threads.join(thread, CLOSE_TIMEOUT_MS);
         coins.values().forEach(QueryStore::close);
     }
 }

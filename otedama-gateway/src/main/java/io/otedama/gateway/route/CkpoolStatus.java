@@ -21,18 +21,19 @@ import java.util.stream.Stream;
  */
 final class CkpoolStatus {
     /** The expected hashes per SHA-256 share of difficulty 1, as ckpool counts them. */
-    private static final double HASHES = 0x1p32;
+    private static final double SHA256_HASHES_PER_DIFFICULTY = 0x1p32;
 
     private final PoolViews views;
     private final PoolPicture picture;
     private final List<WorkerSnapshot> workers;
-    private final double hashesOfOne;
+    private final double hashesPerDifficulty;
 
     CkpoolStatus(PoolViews views) {
         this.views = views;
         this.picture = views.coin().picture();
         this.workers = picture.snapshot().workers();
-        this.hashesOfOne = HASHES / PoolViews.multiplier(picture.snapshot().algorithm());
+        this.hashesPerDifficulty = SHA256_HASHES_PER_DIFFICULTY
+                / PoolViews.multiplier(picture.snapshot().algorithm());
     }
 
     /**
@@ -93,17 +94,17 @@ final class CkpoolStatus {
                 pool.workers() - pool.connectedWorkers());
     }
 
-    private static PoolRates rates(HashrateSnapshot all) {
-        String minutes = OtherPoolsRoutes.rate(all.fiveMinutes());
-        String hour = OtherPoolsRoutes.rate(all.oneHour());
+    private static PoolRates rates(HashrateSnapshot hashrate) {
+        String fiveMinutes = OtherPoolsRoutes.formatHashrate(hashrate.fiveMinutes());
+        String hour = OtherPoolsRoutes.formatHashrate(hashrate.oneHour());
         return new PoolRates(
-                OtherPoolsRoutes.rate(all.oneMinute()),
-                minutes,
-                minutes,
+                OtherPoolsRoutes.formatHashrate(hashrate.oneMinute()),
+                fiveMinutes,
+                fiveMinutes,
                 hour,
                 hour,
-                OtherPoolsRoutes.rate(all.oneDay()),
-                OtherPoolsRoutes.rate(all.oneDay()));
+                OtherPoolsRoutes.formatHashrate(hashrate.oneDay()),
+                OtherPoolsRoutes.formatHashrate(hashrate.oneDay()));
     }
 
     private Shares shares() {
@@ -121,23 +122,24 @@ final class CkpoolStatus {
         double rejected = workers.stream()
                 .mapToDouble(worker -> worker.rejectedShares() * difficulty(worker))
                 .sum();
-        double minutes = perSecond(HashrateSnapshot::fiveMinutes);
+        double fiveMinuteRate = sharesPerSecond(HashrateSnapshot::fiveMinutes);
         return new Shares(
                 Math.round(percent * 100) / 100.0,
-                (long) (work / hashesOfOne),
+                (long) (work / hashesPerDifficulty),
                 (long) rejected,
                 (long) picture.all().bestShares().ever(),
-                perSecond(HashrateSnapshot::oneMinute),
-                minutes,
-                minutes,
-                perSecond(HashrateSnapshot::oneHour));
+                sharesPerSecond(HashrateSnapshot::oneMinute),
+                fiveMinuteRate,
+                fiveMinuteRate,
+                sharesPerSecond(HashrateSnapshot::oneHour));
     }
 
     /** Estimates the shares per second from each worker's hashrate and last difficulty. */
-    private double perSecond(ToDoubleFunction<HashrateSnapshot> window) {
+    private double sharesPerSecond(ToDoubleFunction<HashrateSnapshot> window) {
         return workers.stream()
                 .filter(worker -> difficulty(worker) > 0)
-                .mapToDouble(worker -> window.applyAsDouble(worker.hashrate()) / hashesOfOne / difficulty(worker))
+                .mapToDouble(
+                        worker -> window.applyAsDouble(worker.hashrate()) / hashesPerDifficulty / difficulty(worker))
                 .sum();
     }
 

@@ -46,31 +46,31 @@ public final class ControlRoutes {
     private Reply ban(ApiRequest request) {
         String network = request.bodyText("network", 64);
         String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("by the operator");
-        Duration time = request.bodySeconds(MAX_BAN);
-        return Reply.created(ApiRequest.valid(() -> control().ban(network, time, reason)));
+        Duration duration = request.bodySeconds(MAX_BAN);
+        return Reply.created(ApiRequest.validated(() -> control().ban(network, duration, reason)));
     }
 
     private Reply unban(ApiRequest request) {
-        String typed = request.param("network");
-        boolean done = ApiRequest.valid(
-                () -> control().unban(typed) || control().unban(request.access().known(typed)));
-        if (!done) {
+        String input = request.param("network");
+        boolean removed = ApiRequest.validated(
+                () -> control().unban(input) || control().unban(request.access().canonicalName(input)));
+        if (!removed) {
             throw ApiRequest.notFound("There is no ban for exactly this network");
         }
-        return Reply.nothing();
+        return Reply.noContent();
     }
 
     private PoolControl.Standing standing(ApiRequest request) {
-        String typed = request.param("subject");
-        return ApiRequest.valid(() -> control()
-                        .standing(typed)
-                        .or(() -> control().standing(request.access().known(typed))))
+        String input = request.param("subject");
+        return ApiRequest.validated(() -> control()
+                        .standing(input)
+                        .or(() -> control().standing(request.access().canonicalName(input))))
                 .orElseThrow(() -> ApiRequest.notFound("The guard has no record of this address or worker"));
     }
 
     private Reply fixDifficulty(ApiRequest request) {
         String text = request.bodyDecimal("difficulty", 40);
-        Difficulty difficulty = ApiRequest.valid(() -> Difficulty.of(text));
+        Difficulty difficulty = ApiRequest.validated(() -> Difficulty.of(text));
         return Reply.ok(setDifficulty(request.param("name"), difficulty));
     }
 
@@ -90,9 +90,9 @@ public final class ControlRoutes {
 
     private Reply drain(ApiRequest request) {
         control().drain();
-        return Reply.accepted(new Order("draining"));
+        return Reply.accepted(new Acknowledgement("draining"));
     }
 
     /** Acknowledges a request that takes effect asynchronously. */
-    record Order(String order) {}
+    record Acknowledgement(String order) {}
 }

@@ -23,15 +23,15 @@ import java.util.regex.Pattern;
 public final class HealthProbe {
     private static final long MAX_AGE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private static final Pattern FIGURE = Pattern.compile("-?[0-9]+(\\.[0-9]+)?|[0-9a-f]{64}|true|false");
+    private static final Pattern SAFE_FACT = Pattern.compile("-?[0-9]+(\\.[0-9]+)?|[0-9a-f]{64}|true|false");
 
     /** Matches generic component names, but not host addresses or file paths. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9 -]*");
+    private static final Pattern GENERIC_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9 -]*");
 
-    private final Cached<PoolHealth> newest;
+    private final Cached<PoolHealth> cachedHealth;
 
     public HealthProbe(PoolSource pool, PoolClock clock) {
-        this.newest = new Cached<>(pool::health, clock, MAX_AGE_NS, Duration.ZERO);
+        this.cachedHealth = new Cached<>(pool::health, clock, MAX_AGE_NS, Duration.ZERO);
     }
 
     /**
@@ -50,24 +50,24 @@ public final class HealthProbe {
             boolean hasWork,
             List<Trouble> troubles,
             List<MinerNotice> notices) {
-        boolean isGood() {
+        boolean isPassing() {
             return status != Status.DOWN;
         }
 
         /** Returns the report for anonymous clients: which components are down, without the free-text details. */
-        Report forStrangers() {
-            List<ComponentHealth> told =
-                    components.stream().map(HealthProbe::forStrangers).toList();
+        Report redacted() {
+            List<ComponentHealth> redactedComponents =
+                    components.stream().map(HealthProbe::redacted).toList();
             List<String> down = reasons.isEmpty()
                     ? List.of()
-                    : told.stream()
+                    : redactedComponents.stream()
                             .filter(part -> part.status() == Status.DOWN)
                             .map(part -> part.component() + " is down")
                             .toList();
             return new Report(
                     status,
                     down,
-                    told,
+                    redactedComponents,
                     hasWork,
                     troubles.stream().map(Trouble::withoutDetail).toList(),
                     notices);
@@ -81,26 +81,26 @@ public final class HealthProbe {
 
     /** Returns the liveness report, which is DOWN only if the process needs a restart. */
     public Report live() {
-        PoolHealth health = newest.get();
+        PoolHealth health = cachedHealth.get();
         return report(health.live(), Status.UP, health);
     }
 
     /** Returns the startup report, which is DOWN until the pool has started. */
     public Report startup() {
-        PoolHealth health = newest.get();
+        PoolHealth health = cachedHealth.get();
         return report(health.started(), Status.UP, health);
     }
 
     /** Returns the readiness report, which is DOWN while miners should connect elsewhere. */
     public Report ready() {
-        PoolHealth health = newest.get();
+        PoolHealth health = cachedHealth.get();
         return report(health.ready(), health.status(), health);
     }
 
-    private static Report report(boolean good, Status status, PoolHealth health) {
+    private static Report report(boolean passing, Status status, PoolHealth health) {
         return new Report(
-                good ? status : Status.DOWN,
-                good ? List.of() : health.reasons(),
+                passing ? status : Status.DOWN,
+                passing ? List.of() : health.reasons(),
                 health.components(),
                 health.hasWork(),
                 health.troubles(),
@@ -111,18 +111,19 @@ public final class HealthProbe {
      * Redacts a component's health for anonymous clients. Status, numeric facts, cause and remedy remain; free text is
      * removed, because it can contain addresses, paths and the operator's notes.
      */
-    public static ComponentHealth forStrangers(ComponentHealth health) {
-        return forStrangers(health, health.component());
+    public static ComponentHealth redacted(ComponentHealth health) {
+        return redacted(health, health.component());
     }
 
-    private static ComponentHealth forStrangers(ComponentHealth health, String name) {
-        Map<String, String> figures = new TreeMap<>(health.facts());
-        figures.values().removeIf(value -> !FIGURE.matcher(value).matches());
-        List<ComponentHealth> inside = new ArrayList<>();
+    private static ComponentHealth redacted(ComponentHealth health, String name) {
+        Map<String, String> safeFacts = new TreeMap<>(health.facts());
+        safeFacts.values().removeIf(value -> !SAFE_FACT.matcher(value).matches());
+        List<ComponentHealth> redactedParts = new ArrayList<>();
         for (ComponentHealth part : health.parts()) {
-            boolean named = NAME.matcher(part.component()).matches();
-            inside.add(forStrangers(part, named ? part.component() : name + " " + (inside.size() + 1)));
+            boolean genericName = GENERIC_NAME.matcher(part.component()).matches();
+            redactedParts.add(redacted(part, genericName ? part.component() : name + " " + (redactedParts.size() + 1)));
         }
-        return new ComponentHealth(name, health.status(), "", figures, inside, health.cause(), health.remedy());
+        return new ComponentHealth(
+                name, health.status(), "", safeFacts, redactedParts, health.cause(), health.remedy());
     }
 }

@@ -40,32 +40,33 @@ public final class KeyRoutes {
                         KEYS,
                         Permission.ADMIN_READ,
                         request -> authenticator.keys().list()),
-                ApiRoute.post(KEYS, List.of("name", "scopes", "subject", "expiresAt"), this::makeKey),
+                ApiRoute.post(KEYS, List.of("name", "scopes", "subject", "expiresAt"), this::createKey),
                 ApiRoute.delete(KEYS + "/{id}", this::deleteKey),
                 ApiRoute.list(
                         TOKENS,
                         Permission.ADMIN_READ,
                         request -> authenticator.tokens().list()),
-                ApiRoute.post(TOKENS, List.of("scopes", "subject", "seconds"), this::makeToken),
+                ApiRoute.post(TOKENS, List.of("scopes", "subject", "seconds"), this::issueToken),
                 ApiRoute.delete(TOKENS + "/{id}", this::revokeToken));
     }
 
-    private Reply makeKey(ApiRequest request) {
+    private Reply createKey(ApiRequest request) {
         String name = request.bodyText("name", ApiKeys.MAX_NAME_CHARS);
         Set<Scope> scopes = scopes(request);
         String subject = subject(request, scopes);
         Optional<Long> expiresAt = request.bodyNumber("expiresAt");
         if (expiresAt.isPresent() && expiresAt.get() <= clock.epochMillis()) {
-            throw ApiRequest.bad("'expiresAt' is in the past");
+            throw ApiRequest.badRequest("'expiresAt' is in the past");
         }
-        requireToHave(request, scopes, expiresAt.orElse(Long.MAX_VALUE));
-        String maker = request.caller().id();
-        ApiKeys.Made made = authenticator.keys().make(name, scopes, subject, expiresAt.orElse(null), maker);
-        return Reply.created(made).about("made key " + made.id());
+        requireMayGrant(request, scopes, expiresAt.orElse(Long.MAX_VALUE));
+        String creatorId = request.caller().id();
+        ApiKeys.CreatedKey created =
+                authenticator.keys().create(name, scopes, subject, expiresAt.orElse(null), creatorId);
+        return Reply.created(created).auditNote("made key " + created.id());
     }
 
-    private static void requireToHave(ApiRequest request, Set<Scope> scopes, long untilMillis) {
-        if (!request.caller().mayGive(scopes, untilMillis)) {
+    private static void requireMayGrant(ApiRequest request, Set<Scope> scopes, long untilMillis) {
+        if (!request.caller().mayGrant(scopes, untilMillis)) {
             throw new ProblemException(
                     ProblemType.FORBIDDEN,
                     "Your credential lacks one of these scopes, or expires before the new one would");
@@ -73,10 +74,10 @@ public final class KeyRoutes {
     }
 
     private static Set<Scope> scopes(ApiRequest request) {
-        List<String> words = request.bodyTexts("scopes", Scope.values().length);
-        Set<Scope> scopes = ApiRequest.valid(() -> Scope.parse(words));
+        List<String> scopeNames = request.bodyTexts("scopes", Scope.values().length);
+        Set<Scope> scopes = ApiRequest.validated(() -> Scope.parse(scopeNames));
         if (scopes.isEmpty()) {
-            throw ApiRequest.bad("'scopes' is empty");
+            throw ApiRequest.badRequest("'scopes' is empty");
         }
         return scopes;
     }
@@ -85,9 +86,9 @@ public final class KeyRoutes {
         String subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS).orElse(null);
         if (scopes.contains(Scope.MINER)) {
             if (subject == null) {
-                throw ApiRequest.bad("the scope miner needs a 'subject': the account that it grants access to");
+                throw ApiRequest.badRequest("the scope miner needs a 'subject': the account that it grants access to");
             }
-            requireAccount(request.access().known(subject), request.coins());
+            requireAccount(request.access().canonicalName(subject), request.coins());
         }
         return subject;
     }
@@ -107,7 +108,7 @@ public final class KeyRoutes {
                 .anyMatch(coin -> subject.equals(coin.address(owner).account())
                         || coin.miner(subject).isPresent());
         if (!isAccount) {
-            throw ApiRequest.bad(
+            throw ApiRequest.badRequest(
                     login.account() == null
                             ? "'subject' is not a valid account: " + login.problem()
                             : "'subject' must be the account alone, without spaces or a worker name: write "
@@ -117,38 +118,39 @@ public final class KeyRoutes {
 
     private Reply deleteKey(ApiRequest request) {
         String id = request.param("id");
-        Set<String> ended = authenticator.keys().delete(id, request.caller().id());
-        if (ended.isEmpty()) {
+        Set<String> deleted = authenticator.keys().delete(id, request.caller().id());
+        if (deleted.isEmpty()) {
             throw ApiRequest.notFound("There is no such key");
         }
-        return Reply.nothing().about(withIt(id, ended));
+        return Reply.noContent().auditNote(describeCascade(id, deleted));
     }
 
     /** Describes, for the audit log, the credentials that were deleted along with their creator. */
-    private static String withIt(String id, Set<String> ended) {
+    private static String describeCascade(String id, Set<String> deleted) {
         List<String> others =
-                ended.stream().filter(other -> !other.equals(id)).sorted().toList();
+                deleted.stream().filter(other -> !other.equals(id)).sorted().toList();
         return others.isEmpty() ? "" : "also deleted: " + String.join(", ", others);
     }
 
-    private Reply makeToken(ApiRequest request) {
+    private Reply issueToken(ApiRequest request) {
         Set<Scope> scopes = scopes(request);
         String subject = subject(request, scopes);
-        Duration life = request.bodySeconds(Tokens.MAX_LIFE);
-        requireToHave(request, scopes, clock.epochMillis() + life.toMillis());
-        String maker = request.caller().id();
-        Tokens.Made made = authenticator.tokens().make(scopes, subject, life, maker);
-        return Reply.created(made).about("made token " + made.id());
+        Duration lifetime = request.bodySeconds(Tokens.MAX_LIFETIME);
+        requireMayGrant(request, scopes, clock.epochMillis() + lifetime.toMillis());
+        String creatorId = request.caller().id();
+        Tokens.IssuedToken created = authenticator.tokens().issue(scopes, subject, lifetime, creatorId);
+        return Reply.created(created).auditNote("made token " + created.id());
     }
 
     private Reply revokeToken(ApiRequest request) {
         String id = request.param("id");
         if (id.length() > 64) {
-            throw ApiRequest.bad("that is not a token ID");
+            throw ApiRequest.badRequest("that is not a token ID");
         }
         if (authenticator.keys().list().stream().anyMatch(key -> key.id().equals(id))) {
-            throw ApiRequest.bad("that is the id of a key: use DELETE " + KEYS + "/" + id);
+            throw ApiRequest.badRequest("that is the id of a key: use DELETE " + KEYS + "/" + id);
         }
-        return Reply.nothing().about(withIt(id, authenticator.tokens().revoke(id)));
+        return Reply.noContent()
+                .auditNote(describeCascade(id, authenticator.tokens().revoke(id)));
     }
 }

@@ -89,39 +89,41 @@ public final class LedgerRoutes {
                         List.of("address", "from", "to", "reason", "dryRun"),
                         this::writeOff),
                 ApiRoute.read("/api/v1/miners/{account}/statement", Permission.ACCOUNT, this::statement)
-                        .taking("from", "to", "format")
+                        .withQueryParameters("from", "to", "format")
                         .withCoins());
     }
 
     private Reply statement(ApiRequest request) {
-        boolean isCsv = request.word("format", List.of("json", "csv")).equals("csv");
+        boolean isCsv = request.choice("format", List.of("json", "csv")).equals("csv");
         // Default to the end of the current hour, so that repeated requests share one cached result.
         long to = time(request, "to").orElseGet(() -> StoredWork.hourOf(clock.epochMillis()) + StoredWork.HOUR_MILLIS);
         long from = time(request, "from").orElseGet(() -> Math.max(0, to - DEFAULT_PERIOD_MILLIS));
         if (to < from) {
-            throw ApiRequest.bad("'to' is before 'from'");
+            throw ApiRequest.badRequest("'to' is before 'from'");
         }
         PoolQuery store = request.store();
         String account = request.param("account");
         // The pool's own accounts have statements too, but only the operator may read them.
         if (request.coin().miner(account).isEmpty() && !request.caller().has(Scope.ADMIN_READ)) {
-            throw MinerRoutes.unknown();
+            throw MinerRoutes.unknownAccount();
         }
         Statement statement =
-                ApiRequest.valid(() -> store.statement(account, from, to)).orElseThrow(MinerRoutes::unknown);
-        StatementView view = StatementView.of(statement, request.coin().name().ticker(), request.readsWords());
+                ApiRequest.validated(() -> store.statement(account, from, to)).orElseThrow(MinerRoutes::unknownAccount);
+        StatementView view =
+                StatementView.of(statement, request.coin().name().ticker(), request.mayReadHealthDetails());
         return isCsv ? Reply.text(StatementCsv.of(view), "text/csv; charset=utf-8") : Reply.ok(view);
     }
 
     private static Optional<Long> time(ApiRequest request, String name) {
-        return request.text(name).map(text -> ApiRequest.valid(() -> StatementView.parseTime(text, name.equals("to"))));
+        return request.text(name)
+                .map(text -> ApiRequest.validated(() -> StatementView.parseTime(text, name.equals("to"))));
     }
 
     private Reply withdraw(ApiRequest request) {
         String account =
                 request.optionalBodyText("from", ApiRequest.MAX_TEXT_CHARS).orElse(Withdrawal.FEE_ACCOUNT);
-        long amount =
-                request.bodyNumber("amount").orElseThrow(() -> ApiRequest.bad("the body needs 'amount' in base units"));
+        long amount = request.bodyNumber("amount")
+                .orElseThrow(() -> ApiRequest.badRequest("the body needs 'amount' in base units"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Withdrawal withdrawal = validated(() -> new Withdrawal(account, amount, reason));
         return Reply.ok(perform(request, new WithdrawalAction(withdrawal)));
@@ -130,7 +132,7 @@ public final class LedgerRoutes {
     private Reply reverse(ApiRequest request) {
         String hash = request.bodyText("block", ApiRequest.MAX_TEXT_CHARS);
         Hash256 block = Calls.parsed(() -> Hash256.ofDisplay(hash))
-                .orElseThrow(() -> ApiRequest.bad("'block' must be a block hash of 64 hexadecimal digits"));
+                .orElseThrow(() -> ApiRequest.badRequest("'block' must be a block hash of 64 hexadecimal digits"));
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         Reversal reversal = validated(() -> new Reversal(block, reason));
         return Reply.ok(perform(request, new ReversalAction(reversal)));
@@ -182,7 +184,7 @@ public final class LedgerRoutes {
     private static Hash256 txid(ApiRequest request) {
         String id = request.bodyText("txid", ApiRequest.MAX_TEXT_CHARS);
         return Calls.parsed(() -> Hash256.ofDisplay(id))
-                .orElseThrow(() -> ApiRequest.bad("'txid' must be a transaction id of 64 hexadecimal digits"));
+                .orElseThrow(() -> ApiRequest.badRequest("'txid' must be a transaction id of 64 hexadecimal digits"));
     }
 
     /** Applies the action, or only previews it if the body sets {@code dryRun}. */
@@ -204,7 +206,8 @@ public final class LedgerRoutes {
         try {
             return action.get();
         } catch (ConfigurationException e) {
-            throw ApiRequest.bad(e.problems().stream().map(String::valueOf).collect(Collectors.joining(". ")));
+            throw ApiRequest.badRequest(
+                    e.problems().stream().map(String::valueOf).collect(Collectors.joining(". ")));
         }
     }
 
@@ -216,8 +219,9 @@ public final class LedgerRoutes {
         String reason = request.bodyText("reason", CorrectionRecord.MAX_REASON_CHARS);
         boolean dryRun = request.bodyFlag("dryRun");
         return validated(() -> {
-            Correction wish = new Correction(from, to, amount, reason, request.bodyFlag("additional"));
-            return Reply.ok(Answer.of(dryRun ? corrections.preview(wish) : corrections.write(wish)));
+            Correction correction = new Correction(from, to, amount, reason, request.bodyFlag("additional"));
+            return Reply.ok(
+                    CorrectionResponse.of(dryRun ? corrections.preview(correction) : corrections.write(correction)));
         });
     }
 
@@ -227,14 +231,14 @@ public final class LedgerRoutes {
      * @param record the journal sequence number; null if nothing was written
      * @param alreadyPaid see {@link CorrectionReport#alreadyPaid}
      */
-    public record Answer(
+    public record CorrectionResponse(
             CorrectionReport.Side from,
             CorrectionReport.Side to,
             long amount,
             @Nullable Long record,
             long alreadyPaid) {
-        public static Answer of(CorrectionReport report) {
-            return new Answer(
+        public static CorrectionResponse of(CorrectionReport report) {
+            return new CorrectionResponse(
                     report.from(),
                     report.to(),
                     report.amount(),

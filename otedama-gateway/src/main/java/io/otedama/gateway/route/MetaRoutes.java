@@ -37,21 +37,21 @@ public final class MetaRoutes {
     }
 
     /** Returns the OpenAPI document. */
-    public static String description() {
+    public static String openApiDocument() {
         return StaticPages.text("/io/otedama/gateway/openapi.json");
     }
 
     public List<ApiRoute> routes() {
-        String description = description();
+        String openApiDocument = openApiDocument();
         return List.of(
                 ApiRoute.get("/api/v1/events", Permission.POOL, this::events)
-                        .taking("after", "jobs")
-                        .inPages()
+                        .withQueryParameters("after", "jobs")
+                        .paginated()
                         .withCoins(),
                 ApiRoute.read(
                         "/api/v1/openapi.json",
                         Permission.POOL,
-                        request -> Reply.text(description, "application/json")),
+                        request -> Reply.text(openApiDocument, "application/json")),
                 ApiRoute.read("/health/live", Permission.OPEN, request -> reply(request, health.live())),
                 ApiRoute.read("/health/ready", Permission.OPEN, request -> reply(request, health.ready())),
                 ApiRoute.read("/health/startup", Permission.OPEN, request -> reply(request, health.startup())),
@@ -62,30 +62,30 @@ public final class MetaRoutes {
     }
 
     private Page<EventView> events(ApiRequest request) {
-        Optional<Long> seen = request.number("cursor").or(() -> request.number("after"));
+        Optional<Long> lastSeenId = request.number("cursor").or(() -> request.number("after"));
         int limit = request.limit();
         CoinViews coin = request.coin();
-        boolean ofAll = request.text(ApiRoute.COIN).isEmpty();
-        boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
-        boolean jobs = request.word("jobs", TRUE_OR_FALSE).equals("true");
-        boolean alarms = request.caller().has(Scope.ADMIN_READ);
-        List<EventView> found = events.after(seen.orElse(0L)).events().stream()
-                .filter(event -> ofAll
+        boolean allCoins = request.text(ApiRoute.COIN).isEmpty();
+        boolean showNames = request.access().allows(Permission.MINERS, request.caller(), null);
+        boolean includeJobs = request.choice("jobs", TRUE_OR_FALSE).equals("true");
+        boolean includeAlarms = request.caller().has(Scope.ADMIN_READ);
+        List<EventView> found = events.after(lastSeenId.orElse(0L)).events().stream()
+                .filter(event -> allCoins
                         || event.chain(request.coins().own().name().chain())
                                 .equals(coin.name().chain()))
-                .filter(event -> jobs || !event.isJob())
-                .filter(event -> alarms || !event.isForTheOperator())
-                .map(event -> names ? event : event.withoutNames())
+                .filter(event -> includeJobs || !event.isJob())
+                .filter(event -> includeAlarms || !event.isOperatorOnly())
+                .map(event -> showNames ? event : event.withoutNames())
                 .toList();
-        return seen.isPresent()
+        return lastSeenId.isPresent()
                 ? Page.first(found.stream(), limit, last -> Long.toString(last.id()))
                 : Page.whole(found.subList(Math.max(found.size() - limit, 0), found.size()));
     }
 
     private Reply reply(ApiRequest request, HealthProbe.Report report) {
-        HealthProbe.Report told = request.readsWords()
+        HealthProbe.Report visible = request.mayReadHealthDetails()
                 ? report
-                : access != PublicAccess.NONE ? report.forStrangers() : report.withoutDetail();
-        return Reply.withStatus(report.isGood() ? 200 : 503, told);
+                : access != PublicAccess.NONE ? report.redacted() : report.withoutDetail();
+        return Reply.withStatus(report.isPassing() ? 200 : 503, visible);
     }
 }

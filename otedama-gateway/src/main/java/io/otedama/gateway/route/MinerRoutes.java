@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class MinerRoutes {
     private static final String RANGE = "range";
     private static final List<String> SORTS =
-            Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
+            Arrays.stream(WorkerOrder.values()).map(WorkerOrder::queryName).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
 
     /** The maximum number of addresses listed for one merge-mined coin. */
@@ -61,56 +61,56 @@ public final class MinerRoutes {
     }
 
     public List<ApiRoute> routes() {
-        List<ApiRoute> ofCoins = List.of(
+        List<ApiRoute> perCoinRoutes = List.of(
                 ApiRoute.get("/api/v1/miners", Permission.MINERS, this::list)
-                        .taking("sort", "search")
-                        .inPages(),
+                        .withQueryParameters("sort", "search")
+                        .paginated(),
                 ApiRoute.get("/api/v1/miners/{account}", Permission.ACCOUNT, this::miner),
                 ApiRoute.get("/api/v1/miners/{account}/workers", Permission.ACCOUNT, this::workersOf)
-                        .taking("sort", "order", "search")
-                        .inPages(),
+                        .withQueryParameters("sort", "order", "search")
+                        .paginated(),
                 ApiRoute.get("/api/v1/miners/{account}/payments", Permission.ACCOUNT, this::paymentsTo)
-                        .inPages(),
+                        .paginated(),
                 ApiRoute.get("/api/v1/miners/{account}/credits", Permission.ACCOUNT, this::creditsOf)
-                        .inPages(),
+                        .paginated(),
                 ApiRoute.get("/api/v1/miners/{account}/hashrate", Permission.ACCOUNT, this::hashrateOf)
-                        .taking("from", "to", RANGE),
+                        .withQueryParameters("from", "to", RANGE),
                 ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> workerPage(request, null))
-                        .taking("sort", "order", "search")
-                        .inPages(),
+                        .withQueryParameters("sort", "order", "search")
+                        .paginated(),
                 ApiRoute.get(
                         "/api/v1/addresses/{address}",
                         Permission.POOL,
                         request -> request.coin().address(request.param("address"))),
                 ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
-                        .inPages(),
+                        .paginated(),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
-                        .taking("account", "from", "to", RANGE));
-        List<ApiRoute> ofOwnCoin = List.of(
+                        .withQueryParameters("account", "from", "to", RANGE));
+        List<ApiRoute> mainCoinRoutes = List.of(
                 ApiRoute.get("/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker),
                 ApiRoute.get(
                                 "/api/v1/workers/{name}/hashrate",
                                 Permission.ACCOUNT_OF_WHAT_IS_FOUND,
                                 request -> charts.ofWorker(worker(request).worker(), range(request)))
-                        .taking(RANGE),
+                        .withQueryParameters(RANGE),
                 ApiRoute.list("/api/v1/miners/{account}/merged", Permission.ACCOUNT, this::merged));
-        return Stream.concat(ofCoins.stream().map(ApiRoute::withCoins), ofOwnCoin.stream())
+        return Stream.concat(perCoinRoutes.stream().map(ApiRoute::withCoins), mainCoinRoutes.stream())
                 .toList();
     }
 
     private Page<MinerView.Row> list(ApiRequest request) {
         PoolPicture picture = request.coin().picture();
-        String sort = request.word("sort", SortedPages.MINER_SORTS);
+        String sort = request.choice("sort", SortedPages.MINER_SORTS);
         String search = request.text("search").orElse("");
         int limit = request.limit();
         return ApiRequest.page(() -> SortedPages.ofMiners(picture, sort, search, request.cursor(), limit));
     }
 
     private MinerDetailView miner(ApiRequest request) {
-        return request.coin().miner(request.param("account")).orElseThrow(MinerRoutes::unknown);
+        return request.coin().miner(request.param("account")).orElseThrow(MinerRoutes::unknownAccount);
     }
 
-    static ProblemException unknown() {
+    static ProblemException unknownAccount() {
         return ApiRequest.notFound("No such account");
     }
 
@@ -126,32 +126,32 @@ public final class MinerRoutes {
     /**
      * Returns one page of workers.
      *
-     * @param some the workers to list; null for all, whose sorted lists are shared between requests
+     * @param subset the workers to list; null for all, whose sorted lists are shared between requests
      */
-    private Page<WorkerView> workerPage(ApiRequest request, @Nullable List<WorkerSnapshot> some) {
-        WorkerOrder order = WorkerOrder.of(request.word("sort", SORTS)).orElse(WorkerOrder.NAME);
-        boolean descending = request.word("order", DIRECTIONS).equals("desc");
+    private Page<WorkerView> workerPage(ApiRequest request, @Nullable List<WorkerSnapshot> subset) {
+        WorkerOrder order = WorkerOrder.of(request.choice("sort", SORTS)).orElse(WorkerOrder.NAME);
+        boolean descending = request.choice("order", DIRECTIONS).equals("desc");
         String search = request.text("search").orElse("");
         int limit = request.limit();
         PoolPicture picture = request.coin().picture();
         long now = picture.takenMillis();
-        List<WorkerSnapshot> ascending = some == null
+        List<WorkerSnapshot> ascending = subset == null
                 ? picture.workers(order)
-                : some.stream().sorted(order.at(now)).toList();
+                : subset.stream().sorted(order.comparatorAt(now)).toList();
         return ApiRequest.page(
                         () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit, now))
-                .map(worker -> shown(request, worker));
+                .map(worker -> redact(request, worker));
     }
 
-    private static WorkerView shown(ApiRequest request, WorkerView worker) {
+    private static WorkerView redact(ApiRequest request, WorkerView worker) {
         return request.access().showsDevices(request.caller(), worker.account()) ? worker : worker.withoutDevice();
     }
 
     private WorkerView.Detail worker(ApiRequest request) {
         Optional<WorkerView.Detail> found = views.worker(request.param("name"));
-        String account = found.map(one -> one.worker().account()).orElse(null);
+        String account = found.map(entry -> entry.worker().account()).orElse(null);
         request.access().require(Permission.ACCOUNT, request.caller(), account);
-        return found.map(one -> new WorkerView.Detail(shown(request, one.worker()), one.difficultyExplanation()))
+        return found.map(entry -> new WorkerView.Detail(redact(request, entry.worker()), entry.difficultyExplanation()))
                 .orElseThrow(() -> ApiRequest.notFound("No such worker"));
     }
 
@@ -193,7 +193,7 @@ public final class MinerRoutes {
 
     private SeriesView hashrate(ApiRequest request) {
         Optional<String> account = request.text("account");
-        account.ifPresent(whose -> request.access().require(Permission.ACCOUNT, request.caller(), whose));
+        account.ifPresent(name -> request.access().require(Permission.ACCOUNT, request.caller(), name));
         return series(request, account.orElse(null));
     }
 
@@ -203,7 +203,7 @@ public final class MinerRoutes {
     }
 
     private static ChartRange range(ApiRequest request) {
-        return ChartRange.of(request.word(RANGE, ChartRange.WORDS));
+        return ChartRange.of(request.choice(RANGE, ChartRange.PARAMETER_VALUES));
     }
 
     private SeriesView series(ApiRequest request, @Nullable String account) {
@@ -211,7 +211,7 @@ public final class MinerRoutes {
             return seriesBetween(request, account);
         }
         if (request.text("from").isPresent() || request.text("to").isPresent()) {
-            throw ApiRequest.bad("Use either range, or from and to");
+            throw ApiRequest.badRequest("Use either range, or from and to");
         }
         CoinViews coin = request.coin();
         return account == null ? charts.ofPool(range(request)) : charts.ofAccount(coin, account, range(request));
@@ -219,17 +219,17 @@ public final class MinerRoutes {
 
     private static Optional<Long> millis(ApiRequest request, String name) {
         return request.number(name)
-                .map(number -> ApiRequest.valid(() -> EpochMillis.requirePlausible(number, name.equals("to"))));
+                .map(number -> ApiRequest.validated(() -> EpochMillis.requirePlausible(number, name.equals("to"))));
     }
 
     private SeriesView seriesBetween(ApiRequest request, @Nullable String account) {
         long now = history.now();
         long to = Math.min(millis(request, "to").orElse(now + 1), now + HistoryViews.MAX_MILLIS);
         long from = millis(request, "from").orElse(to - HistoryViews.DEFAULT_MILLIS);
-        long most = account == null ? HistoryViews.MAX_POOL_MILLIS : HistoryViews.MAX_MILLIS;
-        if (from < 0 || to <= from || to - from > most) {
-            throw ApiRequest.bad(
-                    "from must be before to, by at most " + most + " ms; both are milliseconds since 1970");
+        long maxRangeMillis = account == null ? HistoryViews.MAX_POOL_MILLIS : HistoryViews.MAX_MILLIS;
+        if (from < 0 || to <= from || to - from > maxRangeMillis) {
+            throw ApiRequest.badRequest(
+                    "from must be before to, by at most " + maxRangeMillis + " ms; both are milliseconds since 1970");
         }
         if (account != null) {
             return history.ofAccount(request.store(), account, from, to);
@@ -262,7 +262,7 @@ public final class MinerRoutes {
         List<WorkerSnapshot> workers =
                 request.coins().own().picture().miner(account).workers();
         if (workers.isEmpty() && request.coins().own().miner(account).isEmpty()) {
-            throw unknown();
+            throw unknownAccount();
         }
         return request.coins().merged().stream()
                 .flatMap(coin -> balances(request, coin, workers))
@@ -270,8 +270,8 @@ public final class MinerRoutes {
     }
 
     /** Returns one view for each address that the workers have given for the coin. */
-    private Stream<MinerCoinView> balances(ApiRequest request, CoinViews its, List<WorkerSnapshot> workers) {
-        OfflineCoin coin = its.name();
+    private Stream<MinerCoinView> balances(ApiRequest request, CoinViews coinViews, List<WorkerSnapshot> workers) {
+        OfflineCoin coin = coinViews.name();
         Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
         for (WorkerSnapshot worker : workers) {
             for (WorkerSnapshot onChain : worker.onChain(coin.ticker())) {
@@ -280,21 +280,23 @@ public final class MinerRoutes {
                         .add(onChain);
             }
         }
-        int unpaid = (int) workers.stream()
+        int withoutAddress = (int) workers.stream()
                 .flatMap(worker -> worker.logins().isEmpty() ? Stream.of(worker) : worker.logins().stream())
                 .filter(login -> login.connected()
                         && MergedName.account(login.name(), coin.ticker()).isEmpty())
                 .count();
         if (byAddress.isEmpty()) {
-            Prospects none = its.prospects(MinerTotals.of("", List.of()), null);
-            return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, unpaid, List.of()));
+            Prospects none = coinViews.prospects(MinerTotals.of("", List.of()), null);
+            return Stream.of(
+                    new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, withoutAddress, List.of()));
         }
-        return byAddress.entrySet().stream().limit(MAX_ADDRESSES).map(one -> {
-            MinerView.Balance balance = balance(request, its, one.getKey());
-            Prospects prospects = its.prospects(MinerTotals.of(one.getKey(), one.getValue()), balance);
-            boolean isVisible = request.access().allows(Permission.ACCOUNT, request.caller(), one.getKey());
-            List<AccountNotice> notices = isVisible ? its.notices(one.getKey()) : List.of();
-            return new MinerCoinView(coin.chain(), coin.ticker(), one.getKey(), balance, prospects, unpaid, notices);
+        return byAddress.entrySet().stream().limit(MAX_ADDRESSES).map(entry -> {
+            MinerView.Balance balance = balance(request, coinViews, entry.getKey());
+            Prospects prospects = coinViews.prospects(MinerTotals.of(entry.getKey(), entry.getValue()), balance);
+            boolean isVisible = request.access().allows(Permission.ACCOUNT, request.caller(), entry.getKey());
+            List<AccountNotice> notices = isVisible ? coinViews.notices(entry.getKey()) : List.of();
+            return new MinerCoinView(
+                    coin.chain(), coin.ticker(), entry.getKey(), balance, prospects, withoutAddress, notices);
         });
     }
 

@@ -70,16 +70,21 @@ public final class OtherPoolsRoutes {
             long bestever) {}
 
     record Rates(String hashrate1m, String hashrate5m, String hashrate1hr, String hashrate1d, String hashrate7d) {
-        static Rates of(HashrateSnapshot all) {
-            String day = rate(all.oneDay());
-            return new Rates(rate(all.oneMinute()), rate(all.fiveMinutes()), rate(all.oneHour()), day, day);
+        static Rates of(HashrateSnapshot hashrate) {
+            String day = formatHashrate(hashrate.oneDay());
+            return new Rates(
+                    formatHashrate(hashrate.oneMinute()),
+                    formatHashrate(hashrate.fiveMinutes()),
+                    formatHashrate(hashrate.oneHour()),
+                    day,
+                    day);
         }
     }
 
     private User ckpool(String account) {
         MinerTotals miner = views.coin().picture().miners().get(account);
         if (miner == null) {
-            throw MinerRoutes.unknown();
+            throw MinerRoutes.unknownAccount();
         }
 
         List<UserWorker> workers = miner.workers().stream().map(this::worker).toList();
@@ -130,7 +135,7 @@ public final class OtherPoolsRoutes {
     }
 
     /** Formats a hashrate with three significant digits and an SI prefix, such as {@code 4.87T}. */
-    static String rate(double hashesPerSecond) {
+    static String formatHashrate(double hashesPerSecond) {
         double value = hashesPerSecond;
         int unit = -1;
         while (value >= 1_000 && unit < UNITS.length() - 1) {
@@ -179,12 +184,14 @@ public final class OtherPoolsRoutes {
 
     private static ClientWorker client(String account, WorkerSnapshot worker) {
         String name = worker.name();
-        long seen = worker.lastShareMillis();
+        long lastShareMillis = worker.lastShareMillis();
         return new ClientWorker(
                 Integer.toHexString(worker.id()),
                 name.startsWith(account + ".") ? name.substring(account.length() + 1) : "worker",
                 String.format(Locale.ROOT, "%.2f", worker.bestShares().ever()),
                 worker.hashrate().fiveMinutes(),
-                seen == 0 ? null : Instant.ofEpochMilli(seen).toString());
+                lastShareMillis == 0
+                        ? null
+                        : Instant.ofEpochMilli(lastShareMillis).toString());
     }
 }

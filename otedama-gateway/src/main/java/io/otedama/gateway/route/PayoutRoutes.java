@@ -30,21 +30,21 @@ public final class PayoutRoutes {
     public List<ApiRoute> routes() {
         return List.of(
                 ApiRoute.get(PATH, Permission.ADMIN_READ, this::payout).withCoins(),
-                order("approve", (run, request) -> run.approve()),
-                order("run", (run, request) -> run.runNow()),
-                order("hold", PayoutRoutes::hold, "reason"),
-                order("release", PayoutRoutes::release),
-                order("raise", (run, request) -> run.raise(payment(request)), "payment"),
-                order("cancel", (run, request) -> run.cancel(payment(request)), "payment"),
-                order("book", (run, request) -> run.bookSends(transactions(request)), "txid"),
-                order("ignore", PayoutRoutes::ignore, "txid", "reason"));
+                commandRoute("approve", (run, request) -> run.approve()),
+                commandRoute("run", (run, request) -> run.runNow()),
+                commandRoute("hold", PayoutRoutes::hold, "reason"),
+                commandRoute("release", PayoutRoutes::release),
+                commandRoute("raise", (run, request) -> run.raise(paymentId(request)), "payment"),
+                commandRoute("cancel", (run, request) -> run.cancel(paymentId(request)), "payment"),
+                commandRoute("book", (run, request) -> run.bookSends(transactions(request)), "txid"),
+                commandRoute("ignore", PayoutRoutes::ignore, "txid", "reason"));
     }
 
     /**
      * An operator's command to the service that pays miners.
      */
-    private interface Order {
-        CompletableFuture<PayoutStatus> give(PayoutRun run, ApiRequest request);
+    private interface Command {
+        CompletableFuture<PayoutStatus> execute(PayoutRun run, ApiRequest request);
     }
 
     /**
@@ -52,13 +52,14 @@ public final class PayoutRoutes {
      *
      * @param keys the allowed body fields
      */
-    private ApiRoute order(String name, Order order, String... keys) {
-        return ApiRoute.post(PATH + "/" + name, List.of(keys), request -> round(request, order))
+    private ApiRoute commandRoute(String name, Command command, String... keys) {
+        return ApiRoute.post(PATH + "/" + name, List.of(keys), request -> runCommand(request, command))
                 .withCoins();
     }
 
-    private static long payment(ApiRequest request) {
-        return request.bodyNumber("payment").orElseThrow(() -> ApiRequest.bad("the body needs a number 'payment'"));
+    private static long paymentId(ApiRequest request) {
+        return request.bodyNumber("payment")
+                .orElseThrow(() -> ApiRequest.badRequest("the body needs a number 'payment'"));
     }
 
     /**
@@ -66,12 +67,12 @@ public final class PayoutRoutes {
      */
     private static List<Hash256> transactions(ApiRequest request) {
         return request.optionalBodyText("txid", ApiRequest.MAX_TEXT_CHARS)
-                .map(text -> ApiRequest.valid(() -> List.of(Hash256.ofDisplay(text))))
+                .map(text -> ApiRequest.validated(() -> List.of(Hash256.ofDisplay(text))))
                 .orElse(List.of());
     }
 
     /** Returns the payout service of the coin that the query names, or of the pool's main coin. */
-    private PayoutRun payments(ApiRequest request) {
+    private PayoutRun payoutRun(ApiRequest request) {
         return request.coin()
                 .payouts()
                 .orElseThrow(() -> new ProblemException(
@@ -79,7 +80,7 @@ public final class PayoutRoutes {
     }
 
     private PaymentViews.Payout payout(ApiRequest request) {
-        PayoutRun payments = payments(request);
+        PayoutRun payments = payoutRun(request);
         return new PaymentViews.Payout(
                 PaymentViews.Status.of(payments.status()), PaymentViews.Plan.of(payments.plan()));
     }
@@ -98,10 +99,11 @@ public final class PayoutRoutes {
         return run.ignoreSends(transactions(request), request.bodyText("reason", MAX_REASON_CHARS));
     }
 
-    private Reply round(ApiRequest request, Order order) {
-        PayoutRun payments = payments(request);
+    private Reply runCommand(ApiRequest request, Command command) {
+        PayoutRun payments = payoutRun(request);
         try {
-            return Reply.ok(PaymentViews.Status.of(order.give(payments, request).get(WAIT_MS, TimeUnit.MILLISECONDS)));
+            return Reply.ok(
+                    PaymentViews.Status.of(command.execute(payments, request).get(WAIT_MS, TimeUnit.MILLISECONDS)));
         } catch (TimeoutException e) {
             return Reply.accepted(PaymentViews.Status.of(payments.status()));
         } catch (ExecutionException e) {

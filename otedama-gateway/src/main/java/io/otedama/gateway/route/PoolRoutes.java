@@ -40,14 +40,14 @@ public final class PoolRoutes {
                 ApiRoute.list("/api/v1/nodes", Permission.POOL, this::nodes),
                 ApiRoute.list("/api/v1/components", Permission.POOL, this::components),
                 ApiRoute.get("/api/v1/blocks", Permission.POOL, this::blocks)
-                        .inPages()
+                        .paginated()
                         .withCoins(),
-                ApiRoute.get("/api/v1/blocks/{hash}", Permission.POOL, request -> shown(request, block(request)))
+                ApiRoute.get("/api/v1/blocks/{hash}", Permission.POOL, request -> redact(request, block(request)))
                         .withCoins(),
                 ApiRoute.get("/api/v1/blocks/{hash}/credits", Permission.MINERS, this::credits)
                         .withCoins(),
                 ApiRoute.get("/api/v1/rounds", Permission.POOL, this::rounds)
-                        .inPages()
+                        .paginated()
                         .withCoins(),
                 ApiRoute.get("/api/v1/luck", Permission.POOL, this::luck).withCoins(),
                 ApiRoute.list("/api/v1/leaderboard", Permission.POOL, this::leaderboard),
@@ -61,9 +61,9 @@ public final class PoolRoutes {
         if (!views.site().leaderboard()) {
             throw ApiRequest.notFound("The operator has turned the leaderboard off");
         }
-        boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
+        boolean showNames = request.access().allows(Permission.MINERS, request.caller(), null);
         return views.leaders().stream()
-                .map(leader -> names ? leader : leader.withoutName())
+                .map(leader -> showNames ? leader : leader.withoutName())
                 .toList();
     }
 
@@ -75,10 +75,10 @@ public final class PoolRoutes {
     }
 
     private List<MergedView> merged(ApiRequest request) {
-        Optional<OfflineCoin> asked =
+        Optional<OfflineCoin> requested =
                 request.coinAmong(request.coins().merged()).map(CoinViews::name);
         return pool.merged().stream()
-                .filter(coin -> asked.isEmpty() || asked.get().isCalled(coin.chain()))
+                .filter(coin -> requested.isEmpty() || requested.get().isCalled(coin.chain()))
                 .map(MergedView::of)
                 .toList();
     }
@@ -90,18 +90,18 @@ public final class PoolRoutes {
 
     private List<ComponentHealth> components(ApiRequest request) {
         List<ComponentHealth> health = pool.health().components();
-        return request.readsWords()
+        return request.mayReadHealthDetails()
                 ? health
-                : health.stream().map(HealthProbe::forStrangers).toList();
+                : health.stream().map(HealthProbe::redacted).toList();
     }
 
     private Page<BlockView> blocks(ApiRequest request) {
         int limit = request.limit();
         String cursor = request.cursor();
-        return ApiRequest.page(() -> request.coin().blocks(cursor, limit)).map(block -> shown(request, block));
+        return ApiRequest.page(() -> request.coin().blocks(cursor, limit)).map(block -> redact(request, block));
     }
 
-    private static BlockView shown(ApiRequest request, BlockView block) {
+    private static BlockView redact(ApiRequest request, BlockView block) {
         return request.access().allows(Permission.MINERS, request.caller(), null) ? block : block.withoutNames();
     }
 
@@ -112,7 +112,7 @@ public final class PoolRoutes {
     }
 
     private static Hash256 hash(ApiRequest request) {
-        return ApiRequest.valid(() -> Hash256.ofDisplay(request.param("hash")));
+        return ApiRequest.validated(() -> Hash256.ofDisplay(request.param("hash")));
     }
 
     private CreditViews.OfBlock credits(ApiRequest request) {
@@ -129,7 +129,7 @@ public final class PoolRoutes {
     private LuckView luck(ApiRequest request) {
         request.store(); // Throws if there is no query store, which rounds require.
         List<StoredRound> newest = request.coin().rounds();
-        return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED)));
+        return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.ROUNDS_NEEDED)));
     }
 
     /** A merge-mined coin. Amounts are in that coin's base units. */
@@ -140,14 +140,14 @@ public final class PoolRoutes {
             long workAt,
             int blocks,
             int orphaned,
-            @Nullable Last lastBlock,
+            @Nullable LastBlock lastBlock,
             long immature,
             long payable,
             long paying,
             long paid,
             @Nullable String lastError) {
         /** The most recently found block. */
-        public record Last(int height, String hash, String status, long at) {}
+        public record LastBlock(int height, String hash, String status, long at) {}
 
         public static MergedView of(MergedCoinStatus coin) {
             List<BlockBook.Entry> blocks = coin.blocks();
@@ -163,7 +163,7 @@ public final class PoolRoutes {
                             .count(),
                     last == null
                             ? null
-                            : new Last(
+                            : new LastBlock(
                                     last.height(),
                                     last.hash().toString(),
                                     last.status().name(),

@@ -72,7 +72,7 @@ public final class PublicPoolRoutes {
         int fee = views.coin().outlook().map(CoinOutlook::feeBasisPoints).orElse(0);
         return new Summary(
                 pool.hashrate().fiveMinutes(),
-                tip(pool),
+                tipHeight(pool),
                 pool.connectedWorkers(),
                 blocks(request),
                 BigDecimal.valueOf(fee, 2));
@@ -103,37 +103,37 @@ public final class PublicPoolRoutes {
         String chain =
                 pool.network().contains("regtest") ? "regtest" : pool.network().contains("testnet") ? "test" : "main";
         // A daemon reports difficulty without the share multiplier that scrypt miners use.
-        double asDaemon = Double.parseDouble(difficulty) / PoolViews.multiplier(pool.algorithm());
+        double daemonDifficulty = Double.parseDouble(difficulty) / PoolViews.multiplier(pool.algorithm());
         return new NetworkReport(
-                tip(pool),
-                asDaemon,
+                tipHeight(pool),
+                daemonDifficulty,
                 Objects.requireNonNullElse(pool.coins().get(0).networkHashrate(), 0.0),
                 chain,
                 "");
     }
 
     private List<FoundBlock> blocks(ApiRequest request) {
-        boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
+        boolean showNames = request.access().allows(Permission.MINERS, request.caller(), null);
         PoolPicture picture = views.coin().picture();
         return picture.blocks().stream()
                 .filter(block ->
                         block.status() != BlockRecord.Status.ORPHANED && block.status() != BlockRecord.Status.LOST)
                 .map(block -> picture.worker(block.workerId())
-                        .filter(worker -> names)
-                        .map(worker -> found(block, worker))
+                        .filter(worker -> showNames)
+                        .map(worker -> toFoundBlock(block, worker))
                         .orElseGet(() -> new FoundBlock(block.height(), "", "", "")))
                 .toList();
     }
 
-    private static FoundBlock found(BlockBook.Entry block, WorkerSnapshot worker) {
+    private static FoundBlock toFoundBlock(BlockBook.Entry block, WorkerSnapshot worker) {
         String prefix = worker.account() + ".";
         String name = worker.name().startsWith(prefix) ? worker.name().substring(prefix.length()) : "worker";
         return new FoundBlock(block.height(), worker.account(), name, Integer.toHexString(worker.id()));
     }
 
-    private static int tip(PoolView pool) {
-        Integer mined = pool.height();
-        return mined == null ? 0 : mined - 1;
+    private static int tipHeight(PoolView pool) {
+        Integer miningHeight = pool.height();
+        return miningHeight == null ? 0 : miningHeight - 1;
     }
 
     private static String iso(long epochMillis) {

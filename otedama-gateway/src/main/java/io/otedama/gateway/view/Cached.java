@@ -16,32 +16,32 @@ public final class Cached<T> {
     private final Supplier<T> source;
     private final PoolClock clock;
     private final long maxAgeNs;
-    private final Duration patience;
-    private final ReentrantLock asking = new ReentrantLock();
-    private final AtomicInteger changes = new AtomicInteger();
-    private volatile @Nullable Taken<T> newest;
-    private volatile boolean silent;
+    private final Duration refreshTimeout;
+    private final ReentrantLock refreshLock = new ReentrantLock();
+    private final AtomicInteger invalidations = new AtomicInteger();
+    private volatile @Nullable Entry<T> current;
+    private volatile boolean refreshTimedOut;
 
     /**
      * A cached value.
      *
-     * @param changes the number of invalidations before it was read
+     * @param invalidations the number of invalidations before it was read
      */
-    private record Taken<T>(T value, long atNs, int changes) {}
+    private record Entry<T>(T value, long atNs, int invalidations) {}
 
     /**
-     * @param patience how long other threads wait for a refresh before they use the previous value
+     * @param refreshTimeout how long other threads wait for a refresh before they use the previous value
      */
-    public Cached(Supplier<T> source, PoolClock clock, long maxAgeNs, Duration patience) {
+    public Cached(Supplier<T> source, PoolClock clock, long maxAgeNs, Duration refreshTimeout) {
         this.source = source;
         this.clock = clock;
         this.maxAgeNs = maxAgeNs;
-        this.patience = patience;
+        this.refreshTimeout = refreshTimeout;
     }
 
     /** Invalidates the cached value, and the result of any refresh that is in progress. */
-    void expire() {
-        changes.incrementAndGet();
+    void invalidate() {
+        invalidations.incrementAndGet();
     }
 
     /**
@@ -49,22 +49,22 @@ public final class Cached<T> {
      * exceptions.
      */
     public T get() {
-        Taken<T> known = newest;
-        if (known == null) {
-            asking.lock();
-        } else if (isFresh(known) || !isMyTurn()) {
-            return known.value;
+        Entry<T> cached = current;
+        if (cached == null) {
+            refreshLock.lock();
+        } else if (isFresh(cached) || !tryAcquireRefreshLock()) {
+            return cached.value;
         }
         try {
-            Taken<T> again = newest;
-            if (again == null || !isFresh(again)) {
-                int before = changes.get();
-                again = new Taken<>(source.get(), clock.nanoTime(), before);
-                newest = again;
+            Entry<T> latest = current;
+            if (latest == null || !isFresh(latest)) {
+                int invalidationsBefore = invalidations.get();
+                latest = new Entry<>(source.get(), clock.nanoTime(), invalidationsBefore);
+                current = latest;
             }
-            return again.value;
+            return latest.value;
         } finally {
-            asking.unlock();
+            refreshLock.unlock();
         }
     }
 
@@ -72,18 +72,19 @@ public final class Cached<T> {
      * Tries to acquire the refresh lock, waiting for a running refresh. After one timeout, callers stop waiting until
      * the lock has been acquired again.
      */
-    private boolean isMyTurn() {
+    private boolean tryAcquireRefreshLock() {
         try {
-            boolean mine = asking.tryLock(silent ? 0 : patience.toNanos(), TimeUnit.NANOSECONDS);
-            silent = !mine;
-            return mine;
+            boolean acquired =
+                    refreshLock.tryLock(refreshTimedOut ? 0 : refreshTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            refreshTimedOut = !acquired;
+            return acquired;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private boolean isFresh(Taken<T> taken) {
-        return taken.changes == changes.get() && clock.nanoTime() - taken.atNs < maxAgeNs;
+    private boolean isFresh(Entry<T> entry) {
+        return entry.invalidations == invalidations.get() && clock.nanoTime() - entry.atNs < maxAgeNs;
     }
 }

@@ -15,7 +15,7 @@ public enum ChartRange {
     ALL(Duration.ofDays(StoredWork.KEPT_DAYS), Duration.ofDays(1));
 
     /** The values that the query parameter accepts. */
-    public static final List<String> WORDS = Arrays.stream(values())
+    public static final List<String> PARAMETER_VALUES = Arrays.stream(values())
             .map(range -> range.name().toLowerCase(Locale.ROOT))
             .toList();
 
@@ -27,8 +27,8 @@ public enum ChartRange {
         this.bucketMillis = bucket.toMillis();
     }
 
-    public static ChartRange of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
+    public static ChartRange of(String name) {
+        return valueOf(name.toUpperCase(Locale.ROOT));
     }
 
     /** Returns the range with the finest resolution that covers a history of this age. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class CoinList {
     private final PoolSource pool;
     private final PictureCache pictures;
-    private final EventTimes memory;
+    private final EventTimes eventTimes;
     private final PoolClock clock;
     private final CoinViews own;
     private final Map<OfflineCoin, CoinViews> merged = new ConcurrentHashMap<>();
@@ -35,15 +35,15 @@ public final class CoinList {
             Supplier<Optional<PayoutRun>> payouts,
             Supplier<Optional<LedgerCorrections>> corrections) {}
 
-    public CoinList(PoolSource pool, PictureCache pictures, EventTimes memory, PoolClock clock) {
+    public CoinList(PoolSource pool, PictureCache pictures, EventTimes eventTimes, PoolClock clock) {
         this.pool = pool;
         this.pictures = pictures;
-        this.memory = memory;
+        this.eventTimes = eventTimes;
         this.clock = clock;
-        this.own = views(new Source(this::ownName, pictures::current, pool::query, pool::payouts, pool::corrections));
+        this.own = views(new Source(this::ownCoin, pictures::current, pool::query, pool::payouts, pool::corrections));
     }
 
-    private OfflineCoin ownName() {
+    private OfflineCoin ownCoin() {
         return pool.coins().stream()
                 .findFirst()
                 .map(coin -> OfflineCoin.of(coin.chain()))
@@ -71,7 +71,7 @@ public final class CoinList {
     }
 
     private CoinViews views(Source source) {
-        return new CoinViews(pool, source, memory, clock);
+        return new CoinViews(pool, source, eventTimes, clock);
     }
 
     public List<CoinViews> all() {
@@ -92,22 +92,21 @@ public final class CoinList {
      * Returns the canonical name of an account or worker, given any spelling that a login accepts. A name that is not an
      * address is returned unchanged, as is every name before the pool has started.
      */
-    public String known(String typed) {
+    public String canonicalName(String name) {
         try {
             PoolPicture picture = own.picture();
-            if (picture.miners().containsKey(typed)) {
-                return typed;
+            if (picture.miners().containsKey(name)) {
+                return name;
             }
             String canonical = Network.named(picture.snapshot().network())
-                    .map(chain -> WorkerNames.ofSubject(typed, chain))
-                    .orElse(typed);
-            if (!picture.miners().containsKey(canonical)
-                    && picture.worker(typed).isPresent()) {
-                return typed;
+                    .map(chain -> WorkerNames.ofSubject(name, chain))
+                    .orElse(name);
+            if (!picture.miners().containsKey(canonical) && picture.worker(name).isPresent()) {
+                return name;
             }
-            return canonical.equals(typed) ? knownElsewhere(typed) : canonical;
+            return canonical.equals(name) ? canonicalMergedAddress(name) : canonical;
         } catch (PictureCache.NotStartedException e) {
-            return typed;
+            return name;
         }
     }
 
@@ -115,15 +114,15 @@ public final class CoinList {
      * Returns the canonical form of a merge-mined coin's address if a worker mines to it, and otherwise the name
      * unchanged.
      */
-    private String knownElsewhere(String typed) {
+    private String canonicalMergedAddress(String name) {
         for (CoinViews coin : merged()) {
             String address = Network.named(coin.name().chain())
-                    .map(chain -> WorkerNames.canonical(typed, chain))
-                    .orElse(typed);
-            if (!address.equals(typed) && coin.picture().miners().containsKey(address)) {
+                    .map(chain -> WorkerNames.canonical(name, chain))
+                    .orElse(name);
+            if (!address.equals(name) && coin.picture().miners().containsKey(address)) {
                 return address;
             }
         }
-        return typed;
+        return name;
     }
 }

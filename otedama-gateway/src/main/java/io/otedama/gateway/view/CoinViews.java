@@ -34,41 +34,42 @@ import org.jspecify.annotations.Nullable;
 /** Builds the API views of one coin: its blocks, rounds and accounts. Thread-safe; may block on the query store. */
 public final class CoinViews {
     /** How long the rounds are cached. */
-    private static final long ROUNDS_AGE_NS = 5_000_000_000L;
+    private static final long ROUNDS_MAX_AGE_NS = 5_000_000_000L;
 
     /** Longer than the store takes to respond or fail, so callers always wait for fresh rounds. */
-    private static final Duration ROUNDS_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration ROUNDS_REFRESH_TIMEOUT = Duration.ofMinutes(1);
 
     /** How long a forecast is cached. Each one costs the pipeline a pass over all accounts. */
-    private static final long FORECAST_AGE_NS = 5_000_000_000L;
+    private static final long FORECAST_MAX_AGE_NS = 5_000_000_000L;
 
     private final PoolSource pool;
     private final CoinList.Source source;
-    private final EventTimes memory;
-    private final Cached<RoundBook> rounds;
+    private final EventTimes eventTimes;
+    private final Cached<RecentRounds> rounds;
     private final Cached<BlockForecast> forecast;
     private final PoolClock clock;
 
-    CoinViews(PoolSource pool, CoinList.Source source, EventTimes memory, PoolClock clock) {
+    CoinViews(PoolSource pool, CoinList.Source source, EventTimes eventTimes, PoolClock clock) {
         this.pool = pool;
         this.source = source;
-        this.memory = memory;
+        this.eventTimes = eventTimes;
         this.clock = clock;
-        this.forecast = new Cached<>(this::readForecast, clock, FORECAST_AGE_NS, Duration.ofSeconds(1));
+        this.forecast = new Cached<>(this::readForecast, clock, FORECAST_MAX_AGE_NS, Duration.ofSeconds(1));
         this.rounds = new Cached<>(
                 new StoreBackoff<>(this::readRounds, this::isStoreUnhealthy, clock),
                 clock,
-                ROUNDS_AGE_NS,
-                ROUNDS_PATIENCE);
+                ROUNDS_MAX_AGE_NS,
+                ROUNDS_REFRESH_TIMEOUT);
     }
 
-    private RoundBook readRounds() {
-        return query().map(RoundBook::read).orElse(RoundBook.NONE);
+    private RecentRounds readRounds() {
+        return query().map(RecentRounds::read).orElse(RecentRounds.NONE);
     }
 
     private boolean isStoreUnhealthy() {
         return health().components().stream()
-                .anyMatch(part -> part.component().equals("store") && part.status() != ComponentHealth.Status.UP);
+                .anyMatch(component ->
+                        component.component().equals("store") && component.status() != ComponentHealth.Status.UP);
     }
 
     /** Returns the coin's chain and ticker. */
@@ -117,12 +118,12 @@ public final class CoinViews {
         List<BlockBook.Entry> all = picture.blocks();
         int from = all.size();
         if (cursor != null) {
-            from = picture.placeOf(Hash256.ofDisplay(Cursor.parts(cursor, 1).get(0)));
+            from = picture.indexOf(Hash256.ofDisplay(Cursor.parts(cursor, 1).get(0)));
             if (from < 0) {
                 throw new IllegalArgumentException("the cursor does not refer to a block of this pool");
             }
         }
-        Stream<BlockBook.Entry> older = IntStream.iterate(from - 1, place -> place >= 0, place -> place - 1)
+        Stream<BlockBook.Entry> older = IntStream.iterate(from - 1, index -> index >= 0, index -> index - 1)
                 .mapToObj(all::get);
         return Page.first(older, limit, last -> Cursor.of(last.hash().toString()))
                 .map(block -> view(picture, block));
@@ -139,10 +140,10 @@ public final class CoinViews {
     }
 
     private BlockView view(PoolPicture picture, BlockBook.Entry block) {
-        StoredRound round = endedBy(block.hash());
+        StoredRound round = roundEndedBy(block.hash());
         Status status = block.status();
         boolean inChain = status == Status.IN_CHAIN || status == Status.MATURE;
-        Long foundAt = memory.foundAt(block.hash());
+        Long foundAt = eventTimes.foundAt(block.hash());
         if (foundAt == null && round != null) {
             // The round of a late block ends after the block was found, so use the earlier time.
             foundAt = Math.min(round.endMillis(), block.foundMillis());
@@ -163,7 +164,7 @@ public final class CoinViews {
                 round == null ? null : RoundView.effort(round));
     }
 
-    private @Nullable StoredRound endedBy(Hash256 block) {
+    private @Nullable StoredRound roundEndedBy(Hash256 block) {
         try {
             return rounds.get().byBlock().get(block);
         } catch (StoreException e) {
@@ -177,16 +178,20 @@ public final class CoinViews {
      */
     public Optional<MinerDetailView> miner(String account) {
         PoolQuery store = query().orElse(null);
-        Optional<StoredAccount> balance =
+        Optional<StoredAccount> storedAccount =
                 store == null ? Optional.empty() : store.account(account).filter(StoredAccount::miner);
         MinerTotals totals = picture().miner(account);
-        if (totals.workers().isEmpty() && balance.isEmpty()) {
+        if (totals.workers().isEmpty() && storedAccount.isEmpty()) {
             return Optional.empty();
         }
 
-        MinerView.Balance has = store == null ? null : MinerView.Balance.of(balance.orElse(null));
+        MinerView.Balance balanceView = store == null ? null : MinerView.Balance.of(storedAccount.orElse(null));
         return Optional.of(MinerDetailView.of(
-                totals.view(has), prospects(totals, has), totals.workers(), notices(account), clock.epochMillis()));
+                totals.view(balanceView),
+                prospects(totals, balanceView),
+                totals.workers(),
+                notices(account),
+                clock.epochMillis()));
     }
 
     /** Returns how failed outcome checks affect an account of this coin. */
@@ -198,8 +203,8 @@ public final class CoinViews {
 
     /** Returns the expected earnings of an account's workers in this coin. */
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
-        BlockForecast next = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
-        return Prospects.of(outlook().orElse(null), next, miner, balance, clock.epochMillis());
+        BlockForecast nextBlock = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
+        return Prospects.of(outlook().orElse(null), nextBlock, miner, balance, clock.epochMillis());
     }
 
     private BlockForecast readForecast() {
@@ -223,7 +228,7 @@ public final class CoinViews {
 
     CoinView view(PoolSite site) {
         OfflineCoin name = name();
-        Optional<CoinOutlook> working = outlook().filter(coin -> coin.blockHashes() > 0);
+        Optional<CoinOutlook> activeOutlook = outlook().filter(coin -> coin.blockHashes() > 0);
         Optional<Integer> blockSeconds = Network.named(name.chain())
                 .map(chain -> chain.rules().blockSeconds())
                 .filter(seconds -> seconds > 0);
@@ -231,9 +236,11 @@ public final class CoinViews {
                 name.ticker(),
                 name.chain(),
                 decimals(),
-                working.flatMap(coin -> blockSeconds.map(seconds -> coin.blockHashes() / seconds))
+                activeOutlook
+                        .flatMap(coin -> blockSeconds.map(seconds -> coin.blockHashes() / seconds))
                         .orElse(null),
-                working.filter(coin -> !coin.scheme().isEmpty())
+                activeOutlook
+                        .filter(coin -> !coin.scheme().isEmpty())
                         .map(CoinOutlook::reward)
                         .orElse(null),
                 roundEffort(),
@@ -266,13 +273,13 @@ public final class CoinViews {
             @Nullable String account, @Nullable String problem) {}
 
     /** Checks a user name as a login for this coin would. */
-    public AddressView address(String typed) {
+    public AddressView address(String userName) {
         Optional<Network> chain =
                 outlook().filter(CoinOutlook::hasAddresses).flatMap(coin -> Network.named(name().chain()));
         if (chain.isEmpty()) { // Accounts need not be addresses, so any name is valid.
-            return new AddressView(typed.strip(), null);
+            return new AddressView(userName.strip(), null);
         }
-        Admission login = new AddressAuthenticator(chain.get()).admit(typed, "");
+        Admission login = new AddressAuthenticator(chain.get()).admit(userName, "");
         return login instanceof Admission.Admitted admitted
                 ? new AddressView(admitted.owner().account(), null)
                 : new AddressView(null, ((Admission.Refused) login).reason());
@@ -284,14 +291,14 @@ public final class CoinViews {
      * @param newest newest first, including the current round
      * @param byBlock the rounds by the block that ended them
      */
-    private record RoundBook(List<StoredRound> newest, Map<Hash256, StoredRound> byBlock) {
+    private record RecentRounds(List<StoredRound> newest, Map<Hash256, StoredRound> byBlock) {
         /** The maximum number of rounds to load; older blocks are shown without effort. */
         static final int MAX_ROUNDS = 2_000;
 
         /** The empty result for a pool without a query store. */
-        static final RoundBook NONE = new RoundBook(List.of(), Map.of());
+        static final RecentRounds NONE = new RecentRounds(List.of(), Map.of());
 
-        static RoundBook read(PoolQuery query) {
+        static RecentRounds read(PoolQuery query) {
             List<StoredRound> all = new ArrayList<>();
             long before = PoolQuery.NEWEST;
             while (all.size() < MAX_ROUNDS) {
@@ -304,7 +311,7 @@ public final class CoinViews {
             }
             Map<Hash256, StoredRound> byBlock = new HashMap<>();
             all.stream().filter(round -> round.block() != null).forEach(round -> byBlock.put(round.block(), round));
-            return new RoundBook(List.copyOf(all), byBlock);
+            return new RecentRounds(List.copyOf(all), byBlock);
         }
     }
 }

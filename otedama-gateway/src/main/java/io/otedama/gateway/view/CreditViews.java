@@ -91,12 +91,12 @@ public final class CreditViews {
 
     public static OfAccount ofAccount(CoinViews coin, StoredBlockCredit credit) {
         long value = credit.block().value();
-        long mine = credit.owed() + credit.direct();
-        Double percent = DifficultyExplanation.percent((double) mine, (double) value);
+        long earned = credit.owed() + credit.direct();
+        Double percent = DifficultyExplanation.percent((double) earned, (double) value);
         Status status = credit.block().status();
         String explanation = "Block " + credit.block().height() + " was worth " + coin.format(value)
                 + ". Your shares earned "
-                + coin.format(mine) + (percent == null ? "" : String.format(Locale.ROOT, " (%.2f%%)", percent)) + "."
+                + coin.format(earned) + (percent == null ? "" : String.format(Locale.ROOT, " (%.2f%%)", percent)) + "."
                 + (credit.direct() > 0 ? " The coinbase paid you " + coin.format(credit.direct()) + " directly." : "")
                 + caveat(status);
         return new OfAccount(

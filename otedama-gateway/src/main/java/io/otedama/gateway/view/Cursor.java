@@ -29,8 +29,8 @@ public final class Cursor {
      */
     public static List<String> parts(String text, int count) {
         require(text.length() <= MAX_CHARS, "the cursor is too long");
-        String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
-        List<String> parts = List.of(plain.split(SEPARATOR, count));
+        String decoded = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
+        List<String> parts = List.of(decoded.split(SEPARATOR, count));
         require(parts.size() == count, "the cursor belongs to another list");
         return parts;
     }

@@ -29,15 +29,15 @@ final class DifficultyExplanation {
                 ? worker.hashrate().fiveMinutes()
                 : worker.hashrate().oneHour();
         double work = Work.of(difficulty.toTarget(multiplier)).toBigInteger().doubleValue();
-        String cost = "A share of difficulty " + difficulty + " takes " + siHashes(work) + " on average";
+        String cost = "A share of difficulty " + difficulty + " takes " + formatHashes(work) + " on average";
         return rate <= 0
                 ? cost + ". There are not enough shares yet to estimate its hashrate, so the difficulty stays as it is."
-                : cost + ". At " + siHashes(rate) + " per second that is one share every "
-                        + seconds(work / rate)
+                : cost + ". At " + formatHashes(rate) + " per second that is one share every "
+                        + formatDuration(work / rate)
                         + ". Under vardiff, the pool adjusts the difficulty when shares arrive clearly faster or slower than its target.";
     }
 
-    static String siHashes(double hashes) {
+    static String formatHashes(double hashes) {
         String[] units = {"hashes", "kilohashes", "megahashes", "gigahashes", "terahashes", "petahashes", "exahashes"};
         int unit = 0;
         double value = hashes;
@@ -48,7 +48,7 @@ final class DifficultyExplanation {
         return String.format(Locale.ROOT, value >= 100 ? "%.0f %s" : "%.2f %s", value, units[unit]);
     }
 
-    private static String seconds(double seconds) {
+    private static String formatDuration(double seconds) {
         return seconds >= 120
                 ? String.format(Locale.ROOT, "%.0f minutes", seconds / 60)
                 : String.format(Locale.ROOT, seconds >= 10 ? "%.0f seconds" : "%.1f seconds", seconds);

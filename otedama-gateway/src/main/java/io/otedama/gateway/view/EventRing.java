@@ -24,7 +24,7 @@ public final class EventRing implements PoolListener {
     private static final long IDS_PER_MILLI = 1_000;
 
     /** Held while the listener runs. It is separate from the ring's lock, because the listener may read the ring. */
-    private final Object order = new Object();
+    private final Object publishLock = new Object();
 
     private final Deque<EventView> events = new ArrayDeque<>(CAPACITY);
     private final long firstId;
@@ -38,8 +38,8 @@ public final class EventRing implements PoolListener {
     }
 
     /** Sets the single listener, which receives every later event. */
-    public void attach(Consumer<EventView> told) {
-        listener = told;
+    public void attach(Consumer<EventView> listener) {
+        this.listener = listener;
     }
 
     /**
@@ -52,7 +52,7 @@ public final class EventRing implements PoolListener {
 
     @Override
     public void onEvent(PoolEvent event) {
-        if (EventView.isForEverybody(event)) {
+        if (EventView.isPublic(event)) {
             publish(id -> EventView.of(id, event));
         }
     }
@@ -62,14 +62,14 @@ public final class EventRing implements PoolListener {
         publish(id -> EventView.of(id, alarm));
     }
 
-    private void publish(LongFunction<EventView> maker) {
-        synchronized (order) {
-            listener.accept(add(maker));
+    private void publish(LongFunction<EventView> eventFactory) {
+        synchronized (publishLock) {
+            listener.accept(add(eventFactory));
         }
     }
 
-    private synchronized EventView add(LongFunction<EventView> maker) {
-        EventView event = maker.apply(lastId + 1);
+    private synchronized EventView add(LongFunction<EventView> eventFactory) {
+        EventView event = eventFactory.apply(lastId + 1);
         // Evict job events first: they fill the ring within hours, whereas the last block may be days old.
         if (events.size() == CAPACITY) {
             events.remove(events.stream().filter(EventView::isJob).findFirst().orElse(events.getFirst()));
@@ -89,10 +89,10 @@ public final class EventRing implements PoolListener {
      * comes from an earlier run whose clock was ahead, so all events of this run count as newer.
      */
     public synchronized Tail after(long after) {
-        long seen = after > lastId ? firstId - 1 : Math.max(after, firstId - 1);
+        long lastSeenId = after > lastId ? firstId - 1 : Math.max(after, firstId - 1);
         List<EventView> found =
-                events.stream().filter(event -> event.id() > seen).toList();
-        long forgotten = lastId - seen - found.size();
-        return new Tail(found, seen == after ? forgotten : Math.max(forgotten, 1), lastId);
+                events.stream().filter(event -> event.id() > lastSeenId).toList();
+        long evicted = lastId - lastSeenId - found.size();
+        return new Tail(found, lastSeenId == after ? evicted : Math.max(evicted, 1), lastId);
     }
 }

@@ -31,7 +31,7 @@ public record EventView(
      * Returns false for events that name IP addresses or accounts: bans, logins and payments. Alarms arrive through
      * {@link EventRing#onAlarm} instead.
      */
-    public static boolean isForEverybody(PoolEvent event) {
+    public static boolean isPublic(PoolEvent event) {
         return !(event instanceof PoolEvent.Banned
                 || event instanceof PoolEvent.BanLifted
                 || event instanceof PoolEvent.Alarm
@@ -103,14 +103,14 @@ public record EventView(
     /**
      * Returns the chain that the event concerns.
      *
-     * @param own the pool's own chain, which is returned for events that name none
+     * @param primaryChain the pool's own chain, which is returned for events that name none
      */
-    public String chain(String own) {
-        return type.equals(MERGED_BLOCK) ? String.valueOf(details.get("chain")) : own;
+    public String chain(String primaryChain) {
+        return type.equals(MERGED_BLOCK) ? String.valueOf(details.get("chain")) : primaryChain;
     }
 
     /** Returns whether only the operator may see the event. That applies to alarms, because they accuse a miner. */
-    public boolean isForTheOperator() {
+    public boolean isOperatorOnly() {
         return type.equals(ALARM);
     }
 
@@ -124,13 +124,13 @@ public record EventView(
         if (!details.containsKey(WORKER)) {
             return this;
         }
-        Map<String, Object> fewer = new LinkedHashMap<>(details);
-        fewer.remove(WORKER);
-        return new EventView(id, at, type, fewer);
+        Map<String, Object> redacted = new LinkedHashMap<>(details);
+        redacted.remove(WORKER);
+        return new EventView(id, at, type, redacted);
     }
 
     /** Returns whether the event belongs to the WebSocket's block topic. */
-    public boolean isAboutABlock() {
+    public boolean isBlockEvent() {
         return type.startsWith("block-");
     }
 }

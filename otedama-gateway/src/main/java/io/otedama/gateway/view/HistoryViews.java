@@ -32,9 +32,9 @@ public final class HistoryViews {
     public static final long DEFAULT_MILLIS = 86_400_000L;
 
     /** The maximum number of cached pool-wide series. Each is valid for one minute. */
-    public static final int MAX_KEPT = 16;
+    public static final int MAX_CACHED_SERIES = 16;
 
-    private static final long KEPT_NS = 60_000_000_000L;
+    private static final long CACHE_TTL_NS = 60_000_000_000L;
 
     /**
      * The minimum elapsed time assumed for a bucket that has just started. Without it, a single share would show as a
@@ -45,11 +45,11 @@ public final class HistoryViews {
     private final PoolSource pool;
     private final PoolClock clock;
     private final HashrateSamples samples = new HashrateSamples();
-    private final Map<List<Long>, Kept> kept = Collections.synchronizedMap(RecentMap.byAge(MAX_KEPT));
+    private final Map<List<Long>, CachedSeries> cache = Collections.synchronizedMap(RecentMap.byAge(MAX_CACHED_SERIES));
 
-    private final ReentrantLock looking = new ReentrantLock();
+    private final ReentrantLock queryLock = new ReentrantLock();
 
-    private record Kept(SeriesView series, long atNs) {}
+    private record CachedSeries(SeriesView series, long atNs) {}
 
     public HistoryViews(PoolSource pool, PoolClock clock) {
         this.pool = pool;
@@ -63,8 +63,8 @@ public final class HistoryViews {
     public void sample(PictureCache pictures) {
         long time = now();
         if (pool.query().isEmpty() && samples.isDue(time)) {
-            PoolSnapshot taken = pictures.current().snapshot();
-            samples.sample(time, taken.hashrate().oneMinute(), taken.creditedShares());
+            PoolSnapshot snapshot = pictures.current().snapshot();
+            samples.sample(time, snapshot.hashrate().oneMinute(), snapshot.creditedShares());
         }
     }
 
@@ -89,23 +89,25 @@ public final class HistoryViews {
         }
         long from = StoredWork.bucketOf(fromMillis);
         long to = StoredWork.bucketOf(toMillis) + StoredWork.BUCKET_MILLIS;
-        Kept known = kept.get(List.of(from, to));
-        return known == null || clock.nanoTime() - known.atNs >= KEPT_NS ? lookUp(query, from, to) : known.series;
+        CachedSeries cached = cache.get(List.of(from, to));
+        return cached == null || clock.nanoTime() - cached.atNs >= CACHE_TTL_NS
+                ? queryAndCache(query, from, to)
+                : cached.series;
     }
 
     /** Runs one pool-wide query at a time, so that requests for arbitrary ranges cannot tie up all worker threads. */
-    private SeriesView lookUp(PoolQuery query, long from, long to) {
-        if (!looking.tryLock()) {
+    private SeriesView queryAndCache(PoolQuery query, long from, long to) {
+        if (!queryLock.tryLock()) {
             throw new BusyException("Another hashrate history query is running; try again in a second");
         }
         try {
-            Kept found = new Kept(series(null, query.work(from, to)), clock.nanoTime());
+            CachedSeries entry = new CachedSeries(series(null, query.work(from, to)), clock.nanoTime());
             // Remove the entry first, or it would keep its old position in the eviction order.
-            kept.remove(List.of(from, to));
-            kept.put(List.of(from, to), found);
-            return found.series;
+            cache.remove(List.of(from, to));
+            cache.put(List.of(from, to), entry);
+            return entry.series;
         } finally {
-            looking.unlock();
+            queryLock.unlock();
         }
     }
 
@@ -132,10 +134,10 @@ public final class HistoryViews {
      * elapsed so far counts.
      */
     private double hashrate(StoredWork bucket) {
-        long passed = Math.max(clock.epochMillis() - bucket.bucketMillis(), MIN_BUCKET_MILLIS);
+        long elapsedMillis = Math.max(clock.epochMillis() - bucket.bucketMillis(), MIN_BUCKET_MILLIS);
         BigInteger perSecond = bucket.work().toBigInteger().multiply(BigInteger.valueOf(1_000));
         return new BigDecimal(perSecond)
-                .divide(BigDecimal.valueOf(Math.min(passed, bucket.lengthMillis())), MathContext.DECIMAL64)
+                .divide(BigDecimal.valueOf(Math.min(elapsedMillis, bucket.lengthMillis())), MathContext.DECIMAL64)
                 .doubleValue();
     }
 
@@ -147,7 +149,7 @@ public final class HistoryViews {
         public static final int MAX_SAMPLES = 1_440;
 
         private final Deque<SeriesView.Point> samples = new ArrayDeque<>(MAX_SAMPLES);
-        private long sharesBefore = -1;
+        private long previousShares = -1;
 
         /** Returns whether {@link #sample} would take a sample at this time. */
         public synchronized boolean isDue(long epochMillis) {
@@ -177,8 +179,8 @@ public final class HistoryViews {
             if (samples.size() == MAX_SAMPLES) {
                 samples.removeFirst();
             }
-            samples.addLast(new SeriesView.Point(bucket, hashrate, sharesBefore < 0 ? 0 : shares - sharesBefore));
-            sharesBefore = shares;
+            samples.addLast(new SeriesView.Point(bucket, hashrate, previousShares < 0 ? 0 : shares - previousShares));
+            previousShares = shares;
         }
 
         /** Returns the samples in the period, oldest first. */

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 public record MinerDetailView(
         @JsonUnwrapped MinerView miner,
         @JsonUnwrapped Prospects prospects,
-        List<Silent> silent,
+        List<InactiveWorker> silent,
         int silentCount,
         List<AccountNotice> notices) {
 
-    private static final int MAX_SILENT = 100;
+    private static final int MAX_INACTIVE_WORKERS = 100;
 
     static MinerDetailView of(
             MinerView miner,
@@ -28,14 +28,14 @@ public record MinerDetailView(
             List<WorkerSnapshot> workers,
             List<AccountNotice> notices,
             long nowMillis) {
-        List<Silent> silent = workers.stream()
-                .map(worker -> Silent.of(worker, nowMillis))
+        List<InactiveWorker> silent = workers.stream()
+                .map(worker -> InactiveWorker.of(worker, nowMillis))
                 .filter(worker -> worker.status().needsAttention())
-                .sorted(Comparator.comparing((Silent worker) -> worker.status() != WorkerStatus.REJECTED)
-                        .thenComparing(Silent::sinceAt, Comparator.reverseOrder()))
+                .sorted(Comparator.comparing((InactiveWorker worker) -> worker.status() != WorkerStatus.REJECTED)
+                        .thenComparing(InactiveWorker::sinceAt, Comparator.reverseOrder()))
                 .toList();
         return new MinerDetailView(
-                miner, prospects, silent.stream().limit(MAX_SILENT).toList(), silent.size(), notices);
+                miner, prospects, silent.stream().limit(MAX_INACTIVE_WORKERS).toList(), silent.size(), notices);
     }
 
     /**
@@ -44,18 +44,18 @@ public record MinerDetailView(
      * @param sinceAt its last accepted share or, if there was none, its first login
      * @param reason as in {@link WorkerView}
      */
-    public record Silent(
+    public record InactiveWorker(
             String name,
             boolean connected,
             long sinceAt,
             WorkerStatus status,
             @Nullable String reason) {
-        private static Silent of(WorkerSnapshot worker, long nowMillis) {
+        private static InactiveWorker of(WorkerSnapshot worker, long nowMillis) {
             WorkerStatus status = WorkerStatus.of(worker, nowMillis);
-            return new Silent(
+            return new InactiveWorker(
                     worker.name(),
                     worker.connected(),
-                    WorkerStatus.quietSince(worker),
+                    WorkerStatus.lastActiveMillis(worker),
                     status,
                     status.reason(worker.activity()));
         }

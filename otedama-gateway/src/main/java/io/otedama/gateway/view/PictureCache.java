@@ -14,17 +14,17 @@ public final class PictureCache implements PoolListener {
     /** How long a snapshot is cached. */
     public static final long MAX_AGE_NS = 1_000_000_000L;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_REFRESH_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Cached<PoolPicture> newest;
+    private final Cached<PoolPicture> cache;
 
     public PictureCache(PoolSource pool, PoolClock clock) {
-        this(pool, clock, PATIENCE);
+        this(pool, clock, DEFAULT_REFRESH_TIMEOUT);
     }
 
-    /** @param patience how long callers wait for a running refresh before they use the previous snapshot */
-    public PictureCache(PoolSource pool, PoolClock clock, Duration patience) {
-        this.newest = new Cached<>(() -> take(pool, clock), clock, MAX_AGE_NS, patience);
+    /** @param refreshTimeout how long callers wait for a running refresh before they use the previous snapshot */
+    public PictureCache(PoolSource pool, PoolClock clock, Duration refreshTimeout) {
+        this.cache = new Cached<>(() -> takeSnapshot(pool, clock), clock, MAX_AGE_NS, refreshTimeout);
     }
 
     /**
@@ -34,7 +34,7 @@ public final class PictureCache implements PoolListener {
     @Override
     public void onEvent(PoolEvent event) {
         if (EventView.changesBlocks(event)) {
-            newest.expire();
+            cache.invalidate();
         }
     }
 
@@ -44,10 +44,10 @@ public final class PictureCache implements PoolListener {
      * @throws NotStartedException if the pool has not started or is no longer running
      */
     public PoolPicture current() {
-        return newest.get();
+        return cache.get();
     }
 
-    private static PoolPicture take(PoolSource pool, PoolClock clock) {
+    private static PoolPicture takeSnapshot(PoolSource pool, PoolClock clock) {
         try {
             return new PoolPicture(pool.snapshot(), clock.epochMillis());
         } catch (IllegalStateException e) {

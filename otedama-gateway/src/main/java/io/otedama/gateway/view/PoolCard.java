@@ -92,15 +92,15 @@ public record PoolCard(
         return new PoolCard(name, version, payout, coinUnit, addresses, links, endpoints, site);
     }
 
-    public PoolCard withLinks(List<Link> pages) {
-        return new PoolCard(name, version, payout, coinUnit, stratum, pages, endpoints, site);
+    public PoolCard withLinks(List<Link> links) {
+        return new PoolCard(name, version, payout, coinUnit, stratum, links, endpoints, site);
     }
 
-    public PoolCard withEndpoints(List<StratumEndpoint> ports) {
-        return new PoolCard(name, version, payout, coinUnit, stratum, links, ports, site);
+    public PoolCard withEndpoints(List<StratumEndpoint> endpoints) {
+        return new PoolCard(name, version, payout, coinUnit, stratum, links, endpoints, site);
     }
 
-    public PoolCard withSite(PoolSite branding) {
-        return new PoolCard(name, version, payout, coinUnit, stratum, links, endpoints, branding);
+    public PoolCard withSite(PoolSite site) {
+        return new PoolCard(name, version, payout, coinUnit, stratum, links, endpoints, site);
     }
 }

@@ -35,11 +35,11 @@ public final class PoolPicture {
     private @Nullable Map<String, WorkerSnapshot> byName;
     private @Nullable Map<Integer, WorkerSnapshot> byId;
     private @Nullable Map<String, MinerTotals> miners;
-    private @Nullable Map<Hash256, Integer> blockPlaces;
+    private @Nullable Map<Hash256, Integer> blockIndexes;
     private @Nullable Rankings rankings;
 
     public PoolPicture(PoolSnapshot snapshot, long takenMillis) {
-        this(snapshot, takenMillis, snapshot.workers(), snapshot.blocks(), heightOfWork(snapshot.job()));
+        this(snapshot, takenMillis, snapshot.workers(), snapshot.blocks(), jobHeight(snapshot.job()));
     }
 
     private PoolPicture(
@@ -55,7 +55,7 @@ public final class PoolPicture {
         this.height = height;
     }
 
-    private static int heightOfWork(@Nullable MiningJob job) {
+    private static int jobHeight(@Nullable MiningJob job) {
         return job == null ? 0 : job.height();
     }
 
@@ -106,7 +106,8 @@ public final class PoolPicture {
     /** Returns all workers, sorted in ascending order. */
     public synchronized List<WorkerSnapshot> workers(WorkerOrder order) {
         return sorted.computeIfAbsent(
-                order, first -> workers.stream().sorted(order.at(takenMillis)).toList());
+                order,
+                key -> workers.stream().sorted(order.comparatorAt(takenMillis)).toList());
     }
 
     public synchronized Optional<WorkerSnapshot> worker(String name) {
@@ -140,7 +141,7 @@ public final class PoolPicture {
             Map<String, List<WorkerSnapshot>> groups =
                     workers(WorkerOrder.NAME).stream().collect(Collectors.groupingBy(WorkerSnapshot::account));
             Map<String, MinerTotals> totals = new HashMap<>();
-            groups.forEach((account, its) -> totals.put(account, MinerTotals.of(account, its)));
+            groups.forEach((account, accountWorkers) -> totals.put(account, MinerTotals.of(account, accountWorkers)));
             miners = Collections.unmodifiableMap(totals);
         }
         return miners;
@@ -163,23 +164,23 @@ public final class PoolPicture {
 
     /** Returns the block with this hash; empty if it is not in {@link #blocks}. */
     public Optional<BlockBook.Entry> block(@Nullable Hash256 hash) {
-        int place = hash == null ? -1 : placeOf(hash);
-        return place < 0 ? Optional.empty() : Optional.of(blocks.get(place));
+        int index = hash == null ? -1 : indexOf(hash);
+        return index < 0 ? Optional.empty() : Optional.of(blocks.get(index));
     }
 
     /** Returns the index of a block in {@link #blocks}, or -1. */
-    public synchronized int placeOf(Hash256 block) {
-        if (blockPlaces == null) {
-            blockPlaces = new HashMap<>();
+    public synchronized int indexOf(Hash256 block) {
+        if (blockIndexes == null) {
+            blockIndexes = new HashMap<>();
             for (int i = 0; i < blocks.size(); i++) {
-                blockPlaces.put(blocks.get(i).hash(), i);
+                blockIndexes.put(blocks.get(i).hash(), i);
             }
         }
-        return blockPlaces.getOrDefault(block, -1);
+        return blockIndexes.getOrDefault(block, -1);
     }
 
     /** Returns the hashrate that tables display and sort by. */
-    static double shown(HashrateSnapshot rate) {
+    static double displayedHashrate(HashrateSnapshot rate) {
         return rate.fiveMinutes();
     }
 }

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class PoolViews {
     private final CoinList coins;
     private final CoinViews coin;
-    private final EventTimes memory;
+    private final EventTimes eventTimes;
     private final Supplier<PoolSource.About> about;
 
-    public PoolViews(CoinList coins, EventTimes memory, Supplier<PoolSource.About> about) {
+    public PoolViews(CoinList coins, EventTimes eventTimes, Supplier<PoolSource.About> about) {
         this.coins = coins;
         this.coin = coins.own();
-        this.memory = memory;
+        this.eventTimes = eventTimes;
         this.about = about;
     }
 
@@ -55,36 +55,38 @@ public final class PoolViews {
 
     public PoolView pool() {
         PoolPicture picture = coin.picture();
-        PoolSnapshot s = picture.snapshot();
-        MiningJob job = s.job();
-        PoolSource.About self = about.get();
-        PoolCard card = self.card();
+        PoolSnapshot snapshot = picture.snapshot();
+        MiningJob job = snapshot.job();
+        PoolSource.About poolInfo = about.get();
+        PoolCard card = poolInfo.card();
         PoolHealth health = coin.health();
         Collection<MinerTotals> miners = picture.miners().values();
         return new PoolView(
                 Objects.requireNonNullElse(card.site().name(), card.name()),
-                s.state().name(),
-                s.network(),
-                s.algorithm(),
-                coinUnit(card, s.network()),
+                snapshot.state().name(),
+                snapshot.network(),
+                snapshot.algorithm(),
+                coinUnit(card, snapshot.network()),
                 job == null ? null : job.height(),
                 job == null ? null : job.id(),
-                memory.jobAt(),
-                job == null ? null : networkDifficulty(job, s),
-                s.connections(),
-                s.workers().size(),
+                eventTimes.jobAt(),
+                job == null ? null : networkDifficulty(job, snapshot),
+                snapshot.connections(),
+                snapshot.workers().size(),
                 picture.miners().size(),
-                s.hashrate(),
-                s.creditedShares(),
-                s.workers().stream().mapToLong(WorkerSnapshot::rejectedShares).sum(),
-                count(s, EnumSet.of(BlockRecord.Status.IN_CHAIN, BlockRecord.Status.MATURE)),
-                s.earned(),
+                snapshot.hashrate(),
+                snapshot.creditedShares(),
+                snapshot.workers().stream()
+                        .mapToLong(WorkerSnapshot::rejectedShares)
+                        .sum(),
+                count(snapshot, EnumSet.of(BlockRecord.Status.IN_CHAIN, BlockRecord.Status.MATURE)),
+                snapshot.earned(),
                 luck(),
                 card.payout(),
-                self.startedAt(),
+                poolInfo.startedAt(),
                 card.version(),
                 card.stratum(),
-                count(s, EnumSet.of(BlockRecord.Status.ORPHANED, BlockRecord.Status.LOST)),
+                count(snapshot, EnumSet.of(BlockRecord.Status.ORPHANED, BlockRecord.Status.LOST)),
                 miners.stream().mapToInt(MinerTotals::connected).sum(),
                 (int) miners.stream().filter(miner -> miner.connected() > 0).count(),
                 health.hasWork(),
@@ -93,7 +95,9 @@ public final class PoolViews {
                 coin.prospects(picture.all(), null),
                 card.links(),
                 MinerNotice.of(health),
-                coins.all().stream().map(one -> one.view(card.site())).toList(),
+                coins.all().stream()
+                        .map(coinViews -> coinViews.view(card.site()))
+                        .toList(),
                 card.endpoints(),
                 PoolView.Site.of(card.site()));
     }

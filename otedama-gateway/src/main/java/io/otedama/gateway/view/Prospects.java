@@ -133,7 +133,7 @@ public record Prospects(
             MinerView.@Nullable Balance balance,
             long nowMillis) {
         Best best = Best.of(miner.bestShares(), nowMillis);
-        double rate = PoolPicture.shown(miner.hashrate());
+        double rate = PoolPicture.displayedHashrate(miner.hashrate());
         return coin == null
                 ? new Prospects(best, null, null, null, null, null, null, null, null)
                 : new Prospects(

@@ -24,42 +24,43 @@ import org.jspecify.annotations.Nullable;
  * pool without a store, come from a {@link SampledHistory}. Thread-safe; may block on the store.
  */
 public final class RangeCharts {
-    private static final long POOL_AGE_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long SAVE_MILLIS = TimeUnit.HOURS.toMillis(1);
+    private static final long POOL_CHART_MAX_AGE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long SAVE_INTERVAL_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private final PoolSource pool;
     private final PictureCache pictures;
-    private final SampledHistory sampled;
+    private final SampledHistory sampledHistory;
     private final PoolClock clock;
     private final Map<ChartRange, Cached<SeriesView>> ofPool = new EnumMap<>(ChartRange.class);
 
     /** When the history was last saved. Accessed only by {@link #sample}. */
-    private long savedMillis;
+    private long lastSaveMillis;
 
-    public RangeCharts(PoolSource pool, PictureCache pictures, SampledHistory sampled, PoolClock clock) {
+    public RangeCharts(PoolSource pool, PictureCache pictures, SampledHistory sampledHistory, PoolClock clock) {
         this.pool = pool;
         this.pictures = pictures;
-        this.sampled = sampled;
+        this.sampledHistory = sampledHistory;
         this.clock = clock;
-        this.savedMillis = clock.epochMillis();
+        this.lastSaveMillis = clock.epochMillis();
         for (ChartRange range : ChartRange.values()) {
-            ofPool.put(range, new Cached<>(() -> readPool(range), clock, POOL_AGE_NS, Duration.ZERO));
+            ofPool.put(range, new Cached<>(() -> readPool(range), clock, POOL_CHART_MAX_AGE_NS, Duration.ZERO));
         }
     }
 
     /** Takes a sample when one is due, and saves the history hourly. Call it regularly, from one thread at a time. */
     public void sample() {
         long now = clock.epochMillis();
-        if (sampled.isDue(now) && !pool.health().isJournalDown()) {
+        if (sampledHistory.isDue(now) && !pool.health().isJournalDown()) {
             PoolSnapshot snapshot = pictures.current().snapshot();
             Map<String, Double> rates = new HashMap<>();
-            snapshot.workers().forEach(worker -> rates.put(worker.name(), PoolPicture.shown(worker.hashrate())));
-            rates.put(SampledHistory.POOL, PoolPicture.shown(snapshot.hashrate()));
-            sampled.sample(now, rates);
+            snapshot.workers()
+                    .forEach(worker -> rates.put(worker.name(), PoolPicture.displayedHashrate(worker.hashrate())));
+            rates.put(SampledHistory.POOL, PoolPicture.displayedHashrate(snapshot.hashrate()));
+            sampledHistory.sample(now, rates);
         }
-        if (Math.abs(now - savedMillis) >= SAVE_MILLIS) {
-            savedMillis = now;
-            sampled.save();
+        if (Math.abs(now - lastSaveMillis) >= SAVE_INTERVAL_MILLIS) {
+            lastSaveMillis = now;
+            sampledHistory.save();
         }
     }
 
@@ -70,8 +71,8 @@ public final class RangeCharts {
     private SeriesView readPool(ChartRange range) {
         long now = clock.epochMillis();
         return pool.query()
-                .map(store -> stored(null, store::work, range, range.start(now)))
-                .orElseGet(() -> sampled.series(null, List.of(SampledHistory.POOL), range, now));
+                .map(store -> storedSeries(null, store::work, range, range.start(now)))
+                .orElseGet(() -> sampledHistory.series(null, List.of(SampledHistory.POOL), range, now));
     }
 
     public SeriesView ofAccount(CoinViews coin, String account, ChartRange range) {
@@ -81,7 +82,7 @@ public final class RangeCharts {
             List<String> workers = coin.picture().miner(account).workers().stream()
                     .map(WorkerSnapshot::name)
                     .toList();
-            return sampled.series(account, workers, range, now);
+            return sampledHistory.series(account, workers, range, now);
         }
         // No account is older than the pool, so start at the first point of the pool's cached chart. For a young pool
         // this avoids most queries.
@@ -91,32 +92,36 @@ public final class RangeCharts {
                         .mapToLong(SeriesView.Point::at)
                         .findFirst()
                         .orElse(ChartRange.DAY.start(now));
-        return stored(account, (begin, end) -> store.work(account, begin, end), range, from);
+        return storedSeries(account, (start, end) -> store.work(account, start, end), range, from);
     }
 
     public SeriesView ofWorker(WorkerView worker, ChartRange range) {
-        return sampled.series(worker.account(), List.of(worker.name()), range, clock.epochMillis());
+        return sampledHistory.series(worker.account(), List.of(worker.name()), range, clock.epochMillis());
     }
 
-    private SeriesView stored(
-            @Nullable String account, BiFunction<Long, Long, List<StoredWork>> query, ChartRange asked, long from) {
+    private SeriesView storedSeries(
+            @Nullable String account,
+            BiFunction<Long, Long, List<StoredWork>> query,
+            ChartRange requestedRange,
+            long from) {
         long now = clock.epochMillis();
         List<StoredWork> work = new ArrayList<>();
         // Query whole days at a time, so that no query splits one of the store's hourly buckets.
         long step = TimeUnit.DAYS.toMillis(30);
-        for (long begin = from; begin <= now; begin += step) {
+        for (long start = from; start <= now; start += step) {
             work.addAll(
-                    query.apply(begin, Math.min(begin + step, StoredWork.bucketOf(now) + StoredWork.BUCKET_MILLIS)));
+                    query.apply(start, Math.min(start + step, StoredWork.bucketOf(now) + StoredWork.BUCKET_MILLIS)));
         }
         long first = work.isEmpty() ? now : work.get(0).bucketMillis();
-        long length = (asked == ChartRange.ALL ? ChartRange.covering(now - first) : asked).bucketMillis();
+        long length =
+                (requestedRange == ChartRange.ALL ? ChartRange.covering(now - first) : requestedRange).bucketMillis();
         Map<Long, List<StoredWork>> buckets = work.stream()
                 .collect(Collectors.groupingBy(
-                        one -> one.bucketMillis() / length * length, TreeMap::new, Collectors.toList()));
+                        bucket -> bucket.bucketMillis() / length * length, TreeMap::new, Collectors.toList()));
         List<SeriesView.Point> points = new ArrayList<>();
         buckets.forEach((at, parts) -> {
             double hashes = parts.stream()
-                    .mapToDouble(one -> one.work().toBigInteger().doubleValue())
+                    .mapToDouble(bucket -> bucket.work().toBigInteger().doubleValue())
                     .sum();
             long elapsed = Math.max(Math.min(now, at + length) - Math.max(at, first), HistoryViews.MIN_BUCKET_MILLIS);
             points.add(new SeriesView.Point(

@@ -86,7 +86,7 @@ public record Rankings(List<Leader> leaders, List<Device> devices) {
                 best.bestShares().ever(),
                 best.bestShares().everMillis(),
                 device.equals(UNKNOWN) ? null : device,
-                PoolPicture.shown(miner.hashrate()));
+                PoolPicture.displayedHashrate(miner.hashrate()));
     }
 
     private static List<Device> devices(List<WorkerSnapshot> workers) {
@@ -100,7 +100,7 @@ public record Rankings(List<Leader> leaders, List<Device> devices) {
                         new Device(
                                 type,
                                 1,
-                                PoolPicture.shown(worker.hashrate()),
+                                PoolPicture.displayedHashrate(worker.hashrate()),
                                 worker.bestShares().ever()),
                         Device::plus);
             }

@@ -44,7 +44,7 @@ public record RoundView(
         public static final List<Integer> ROUNDS = List.of(1, 8, 32, 128);
 
         /** The number of rounds to load: the most that luck is computed over, plus the current round. */
-        public static final int NEEDED = 129;
+        public static final int ROUNDS_NEEDED = 129;
 
         /**
          * Computes the luck for each of {@link #ROUNDS} that has enough completed rounds.
@@ -52,27 +52,27 @@ public record RoundView(
          * @param rounds newest first; the current round is ignored
          */
         public static LuckView of(List<StoredRound> rounds) {
-            List<StoredRound> ended = ended(rounds);
+            List<StoredRound> completed = completedRounds(rounds);
             return new LuckView(ROUNDS.stream()
-                    .filter(count -> count <= ended.size())
-                    .map(count -> over(ended.subList(0, count)))
+                    .filter(count -> count <= completed.size())
+                    .map(count -> luckOver(completed.subList(0, count)))
                     .toList());
         }
 
         /** Returns the luck over all completed rounds, up to the largest of {@link #ROUNDS}. */
         public static PoolView.Luck longest(List<StoredRound> rounds) {
-            List<StoredRound> ended = ended(rounds);
-            return ended.isEmpty() ? PoolView.Luck.NONE : over(ended);
+            List<StoredRound> completed = completedRounds(rounds);
+            return completed.isEmpty() ? PoolView.Luck.NONE : luckOver(completed);
         }
 
-        private static List<StoredRound> ended(List<StoredRound> rounds) {
+        private static List<StoredRound> completedRounds(List<StoredRound> rounds) {
             return rounds.stream()
                     .filter(round -> round.block() != null && round.luckPpm() > 0)
                     .limit(ROUNDS.get(ROUNDS.size() - 1))
                     .toList();
         }
 
-        private static PoolView.Luck over(List<StoredRound> rounds) {
+        private static PoolView.Luck luckOver(List<StoredRound> rounds) {
             double efforts = rounds.stream()
                     .mapToDouble(round -> round.luckPpm() / 1_000_000.0)
                     .sum();

@@ -51,7 +51,7 @@ public final class SampledHistory {
     private final Map<String, Rings> byName = new HashMap<>();
 
     /** The time of the newest sample, counted in intervals since the epoch. */
-    private long newest;
+    private long newestInterval;
 
     /**
      * The hashrate history of one worker: its ring buffers, one per chart range, stored one after the other, and for
@@ -75,7 +75,7 @@ public final class SampledHistory {
     }
 
     synchronized boolean isDue(long nowMillis) {
-        return nowMillis / INTERVAL_MILLIS != newest;
+        return nowMillis / INTERVAL_MILLIS != newestInterval;
     }
 
     /**
@@ -85,15 +85,15 @@ public final class SampledHistory {
      */
     synchronized void sample(long nowMillis, Map<String, Double> rates) {
         long interval = nowMillis / INTERVAL_MILLIS;
-        if (interval <= newest) {
+        if (interval <= newestInterval) {
             // If the clock was set back, sampling continues from there and overwrites the newer buckets.
-            newest = interval;
+            newestInterval = interval;
             return;
         }
-        long keptMillis = byName.size() < capacity
+        long retentionMillis = byName.size() < capacity
                 ? nowMillis - ChartRange.ALL.start(nowMillis)
                 : nowMillis - ChartRange.WEEK.start(nowMillis);
-        byName.values().removeIf(rings -> nowMillis - rings.lastMillis > keptMillis);
+        byName.values().removeIf(rings -> nowMillis - rings.lastMillis > retentionMillis);
         rates.forEach((name, rate) -> {
             if (rate >= 1 && (byName.size() < capacity || name.equals(POOL)) && !byName.containsKey(name)) {
                 Rings rings = new Rings();
@@ -102,7 +102,7 @@ public final class SampledHistory {
             }
         });
         byName.forEach((name, rings) -> add(rings, interval, rates.getOrDefault(name, 0.0)));
-        newest = interval;
+        newestInterval = interval;
     }
 
     private void add(Rings rings, long interval, double rate) {
@@ -114,8 +114,10 @@ public final class SampledHistory {
             ChartRange range = RANGES.get(i);
             long perBucket = range.bucketMillis() / INTERVAL_MILLIS;
             long bucket = interval / perBucket;
-            for (long passed = Math.max(newest / perBucket, bucket - range.buckets()) + 1; passed <= bucket; passed++) {
-                rings.slots[offset + (int) (passed % range.buckets())] = 0;
+            for (long newBucket = Math.max(newestInterval / perBucket, bucket - range.buckets()) + 1;
+                    newBucket <= bucket;
+                    newBucket++) {
+                rings.slots[offset + (int) (newBucket % range.buckets())] = 0;
                 rings.sums[i] = 0;
             }
             rings.sums[i] += rate;
@@ -136,16 +138,17 @@ public final class SampledHistory {
     }
 
     /** Returns the sum of these workers' hashrates. Shares are not sampled, so every point has 0 of them. */
-    synchronized SeriesView series(@Nullable String account, List<String> names, ChartRange asked, long nowMillis) {
+    synchronized SeriesView series(
+            @Nullable String account, List<String> names, ChartRange requestedRange, long nowMillis) {
         List<Rings> all =
                 names.stream().map(byName::get).filter(Objects::nonNull).toList();
         long first = all.stream().mapToLong(rings -> rings.firstMillis).min().orElse(nowMillis);
-        ChartRange range = asked == ChartRange.ALL ? ChartRange.covering(nowMillis - first) : asked;
+        ChartRange range = requestedRange == ChartRange.ALL ? ChartRange.covering(nowMillis - first) : requestedRange;
         int offset = RANGES.stream()
                 .takeWhile(other -> other != range)
                 .mapToInt(ChartRange::buckets)
                 .sum();
-        long last = Math.min(nowMillis, newest * INTERVAL_MILLIS);
+        long last = Math.min(nowMillis, newestInterval * INTERVAL_MILLIS);
         List<SeriesView.Point> points = new ArrayList<>();
         for (long at = range.start(nowMillis); at <= last; at += range.bucketMillis()) {
             int slot = offset + (int) (at / range.bucketMillis() % range.buckets());
@@ -180,7 +183,7 @@ public final class SampledHistory {
 
     private void write(DataOutputStream out) throws IOException {
         out.writeInt(FORMAT);
-        out.writeLong(newest);
+        out.writeLong(newestInterval);
         out.writeInt(byName.size());
         ByteBuffer slots = ByteBuffer.allocate(SLOTS * Character.BYTES);
         for (Map.Entry<String, Rings> entry : byName.entrySet()) {
@@ -201,9 +204,9 @@ public final class SampledHistory {
             if (in.readInt() != FORMAT) {
                 throw new IOException("unknown format");
             }
-            newest = Math.max(0, in.readLong());
+            newestInterval = Math.max(0, in.readLong());
             byte[] slots = new byte[SLOTS * Character.BYTES];
-            for (long left = Math.min(in.readInt(), capacity); left > 0; left--) {
+            for (long remaining = Math.min(in.readInt(), capacity); remaining > 0; remaining--) {
                 String name = in.readUTF();
                 Rings rings = new Rings();
                 rings.firstMillis = in.readLong();

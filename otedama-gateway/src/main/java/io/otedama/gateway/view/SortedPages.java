@@ -38,23 +38,24 @@ public final class SortedPages {
             @Nullable String cursor,
             int limit,
             long nowMillis) {
-        String wanted = search.toLowerCase(Locale.ROOT);
-        List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, order.word(), String.valueOf(descending));
+        String searchTerm = search.toLowerCase(Locale.ROOT);
+        List<String> last =
+                cursor == null ? null : Cursor.keyAndName(cursor, order.queryName(), String.valueOf(descending));
         long key = last == null ? 0 : Long.parseLong(last.get(0));
         int direction = descending ? -1 : 1;
         Stream<WorkerSnapshot> rows = IntStream.range(0, ascending.size())
                 .mapToObj(i -> ascending.get(descending ? ascending.size() - 1 - i : i))
                 .filter(worker -> last == null || direction * order.compare(worker, key, last.get(1), nowMillis) > 0)
-                .filter(worker -> matches(worker, wanted));
+                .filter(worker -> matches(worker, searchTerm));
         Function<WorkerSnapshot, String> cursorAfter = row -> Cursor.of(
-                order.word(), String.valueOf(descending), Long.toString(order.key(row, nowMillis)), row.name());
+                order.queryName(), String.valueOf(descending), Long.toString(order.key(row, nowMillis)), row.name());
         return Page.first(rows, limit, cursorAfter).map(worker -> WorkerView.of(worker, nowMillis));
     }
 
-    private static boolean matches(WorkerSnapshot worker, String wanted) {
-        return wanted.isEmpty()
-                || worker.name().toLowerCase(Locale.ROOT).contains(wanted)
-                || worker.account().toLowerCase(Locale.ROOT).contains(wanted);
+    private static boolean matches(WorkerSnapshot worker, String searchTerm) {
+        return searchTerm.isEmpty()
+                || worker.name().toLowerCase(Locale.ROOT).contains(searchTerm)
+                || worker.account().toLowerCase(Locale.ROOT).contains(searchTerm);
     }
 
     /**
@@ -69,9 +70,9 @@ public final class SortedPages {
         List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, sort);
         MinerView.Row after =
                 last == null ? null : new MinerView.Row(last.get(1), 0, 0, Double.parseDouble(last.get(0)), 0, 0, null);
-        String wanted = search.toLowerCase(Locale.ROOT);
+        String searchTerm = search.toLowerCase(Locale.ROOT);
         Stream<MinerView.Row> rows = picture.miners().values().stream()
-                .filter(miner -> miner.account().toLowerCase(Locale.ROOT).contains(wanted))
+                .filter(miner -> miner.account().toLowerCase(Locale.ROOT).contains(searchTerm))
                 .map(MinerTotals::row)
                 .filter(row -> after == null || order.compare(row, after) > 0)
                 .sorted(order);

@@ -82,11 +82,11 @@ public record SourceView(
                 .map(source -> withEarnings(
                         source,
                         pool.earningsOf(source.name())
-                                .map(account -> Earnings.of(account, payingTo(account.address(), pool)))))
+                                .map(account -> Earnings.of(account, sourcesPayingTo(account.address(), pool)))))
                 .toList();
     }
 
-    private static List<String> payingTo(String address, Pool pool) {
+    private static List<String> sourcesPayingTo(String address, Pool pool) {
         return pool.sources().stream()
                 .map(SourceStatus::name)
                 .filter(name -> pool.earningsOf(name)

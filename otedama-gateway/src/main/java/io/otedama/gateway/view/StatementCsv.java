@@ -33,31 +33,32 @@ public final class StatementCsv {
                     "time", "account", "coin", "kind", "amount", "balance", "reference", "description", "reason");
             String opening =
                     statement.complete() ? "Opening balance" : "Opening balance; earlier lines are not available";
-            csv.writeRecord(balance(statement, statement.from(), "OPENING", statement.opening(), opening));
+            csv.writeRecord(balanceRow(statement, statement.from(), "OPENING", statement.opening(), opening));
             for (StatementView.Item item : statement.items()) {
                 csv.writeRecord(
                         Instant.ofEpochMilli(item.at()).toString(),
-                        text(statement.account()),
-                        text(statement.ticker()),
+                        escape(statement.account()),
+                        escape(statement.ticker()),
                         item.kind().name(),
                         CoinUnit.ofTicker(statement.ticker()).format(item.amount()),
                         CoinUnit.ofTicker(statement.ticker()).format(item.balance()),
-                        text(item.reference()),
+                        escape(item.reference()),
                         item.description(),
-                        text(Objects.requireNonNullElse(item.reason(), "")));
+                        escape(Objects.requireNonNullElse(item.reason(), "")));
             }
-            csv.writeRecord(balance(statement, statement.to(), "CLOSING", statement.closing(), "Closing balance"));
+            csv.writeRecord(balanceRow(statement, statement.to(), "CLOSING", statement.closing(), "Closing balance"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return out.toString();
     }
 
-    private static List<String> balance(StatementView statement, long at, String kind, long units, String description) {
+    private static List<String> balanceRow(
+            StatementView statement, long at, String kind, long units, String description) {
         return List.of(
                 Instant.ofEpochMilli(at).toString(),
-                text(statement.account()),
-                text(statement.ticker()),
+                escape(statement.account()),
+                escape(statement.ticker()),
                 kind,
                 "",
                 CoinUnit.ofTicker(statement.ticker()).format(units),
@@ -67,8 +68,8 @@ public final class StatementCsv {
     }
 
     /** Escapes a cell where necessary with an apostrophe, which makes a spreadsheet treat it as text. */
-    static String text(String cell) {
-        String defused = FORMULA_AFTER_DELIMITER.matcher(cell).replaceAll("$1'$2");
-        return NOT_PLAIN.matcher(cell).matches() ? "'" + defused : defused;
+    static String escape(String cell) {
+        String escaped = FORMULA_AFTER_DELIMITER.matcher(cell).replaceAll("$1'$2");
+        return NOT_PLAIN.matcher(cell).matches() ? "'" + escaped : escaped;
     }
 }

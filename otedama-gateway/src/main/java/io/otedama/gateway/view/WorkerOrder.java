@@ -17,19 +17,21 @@ public enum WorkerOrder {
     STATUS("status"),
     BEST_SHARE("bestShare");
 
-    private final String word;
+    private final String queryName;
 
-    WorkerOrder(String word) {
-        this.word = word;
+    WorkerOrder(String queryName) {
+        this.queryName = queryName;
     }
 
     /** Returns the name of this order as it is written in a query. */
-    public String word() {
-        return word;
+    public String queryName() {
+        return queryName;
     }
 
-    public static Optional<WorkerOrder> of(String word) {
-        return Arrays.stream(values()).filter(order -> order.word.equals(word)).findFirst();
+    public static Optional<WorkerOrder> of(String queryName) {
+        return Arrays.stream(values())
+                .filter(order -> order.queryName.equals(queryName))
+                .findFirst();
     }
 
     /**
@@ -39,10 +41,10 @@ public enum WorkerOrder {
     long key(WorkerSnapshot worker, long nowMillis) {
         return switch (this) {
             case NAME -> 0;
-            case HASHRATE -> Double.doubleToLongBits(PoolPicture.shown(worker.hashrate()));
+            case HASHRATE -> Double.doubleToLongBits(PoolPicture.displayedHashrate(worker.hashrate()));
             case ACCEPTED -> worker.acceptedShares();
             case REJECTED -> worker.rejectedShares();
-            case DIFFICULTY -> difficulty(worker);
+            case DIFFICULTY -> difficultyKey(worker);
             case LAST_SHARE -> worker.lastShareMillis();
             case STATUS -> WorkerStatus.of(worker, nowMillis).rank();
             case BEST_SHARE -> Double.doubleToLongBits(worker.bestShares().ever());
@@ -50,7 +52,7 @@ public enum WorkerOrder {
     }
 
     /** Returns the sort key for difficulty. A worker without a difficulty sorts below all others. */
-    private static long difficulty(WorkerSnapshot worker) {
+    private static long difficultyKey(WorkerSnapshot worker) {
         Difficulty difficulty = worker.difficulty();
         return difficulty == null
                 ? -1
@@ -58,7 +60,7 @@ public enum WorkerOrder {
     }
 
     /** Returns the ascending comparator for the given time, which matters because a worker's status depends on it. */
-    public Comparator<WorkerSnapshot> at(long nowMillis) {
+    public Comparator<WorkerSnapshot> comparatorAt(long nowMillis) {
         return (a, b) -> compare(a, key(b, nowMillis), b.name(), nowMillis);
     }
 

@@ -31,19 +31,19 @@ public enum WorkerStatus {
      * The number of consecutive rejections that marks a worker as rejected. A healthy worker can have a few stale
      * shares in a row around a new block.
      */
-    private static final int REJECTED_IN_A_ROW = 5;
+    private static final int CONSECUTIVE_REJECTIONS = 5;
 
     public static WorkerStatus of(WorkerSnapshot worker, long nowMillis) {
-        long quiet = nowMillis - quietSince(worker);
+        long inactiveMillis = nowMillis - lastActiveMillis(worker);
         if (!worker.connected()) {
-            return quiet < RETIRED_AFTER.toMillis() ? OFFLINE : RETIRED;
+            return inactiveMillis < RETIRED_AFTER.toMillis() ? OFFLINE : RETIRED;
         }
         boolean neverAccepted = worker.acceptedShares() == 0;
         // A report from an older pool has no login times.
-        boolean idle = quietSince(worker) > 0 && quiet >= IDLE_AFTER.toMillis();
+        boolean idle = lastActiveMillis(worker) > 0 && inactiveMillis >= IDLE_AFTER.toMillis();
         long rejected =
                 neverAccepted ? worker.rejectedShares() : worker.activity().rejectedInARow();
-        if (rejected >= REJECTED_IN_A_ROW || (rejected > 0 && (neverAccepted || idle))) {
+        if (rejected >= CONSECUTIVE_REJECTIONS || (rejected > 0 && (neverAccepted || idle))) {
             return REJECTED;
         }
         if (idle) {
@@ -53,7 +53,7 @@ public enum WorkerStatus {
     }
 
     /** Returns the time of the last accepted share or, if there was none, of the first login. */
-    static long quietSince(WorkerSnapshot worker) {
+    static long lastActiveMillis(WorkerSnapshot worker) {
         return worker.lastShareMillis() > 0
                 ? worker.lastShareMillis()
                 : worker.activity().firstLoginMillis();
@@ -73,14 +73,15 @@ public enum WorkerStatus {
     @Nullable
     String reason(WorkerActivity activity) {
         return switch (this) {
-            case REJECTED -> rejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
+            case REJECTED ->
+                describeRejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
             case IDLE ->
                 "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high.";
             default -> null;
         };
     }
 
-    private static String rejection(RejectReason reason) {
+    private static String describeRejection(RejectReason reason) {
         return switch (reason) {
             case STALE -> "Shares rejected as stale. Check the network connection, then restart the miner.";
             case DUPLICATE -> "Shares rejected as duplicates. Restart the miner or update its firmware.";

@@ -19,36 +19,36 @@ final class LiveClient {
     static final int MAX_TOPICS = 16;
 
     /** The maximum number of queued events; beyond it the oldest is dropped. */
-    static final int MAX_EVENTS = 64;
+    static final int MAX_QUEUED_EVENTS = 64;
 
     private final LiveSocket socket;
-    private final long sinceNs;
-    private final Predicate<Caller> mayHearNames;
+    private final long connectedAtNs;
+    private final Predicate<Caller> maySeeNames;
 
     /** The subscribed topics, each with the state last offered for it; empty if none has been offered yet. */
     private final Map<String, String> topics = new LinkedHashMap<>();
 
-    private final Map<String, String> states = new LinkedHashMap<>();
-    private final Deque<String> events = new ArrayDeque<>();
-    private final Map<String, Long> lost = new HashMap<>();
-    private Caller caller = Caller.ANYBODY;
+    private final Map<String, String> pendingStates = new LinkedHashMap<>();
+    private final Deque<String> pendingEvents = new ArrayDeque<>();
+    private final Map<String, Long> droppedByTopic = new HashMap<>();
+    private Caller caller = Caller.ANONYMOUS;
     private long lastEventId;
     private long fullSinceNs;
     private boolean full;
 
     /**
-     * @param sinceNs when the client connected
-     * @param mayHearNames whether events may contain worker names; evaluated for each event, because the result can
+     * @param connectedAtNs when the client connected
+     * @param maySeeNames whether events may contain worker names; evaluated for each event, because the result can
      *     change
      */
-    LiveClient(LiveSocket socket, long sinceNs, Predicate<Caller> mayHearNames) {
-        this.mayHearNames = mayHearNames;
+    LiveClient(LiveSocket socket, long connectedAtNs, Predicate<Caller> maySeeNames) {
+        this.maySeeNames = maySeeNames;
         this.socket = socket;
-        this.sinceNs = sinceNs;
+        this.connectedAtNs = connectedAtNs;
     }
 
-    long sinceNs() {
-        return sinceNs;
+    long connectedAtNs() {
+        return connectedAtNs;
     }
 
     synchronized Caller caller() {
@@ -58,17 +58,18 @@ final class LiveClient {
     /**
      * Switches to another credential, dropping the subscriptions and queued messages that it does not allow.
      *
-     * @param mayHear the topics that the new credential allows
+     * @param maySubscribe the topics that the new credential allows
      * @return the dropped topics
      */
-    synchronized List<String> become(Caller known, Predicate<String> mayHear) {
-        boolean losesNames = mayHearNames.test(caller) && !mayHearNames.test(known);
-        caller = known;
-        List<String> dropped = topics.keySet().stream().filter(mayHear.negate()).toList();
+    synchronized List<String> switchCaller(Caller newCaller, Predicate<String> maySubscribe) {
+        boolean losesNames = maySeeNames.test(caller) && !maySeeNames.test(newCaller);
+        caller = newCaller;
+        List<String> dropped =
+                topics.keySet().stream().filter(maySubscribe.negate()).toList();
         dropped.forEach(this::unsubscribe);
-        if (losesNames && !events.isEmpty()) {
-            lost.merge(LiveTopic.BLOCKS, (long) events.size(), Long::sum);
-            events.clear();
+        if (losesNames && !pendingEvents.isEmpty()) {
+            droppedByTopic.merge(LiveTopic.BLOCKS, (long) pendingEvents.size(), Long::sum);
+            pendingEvents.clear();
         }
         return dropped;
     }
@@ -97,15 +98,15 @@ final class LiveClient {
         lastEventId = 0; // Every event in the tail is new to the client, regardless of the ID that it sent.
         tail.events().forEach(this::onEvent);
         lastEventId = tail.lastId();
-        say(LiveMessage.resumed(after, tail.lost()));
+        respond(LiveMessage.resumed(after, tail.lost()));
     }
 
     synchronized void unsubscribe(String topic) {
         topics.remove(topic);
-        states.remove(topic);
-        lost.remove(topic);
+        pendingStates.remove(topic);
+        droppedByTopic.remove(topic);
         if (topic.equals(LiveTopic.BLOCKS)) {
-            events.clear();
+            pendingEvents.clear();
         }
     }
 
@@ -117,10 +118,10 @@ final class LiveClient {
         if (text.isEmpty() || !topics.containsKey(topic) || text.equals(topics.put(topic, text))) {
             return;
         }
-        if (isFree()) {
+        if (canSendNow()) {
             socket.send(text);
-        } else if (states.put(topic, text) != null) {
-            lost.merge(topic, 1L, Long::sum);
+        } else if (pendingStates.put(topic, text) != null) {
+            droppedByTopic.merge(topic, 1L, Long::sum);
         }
     }
 
@@ -130,48 +131,49 @@ final class LiveClient {
             return;
         }
         lastEventId = event.id();
-        if (!event.isAboutABlock()) {
+        if (!event.isBlockEvent()) {
             return;
         }
-        String text = LiveMessage.event(mayHearNames.test(caller) ? event : event.withoutNames());
-        if (isFree()) {
+        String text = LiveMessage.event(maySeeNames.test(caller) ? event : event.withoutNames());
+        if (canSendNow()) {
             socket.send(text);
             return;
         }
-        if (events.size() == MAX_EVENTS) {
-            events.removeFirst();
-            lost.merge(LiveTopic.BLOCKS, 1L, Long::sum);
+        if (pendingEvents.size() == MAX_QUEUED_EVENTS) {
+            pendingEvents.removeFirst();
+            droppedByTopic.merge(LiveTopic.BLOCKS, 1L, Long::sum);
         }
-        events.addLast(text);
+        pendingEvents.addLast(text);
     }
 
-    private boolean isFree() {
-        return states.isEmpty() && events.isEmpty() && lost.isEmpty() && !socket.isFull();
+    private boolean canSendNow() {
+        return pendingStates.isEmpty() && pendingEvents.isEmpty() && droppedByTopic.isEmpty() && !socket.isFull();
     }
 
     /**
      * Flushes what fits now that the socket is writable: first the counts of dropped messages, then the queued events
      * and states.
      */
-    synchronized void onRoom() {
-        for (Iterator<Map.Entry<String, Long>> i = lost.entrySet().iterator(); i.hasNext() && !socket.isFull(); ) {
+    synchronized void onWritable() {
+        for (Iterator<Map.Entry<String, Long>> i = droppedByTopic.entrySet().iterator();
+                i.hasNext() && !socket.isFull(); ) {
             Map.Entry<String, Long> entry = i.next();
             socket.send(LiveMessage.lagged(entry.getKey(), entry.getValue()));
             i.remove();
         }
-        while (!events.isEmpty() && !socket.isFull()) {
-            socket.send(events.removeFirst());
+        while (!pendingEvents.isEmpty() && !socket.isFull()) {
+            socket.send(pendingEvents.removeFirst());
         }
-        for (Iterator<String> i = states.values().iterator(); i.hasNext() && !socket.isFull(); ) {
+        for (Iterator<String> i = pendingStates.values().iterator(); i.hasNext() && !socket.isFull(); ) {
             socket.send(i.next());
             i.remove();
         }
     }
 
     /** Sends a response to a client's message. A client that does not read its responses is disconnected. */
-    synchronized void say(String text) {
+    synchronized void respond(String text) {
         if (socket.isFull()) {
-            socket.close(LiveHub.TRY_LATER, "the client is not reading responses");
+            socket.close(LiveHub.TRY_AGAIN_LATER, "the client is not reading responses");
         } else {
             socket.send(text);
         }
@@ -179,7 +181,7 @@ final class LiveClient {
 
     /** Sends a heartbeat, unless the client is not keeping up. */
     synchronized void heartbeat(long epochMillis) {
-        if (isFree()) {
+        if (canSendNow()) {
             socket.send(LiveMessage.heartbeat(epochMillis));
         }
     }
@@ -188,10 +190,10 @@ final class LiveClient {
      * Returns how long the client has not been reading, in nanoseconds. If it is reading, flushes the queues and
      * returns 0.
      */
-    synchronized long stuckNs(long nowNs) {
+    synchronized long stalledNs(long nowNs) {
         if (!socket.isFull()) {
             full = false;
-            onRoom();
+            onWritable();
             return 0;
         }
         if (!full) {

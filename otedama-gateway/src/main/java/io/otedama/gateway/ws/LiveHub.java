@@ -39,53 +39,53 @@ public final class LiveHub {
     public static final long HEARTBEAT_MILLIS = 15_000;
 
     /** A client that reads nothing for this long is disconnected. */
-    public static final long STUCK_NS = TimeUnit.SECONDS.toNanos(30);
+    public static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** How long a client may take to send its token, if one is required. */
-    public static final long TOKEN_NS = TimeUnit.SECONDS.toNanos(10);
+    public static final long TOKEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    static final int POLICY = 1008;
-    static final int INTERNAL = 1011;
-    static final int TRY_LATER = 1013;
+    static final int POLICY_VIOLATION = 1008;
+    static final int INTERNAL_ERROR = 1011;
+    static final int TRY_AGAIN_LATER = 1013;
     static final int GOING_AWAY = 1001;
 
     private static final String NO_SCOPE = "this topic needs a token with the required scope";
     private static final Logger LOG = LoggerFactory.getLogger(LiveHub.class);
 
-    private final ApiContext terms;
+    private final ApiContext apiContext;
     private final PoolViews views;
     private final EventRing events;
     private final PoolClock clock;
 
     private final RepeatLog log = new RepeatLog(LOG);
-    private final Semaphore places;
+    private final Semaphore slots;
 
     private final Set<LiveClient> clients = ConcurrentHashMap.newKeySet();
 
-    private long heartbeatMillis;
+    private long lastHeartbeatMillis;
 
     /**
      * @param maxClients the maximum number of connected clients
      */
-    public LiveHub(ApiContext terms, PoolViews views, EventRing events, PoolClock clock, int maxClients) {
-        this.terms = terms;
+    public LiveHub(ApiContext apiContext, PoolViews views, EventRing events, PoolClock clock, int maxClients) {
+        this.apiContext = apiContext;
         this.views = views;
         this.events = events;
         this.clock = clock;
-        this.places = new Semaphore(maxClients);
+        this.slots = new Semaphore(maxClients);
 
-        this.heartbeatMillis = clock.epochMillis();
+        this.lastHeartbeatMillis = clock.epochMillis();
         events.attach(this::onEvent);
     }
 
     /** Reserves a slot for one more client. Returns false if the client limit has been reached. */
-    boolean takePlace() {
-        return places.tryAcquire();
+    boolean tryAcquireSlot() {
+        return slots.tryAcquire();
     }
 
     /** Releases a slot that was reserved for a client that never connected. */
-    void givePlaceBack() {
-        places.release();
+    void releaseSlot() {
+        slots.release();
     }
 
     LiveClient add(LiveSocket socket, AccessRule access) {
@@ -97,34 +97,34 @@ public final class LiveHub {
 
     void remove(LiveClient client) {
         if (clients.remove(client)) {
-            places.release();
+            slots.release();
         }
     }
 
     /** Returns the number of connected clients. */
-    public int clients() {
+    public int clientCount() {
         return clients.size();
     }
 
     private void onEvent(EventView event) {
-        each(client -> client.onEvent(event));
+        forEachClient(client -> client.onEvent(event));
     }
 
     /** Runs an action for every client. A client for which it fails is disconnected, and the others are unaffected. */
-    private void each(Consumer<LiveClient> work) {
+    private void forEachClient(Consumer<LiveClient> action) {
         for (LiveClient client : clients) {
             try {
-                work.accept(client);
+                action.accept(client);
             } catch (RuntimeException e) {
-                end(client, e);
+                disconnectAfterError(client, e);
             }
         }
     }
 
-    private void end(LiveClient client, RuntimeException cause) {
+    private void disconnectAfterError(LiveClient client, RuntimeException cause) {
         log.error("client", "Disconnecting a WebSocket client after an unexpected error", cause);
         try {
-            client.close(INTERNAL, "the gateway failed");
+            client.close(INTERNAL_ERROR, "the gateway failed");
         } catch (RuntimeException e) {
             LOG.debug("Failed to close the WebSocket", e);
         }
@@ -132,13 +132,13 @@ public final class LiveHub {
 
     /** Disconnects expired and stalled clients, then sends new state and heartbeats. Called once a second. */
     public void tick() {
-        endSome();
-        Map<String, String> now = new HashMap<>();
-        each(client -> tell(client, client.topics(), now));
+        disconnectStalledAndUnauthorized();
+        Map<String, String> states = new HashMap<>();
+        forEachClient(client -> offerStates(client, client.topics(), states));
         long time = clock.epochMillis();
-        if (time - heartbeatMillis >= HEARTBEAT_MILLIS) {
-            heartbeatMillis = time;
-            each(client -> client.heartbeat(time));
+        if (time - lastHeartbeatMillis >= HEARTBEAT_MILLIS) {
+            lastHeartbeatMillis = time;
+            forEachClient(client -> client.heartbeat(time));
         }
     }
 
@@ -147,7 +147,7 @@ public final class LiveHub {
      *
      * @param states the states already built for other clients, by topic; missing ones are added
      */
-    private void tell(LiveClient client, Collection<String> topics, Map<String, String> states) {
+    private void offerStates(LiveClient client, Collection<String> topics, Map<String, String> states) {
         topics.forEach(topic -> client.offerState(topic, states.computeIfAbsent(topic, this::state)));
     }
 
@@ -157,7 +157,7 @@ public final class LiveHub {
             @Nullable String account = LiveTopic.accountOf(topic);
             if (account != null) {
                 return views.coin()
-                        .miner(terms.access().known(account))
+                        .miner(apiContext.access().canonicalName(account))
                         .map(miner -> LiveMessage.update(events.lastId(), topic, "miner", miner))
                         .orElse("");
             }
@@ -170,27 +170,27 @@ public final class LiveHub {
         }
     }
 
-    private void endSome() {
-        AccessRule access = terms.access();
+    private void disconnectStalledAndUnauthorized() {
+        AccessRule access = apiContext.access();
         long nowNs = clock.nanoTime();
         long now = clock.epochMillis();
-        each(client -> {
-            boolean nobody = !access.allows(Permission.POOL, client.caller(), null);
-            if (client.stuckNs(nowNs) > STUCK_NS) {
-                client.close(TRY_LATER, "the client is not reading updates");
+        forEachClient(client -> {
+            boolean unauthorized = !access.allows(Permission.POOL, client.caller(), null);
+            if (client.stalledNs(nowNs) > STALL_TIMEOUT_NS) {
+                client.close(TRY_AGAIN_LATER, "the client is not reading updates");
             } else if (now >= client.caller().untilMillis()) {
-                client.close(POLICY, "the credential has expired");
-            } else if (!terms.authenticator().isStillGood(client.caller())) {
-                client.close(POLICY, "the credential was revoked");
-            } else if (nobody && nowNs - client.sinceNs() > TOKEN_NS) {
-                client.close(POLICY, "no token was sent in time");
+                client.close(POLICY_VIOLATION, "the credential has expired");
+            } else if (!apiContext.authenticator().isStillValid(client.caller())) {
+                client.close(POLICY_VIOLATION, "the credential was revoked");
+            } else if (unauthorized && nowNs - client.connectedAtNs() > TOKEN_TIMEOUT_NS) {
+                client.close(POLICY_VIOLATION, "no token was sent in time");
             }
         });
     }
 
     /** Disconnects all clients. */
     public void close() {
-        each(client -> client.close(GOING_AWAY, "the gateway is shutting down"));
+        forEachClient(client -> client.close(GOING_AWAY, "the gateway is shutting down"));
     }
 
     /** Handles a client's message, or sends it an error. Runs on worker threads, one message per client at a time. */
@@ -203,54 +203,54 @@ public final class LiveHub {
             topics(message, "unsubscribe").forEach(client::unsubscribe);
             subscribe(client, message);
         } catch (ProblemException e) {
-            client.say(LiveMessage.error(String.valueOf(e.getMessage())));
+            client.respond(LiveMessage.error(String.valueOf(e.getMessage())));
         }
     }
 
     private void authenticate(LiveClient client, InetAddress address, JsonNode token) {
         try {
-            Caller caller = terms.caller(token.asText(), address);
-            List<String> dropped = client.become(caller, topic -> mayHear(caller, topic));
-            dropped.forEach(topic -> client.say(LiveMessage.error(NO_SCOPE)));
+            Caller caller = apiContext.authenticate(token.asText(), address);
+            List<String> dropped = client.switchCaller(caller, topic -> maySubscribe(caller, topic));
+            dropped.forEach(topic -> client.respond(LiveMessage.error(NO_SCOPE)));
         } catch (ProblemException e) {
-            client.say(LiveMessage.error(String.valueOf(e.getMessage())));
+            client.respond(LiveMessage.error(String.valueOf(e.getMessage())));
         }
     }
 
-    private boolean mayHear(Caller caller, String topic) {
+    private boolean maySubscribe(Caller caller, String topic) {
         String account = LiveTopic.accountOf(topic);
-        return terms.access().allows(account == null ? Permission.POOL : Permission.ACCOUNT, caller, account);
+        return apiContext.access().allows(account == null ? Permission.POOL : Permission.ACCOUNT, caller, account);
     }
 
     private void subscribe(LiveClient client, JsonNode message) {
-        List<String> wanted = topics(message, "subscribe");
+        List<String> requested = topics(message, "subscribe");
         Caller caller = client.caller();
-        List<String> taken = new ArrayList<>();
-        for (String topic : wanted) {
+        List<String> subscribed = new ArrayList<>();
+        for (String topic : requested) {
             if (!LiveTopic.exists(topic)) {
-                client.say(LiveMessage.error("there is no such topic"));
-            } else if (!mayHear(caller, topic)) {
-                client.say(LiveMessage.error(NO_SCOPE));
+                client.respond(LiveMessage.error("there is no such topic"));
+            } else if (!maySubscribe(caller, topic)) {
+                client.respond(LiveMessage.error(NO_SCOPE));
             } else if (!client.subscribe(topic)) {
-                client.say(LiveMessage.error("a client has at most " + LiveClient.MAX_TOPICS + " topics"));
+                client.respond(LiveMessage.error("a client has at most " + LiveClient.MAX_TOPICS + " topics"));
             } else {
-                taken.add(topic);
+                subscribed.add(topic);
             }
         }
-        boolean blocks = taken.contains(LiveTopic.BLOCKS);
+        boolean blocks = subscribed.contains(LiveTopic.BLOCKS);
         JsonNode after = message.get("after");
         if (blocks && after != null && after.canConvertToLong() && after.isIntegralNumber()) {
             client.resume(events, after.longValue());
         } else if (blocks) {
             client.follow(events);
         }
-        tell(client, taken, new HashMap<>());
+        offerStates(client, subscribed, new HashMap<>());
     }
 
     private static List<String> topics(JsonNode message, String name) {
         JsonNode node = message.path(name);
         if (!node.isMissingNode() && !node.isArray()) {
-            throw ApiRequest.bad("'" + name + "' must be a list of topics");
+            throw ApiRequest.badRequest("'" + name + "' must be a list of topics");
         }
         List<String> topics = new ArrayList<>();
         node.forEach(item -> topics.add(item.asText()));

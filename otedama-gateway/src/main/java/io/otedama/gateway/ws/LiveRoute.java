@@ -30,18 +30,18 @@ public final class LiveRoute {
     private static final int WRITE_QUEUE_BYTES = 64 << 10;
 
     private final LiveHub hub;
-    private final ApiContext terms;
+    private final ApiContext apiContext;
     private final PoolClock clock;
-    private final @Nullable ConnectionWatch watch;
+    private final @Nullable ConnectionWatch connectionWatch;
 
     /**
-     * @param watch enforces the connection limits; null if the application's server does that
+     * @param connectionWatch enforces the connection limits; null if the application's server does that
      */
-    public LiveRoute(LiveHub hub, ApiContext terms, PoolClock clock, @Nullable ConnectionWatch watch) {
+    public LiveRoute(LiveHub hub, ApiContext apiContext, PoolClock clock, @Nullable ConnectionWatch connectionWatch) {
         this.hub = hub;
-        this.terms = terms;
+        this.apiContext = apiContext;
         this.clock = clock;
-        this.watch = watch;
+        this.connectionWatch = connectionWatch;
     }
 
     public void mountOn(Router router) {
@@ -50,81 +50,81 @@ public final class LiveRoute {
 
     private void upgrade(RoutingContext context) {
         HttpServerRequest request = context.request();
-        InetAddress address = terms.addresses().of(request);
+        InetAddress address = apiContext.addresses().of(request);
         try {
             admit(request, address);
         } catch (ProblemException e) {
-            ReplyWriter.refuse(context, e);
+            ReplyWriter.sendProblem(context, e);
             return;
         }
         HttpConnection connection = request.connection();
-        AccessRule access = terms.access().of(context);
-        request.toWebSocket().onComplete(done -> {
-            if (done.succeeded()) {
-                serve(done.result(), connection, address, access);
+        AccessRule access = apiContext.access().of(context);
+        request.toWebSocket().onComplete(result -> {
+            if (result.succeeded()) {
+                serve(result.result(), connection, address, access);
             } else {
-                hub.givePlaceBack();
+                hub.releaseSlot();
             }
         });
     }
 
     private void admit(HttpServerRequest request, InetAddress address) {
-        if (terms.waitNs(request, address) > 0) {
+        if (apiContext.waitNs(request, address) > 0) {
             throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, "Rate limit exceeded for this IP address", 1);
         }
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
-            throw ApiRequest.bad("This endpoint requires a WebSocket upgrade");
+            throw ApiRequest.badRequest("This endpoint requires a WebSocket upgrade");
         }
-        terms.origins().require(request);
-        if (!hub.takePlace()) {
+        apiContext.origins().require(request);
+        if (!hub.tryAcquireSlot()) {
             throw new ProblemException(ProblemType.UNAVAILABLE, "Too many clients are connected", 30);
         }
     }
 
     private void serve(ServerWebSocket socket, HttpConnection connection, InetAddress address, AccessRule access) {
-        VertxSocket wire;
+        VertxSocket vertxSocket;
         try {
-            wire = VertxSocket.guarded(socket, connection, clock);
+            vertxSocket = VertxSocket.guarded(socket, connection, clock);
         } catch (IllegalStateException e) {
-            hub.givePlaceBack();
+            hub.releaseSlot();
             connection.close();
             return;
         }
-        LiveClient client = hub.add(wire, access);
-        if (watch != null) {
-            watch.release(connection);
+        LiveClient client = hub.add(vertxSocket, access);
+        if (connectionWatch != null) {
+            connectionWatch.exemptFromTimeouts(connection);
         }
         try {
             socket.setWriteQueueMaxSize(WRITE_QUEUE_BYTES);
-            socket.closeHandler(closed -> leave(client, connection));
-            listen(socket, client, address);
+            socket.closeHandler(closed -> removeClient(client, connection));
+            installHandlers(socket, client, address);
         } catch (IllegalStateException e) { // The client closed the socket before the handlers were installed.
-            leave(client, connection);
-            wire.cut();
+            removeClient(client, connection);
+            vertxSocket.abort();
         }
     }
 
-    private void leave(LiveClient client, HttpConnection connection) {
+    private void removeClient(LiveClient client, HttpConnection connection) {
         hub.remove(client);
-        if (watch != null) {
-            watch.onClosed(connection);
+        if (connectionWatch != null) {
+            connectionWatch.onClosed(connection);
         }
     }
 
-    private void listen(ServerWebSocket socket, LiveClient client, InetAddress address) {
+    private void installHandlers(ServerWebSocket socket, LiveClient client, InetAddress address) {
         TokenBucket bucket = new TokenBucket(MESSAGE_BURST, MESSAGES_PER_SECOND, clock.nanoTime());
         AtomicBoolean busy = new AtomicBoolean();
         socket.exceptionHandler(e -> {}); // The close handler does the cleanup.
-        socket.drainHandler(room -> client.onRoom());
-        socket.binaryMessageHandler(bytes -> client.close(LiveHub.POLICY, "text only"));
+        socket.drainHandler(ignored -> client.onWritable());
+        socket.binaryMessageHandler(bytes -> client.close(LiveHub.POLICY_VIOLATION, "text only"));
         socket.textMessageHandler(text -> {
             if (!bucket.tryTake(1, clock.nanoTime())) {
-                client.close(LiveHub.POLICY, "too many messages");
+                client.close(LiveHub.POLICY_VIOLATION, "too many messages");
                 return;
             }
             socket.pause();
-            boolean taken = busy.compareAndSet(false, true)
-                    && terms.pools().offer(!client.caller().isAnybody(), () -> {
+            boolean accepted = busy.compareAndSet(false, true)
+                    && apiContext.pools().offer(!client.caller().isAnonymous(), () -> {
                         try {
                             hub.onMessage(client, address, text);
                         } finally {
@@ -132,8 +132,8 @@ public final class LiveRoute {
                             socket.resume();
                         }
                     });
-            if (!taken) {
-                client.close(LiveHub.TRY_LATER, "the gateway is busy");
+            if (!accepted) {
+                client.close(LiveHub.TRY_AGAIN_LATER, "the gateway is busy");
             }
         });
     }

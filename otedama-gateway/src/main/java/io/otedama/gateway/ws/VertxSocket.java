@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class VertxSocket implements LiveSocket {
     /** How long the close handshake may take before the connection is reset. */
-    private static final long GOODBYE_SECONDS = 5;
+    private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
     private final ServerWebSocket socket;
     private final Channel channel;
@@ -76,14 +76,14 @@ final class VertxSocket implements LiveSocket {
     public void close(int code, String reason) {
         if (closing.compareAndSet(false, true)) {
             socket.close((short) code, reason);
-            ScheduledFuture<?> end =
-                    channel.eventLoop().schedule(() -> reset(channel), GOODBYE_SECONDS, TimeUnit.SECONDS);
-            var unused = channel.closeFuture().addListener(closed -> end.cancel(false));
+            ScheduledFuture<?> resetTask =
+                    channel.eventLoop().schedule(() -> reset(channel), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var unused = channel.closeFuture().addListener(closed -> resetTask.cancel(false));
         }
     }
 
     /** Resets the connection immediately, without a close handshake. */
-    void cut() {
+    void abort() {
         closing.set(true);
         reset(channel);
     }
@@ -115,7 +115,7 @@ final class VertxSocket implements LiveSocket {
 
         private final PoolClock clock;
         private final TokenBucket bucket;
-        private boolean cut;
+        private boolean aborted;
 
         FrameGuard(PoolClock clock) {
             this.clock = clock;
@@ -126,10 +126,10 @@ final class VertxSocket implements LiveSocket {
         public void channelRead(ChannelHandlerContext context, Object message) {
             if (!(message instanceof WebSocketFrame)) {
                 context.fireChannelRead(message);
-            } else if (cut || !bucket.tryTake(1, clock.nanoTime())) {
+            } else if (aborted || !bucket.tryTake(1, clock.nanoTime())) {
                 ReferenceCountUtil.release(message);
-                if (!cut) {
-                    cut = true;
+                if (!aborted) {
+                    aborted = true;
                     VertxSocket.reset(context.channel());
                 }
             } else if (message instanceof PingWebSocketFrame

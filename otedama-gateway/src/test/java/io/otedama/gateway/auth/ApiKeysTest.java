@@ -36,10 +36,10 @@ class ApiKeysTest {
 
     @Test
     void aKeyIsGoodAndStaysSoOverARestart() {
-        ApiKeys.Made made = keys.make("stats", Set.of(Scope.MINER), "alice", null, null);
+        ApiKeys.CreatedKey made = keys.create("stats", Set.of(Scope.MINER), "alice", null, null);
         assertThat(made.key()).matches("otk_[0-9a-f]{12}_[A-Za-z0-9_-]{43}");
         for (ApiKeys each : new ApiKeys[] {keys, inFile()}) {
-            Caller caller = each.check(made.key());
+            Caller caller = each.verify(made.key());
             assertThat(caller.owns("alice")).isTrue();
             assertThat(caller.owns("bob")).isFalse();
             assertThat(caller.has(Scope.READ)).isFalse();
@@ -48,8 +48,8 @@ class ApiKeysTest {
 
     @Test
     void whatIsNotExactlyTheKeyIsRefused() {
-        String text = keys.make("stats", READ, null, null, null).key();
-        String other = keys.make("other", READ, null, null, null).key();
+        String text = keys.create("stats", READ, null, null, null).key();
+        String other = keys.create("other", READ, null, null, null).key();
         String crossed = text.substring(0, 17) + other.substring(17);
         char last = text.charAt(text.length() - 1);
         for (String wrong : new String[] {
@@ -61,16 +61,16 @@ class ApiKeysTest {
             "otk__",
             "otk_000000000000_" + text.substring(17)
         }) {
-            assertThatThrownBy(() -> keys.check(wrong))
+            assertThatThrownBy(() -> keys.verify(wrong))
                     .as(wrong)
-                    .isInstanceOf(RefusedException.class)
+                    .isInstanceOf(InvalidCredentialException.class)
                     .hasMessage("Unknown API key");
         }
     }
 
     @Test
     void rule32_theDiskHoldsHashesOnlyAndOnlyItsOwnerReadsThem() throws Exception {
-        ApiKeys.Made made = keys.make("stats", READ, null, null, null);
+        ApiKeys.CreatedKey made = keys.create("stats", READ, null, null, null);
         String secret = made.key().substring(17);
         assertThat(Files.readString(file)).contains("stats").doesNotContain(secret);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -82,28 +82,28 @@ class ApiKeysTest {
 
     @Test
     void keysExpireAndAreDeleted() {
-        String brief = keys.make("brief", READ, null, clock.epochMillis() + 1_000, null)
+        String brief = keys.create("brief", READ, null, clock.epochMillis() + 1_000, null)
                 .key();
-        ApiKeys.Made lasting = keys.make("lasting", READ, null, null, null);
-        assertThat(keys.check(brief).untilMillis()).isEqualTo(clock.epochMillis() + 1_000);
+        ApiKeys.CreatedKey lasting = keys.create("lasting", READ, null, null, null);
+        assertThat(keys.verify(brief).untilMillis()).isEqualTo(clock.epochMillis() + 1_000);
         clock.advance(Duration.ofSeconds(1));
-        assertThatThrownBy(() -> keys.check(brief)).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> keys.verify(brief)).isInstanceOf(InvalidCredentialException.class);
         assertThat(keys.delete(lasting.id(), "")).containsExactly(lasting.id());
         assertThat(keys.delete(lasting.id(), "")).isEmpty();
-        assertThatThrownBy(() -> keys.check(lasting.key())).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> keys.verify(lasting.key())).isInstanceOf(InvalidCredentialException.class);
     }
 
     @Test
     void theLastUseIsKeptAMinuteLaterAtTheLatest() {
-        String text = keys.make("stats", READ, null, null, null).key();
+        String text = keys.create("stats", READ, null, null, null).key();
         clock.advance(Duration.ofSeconds(59));
-        keys.check(text);
-        keys.saveUse();
+        keys.verify(text);
+        keys.saveLastUsed();
         assertThat(inFile().list().get(0).lastUsedAt()).isNull();
         clock.advance(Duration.ofSeconds(1));
-        keys.saveUse();
+        keys.saveLastUsed();
         assertThat(inFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis() - 1_000);
-        keys.check(text);
+        keys.verify(text);
         keys.close();
         assertThat(inFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis());
     }
@@ -111,13 +111,13 @@ class ApiKeysTest {
     @Test
     void thereIsALimitAndTheExpiredDoNotCount() {
         ApiKeys few = new ApiKeys(new CredentialStore(null, clock), clock, 2);
-        few.make("1", READ, null, clock.epochMillis() + 1_000, null);
-        few.make("2", READ, null, null, null);
-        assertThatThrownBy(() -> few.make("3", READ, null, null, null))
+        few.create("1", READ, null, clock.epochMillis() + 1_000, null);
+        few.create("2", READ, null, null, null);
+        assertThatThrownBy(() -> few.create("3", READ, null, null, null))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("2 keys");
         clock.advance(Duration.ofSeconds(1));
-        few.make("3", READ, null, null, null);
+        few.create("3", READ, null, null, null);
         assertThat(few.list()).extracting(ApiKey::name).containsExactlyInAnyOrder("2", "3");
     }
 
@@ -125,7 +125,7 @@ class ApiKeysTest {
     void aKeyThatTheDiskDoesNotTakeDoesNotExist() throws Exception {
         Files.createDirectory(directory.resolve("keys.json.part"));
         Files.createFile(directory.resolve("keys.json.part").resolve("in the way"));
-        assertThatThrownBy(() -> keys.make("x", READ, null, null, null)).isInstanceOf(PoolException.class);
+        assertThatThrownBy(() -> keys.create("x", READ, null, null, null)).isInstanceOf(PoolException.class);
         assertThat(keys.list()).isEmpty();
     }
 
@@ -139,7 +139,7 @@ class ApiKeysTest {
 
     @Test
     void aFileThatOthersCanReadIsRefused() throws Exception {
-        keys.make("x", READ, null, null, null);
+        keys.create("x", READ, null, null, null);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThatThrownBy(() -> inFile()).isInstanceOf(PoolException.class).hasMessageContaining("chmod 600");
     }
@@ -149,7 +149,7 @@ class ApiKeysTest {
         Authenticator first = new Authenticator(directory, clock, "pool");
         StringBuilder shown = new StringBuilder();
         first.ensureAdmin(shown::append);
-        assertThat(first.check(shown.toString()).has(Scope.ADMIN_WRITE)).isTrue();
+        assertThat(first.verify(shown.toString()).has(Scope.ADMIN_WRITE)).isTrue();
         StringBuilder again = new StringBuilder();
         new Authenticator(directory, clock, "pool").ensureAdmin(again::append);
         assertThat(again).isEmpty();

@@ -19,20 +19,20 @@ class FailureThrottleTest {
         InetAddress guesser = address("192.0.2.1");
         for (int i = 0; i < 3; i++) {
             assertThat(brake.waitSeconds(guesser)).isZero();
-            brake.onRefused(guesser);
+            brake.onRejected(guesser);
         }
         assertThat(brake.waitSeconds(guesser)).isEqualTo(30);
         assertThat(brake.waitSeconds(address("192.0.2.2"))).isZero();
-        clock.advance(FailureThrottle.FORGET);
+        clock.advance(FailureThrottle.FAILURE_EXPIRY);
         assertThat(brake.waitSeconds(guesser)).isZero();
-        brake.onRefused(guesser);
+        brake.onRejected(guesser);
         assertThat(brake.waitSeconds(guesser)).as("one is forgiven at a time").isPositive();
     }
 
     @Test
     void aNetworkOfIpv6IsOneGuesser() throws Exception {
         for (int i = 1; i <= 3; i++) {
-            brake.onRefused(address("2001:db8::" + i));
+            brake.onRejected(address("2001:db8::" + i));
         }
         assertThat(brake.waitSeconds(address("2001:db8::ffff"))).isPositive();
         assertThat(brake.waitSeconds(address("2001:db8:0:1::1"))).isZero();

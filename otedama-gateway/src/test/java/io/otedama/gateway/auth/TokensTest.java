@@ -71,17 +71,17 @@ class TokensTest {
     }
 
     private void refused(String token, String why) {
-        assertThatThrownBy(() -> tokens.check(token))
-                .isInstanceOf(RefusedException.class)
+        assertThatThrownBy(() -> tokens.verify(token))
+                .isInstanceOf(InvalidCredentialException.class)
                 .hasMessageContaining(why);
     }
 
     @Test
     void aTokenIsGoodHereAndAfterARestart() {
-        String text = tokens.make(Set.of(Scope.MINER), "alice", Duration.ofMinutes(5), "")
+        String text = tokens.issue(Set.of(Scope.MINER), "alice", Duration.ofMinutes(5), "")
                 .token();
         for (Tokens each : new Tokens[] {tokens, inDirectory()}) {
-            Caller caller = each.check(text);
+            Caller caller = each.verify(text);
             assertThat(caller.owns("alice")).isTrue();
             assertThat(caller.scopes()).containsExactly(Scope.MINER);
         }
@@ -89,15 +89,15 @@ class TokensTest {
 
     @Test
     void aTokenMadeByHandWithTheRightKeyIsGood() throws Exception {
-        assertThat(tokens.check(sign(claims().build())).scopes())
+        assertThat(tokens.verify(sign(claims().build())).scopes())
                 .containsExactlyInAnyOrder(Scope.READ, Scope.ADMIN_WRITE);
     }
 
     @Test
     void withoutASignatureItIsNone() {
         refused(new PlainJWT(claims().build()).serialize(), "cannot be read");
-        String signed =
-                tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "").token();
+        String signed = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "")
+                .token();
         String none = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8));
@@ -133,8 +133,8 @@ class TokensTest {
 
     @Test
     void aChangedTokenIsRefused() {
-        String text =
-                tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "").token();
+        String text = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "")
+                .token();
         String[] parts = text.split("\\.", -1);
         String payload = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
         String richer = Base64.getUrlEncoder()
@@ -156,10 +156,10 @@ class TokensTest {
     @Test
     void aTokenEndsWhenItSaysAndMayBeginAMinuteEarly() throws Exception {
         refused(sign(claims().expirationTime(null).build()), "expired");
-        assertThat(tokens.check(sign(claims().expirationTime(in(1)).build())).id())
+        assertThat(tokens.verify(sign(claims().expirationTime(in(1)).build())).id())
                 .isEqualTo("an id");
         refused(sign(claims().expirationTime(in(0)).build()), "expired");
-        assertThat(tokens.check(sign(claims().notBeforeTime(in(60)).build())).id())
+        assertThat(tokens.verify(sign(claims().notBeforeTime(in(60)).build())).id())
                 .isEqualTo("an id");
         refused(sign(claims().notBeforeTime(in(61)).build()), "not valid yet");
         refused(sign(claims().issueTime(in(61)).build()), "not valid yet");
@@ -167,13 +167,13 @@ class TokensTest {
 
     @Test
     void aRevokedTokenStaysRevokedUntilItWouldHaveExpired() throws Exception {
-        Tokens.Made made = tokens.make(Set.of(Scope.READ), null, Duration.ofDays(1), "");
+        Tokens.IssuedToken made = tokens.issue(Set.of(Scope.READ), null, Duration.ofDays(1), "");
         tokens.revoke(made.id());
         refused(made.token(), "revoked");
         Tokens again = inDirectory();
-        assertThatThrownBy(() -> again.check(made.token())).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> again.verify(made.token())).isInstanceOf(InvalidCredentialException.class);
         refused(sign(claims().jwtID(null).build()), "revoked");
-        clock.advance(Tokens.MAX_LIFE.plus(Duration.ofMinutes(2)));
+        clock.advance(Tokens.MAX_LIFETIME.plus(Duration.ofMinutes(2)));
         again.revoke("another");
         assertThat(Files.readString(directory.resolve("gateway-revoked.json")))
                 .contains("another")
@@ -184,7 +184,7 @@ class TokensTest {
     @Test
     void anOlderVersionsTokenIsGoodUntilItIsRevoked() throws Exception {
         String older = sign(claims().expirationTime(in(3_600)).build());
-        tokens.check(older);
+        tokens.verify(older);
         assertThat(tokens.list()).extracting(ApiKey::id).containsExactly("an id");
         tokens.revoke("an id");
         refused(older, "revoked");
@@ -192,7 +192,7 @@ class TokensTest {
                 sign(claims().jwtID("x").claim("maker", "a key that has ended").build()),
                 "that created it was deleted");
         Tokens again = inDirectory();
-        assertThatThrownBy(() -> again.check(older)).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> again.verify(older)).isInstanceOf(InvalidCredentialException.class);
     }
 
     @Test
@@ -229,9 +229,9 @@ class TokensTest {
 
     @Test
     void noTokenLivesForEver() {
-        assertThatThrownBy(() -> tokens.make(Set.of(), null, Tokens.MAX_LIFE.plusSeconds(1), ""))
+        assertThatThrownBy(() -> tokens.issue(Set.of(), null, Tokens.MAX_LIFETIME.plusSeconds(1), ""))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> tokens.make(Set.of(), null, Duration.ZERO, ""))
+        assertThatThrownBy(() -> tokens.issue(Set.of(), null, Duration.ZERO, ""))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -241,7 +241,7 @@ class TokensTest {
                         Files.getPosixFilePermissions(directory.resolve("gateway-token-key.json"))))
                 .isEqualTo("rw-------");
         String secret = key.getD().toString();
-        Tokens.Made made = tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "");
+        Tokens.IssuedToken made = tokens.issue(Set.of(Scope.READ), null, Duration.ofMinutes(1), "");
         assertThat(tokens.toString() + made).doesNotContain(secret).doesNotContain(made.token());
         Files.writeString(directory.resolve("gateway-token-key.json"), "{\"kty\":\"EC\",\"d\":\"" + secret + "\"}");
         assertThatThrownBy(() -> inDirectory())

@@ -34,7 +34,7 @@ class HostRuleTest {
                 "POOL.example"
             })
     void namesThatNobodyElseCanHaveAreGood(String host) {
-        assertThat(local.isKnown(host)).isTrue();
+        assertThat(local.isTrusted(host)).isTrue();
     }
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class HostRuleTest {
                 "evil.example."
             })
     void aSiteWhoseNamePointsHereIsRefused(String host) {
-        assertThat(local.isKnown(host)).isFalse();
+        assertThat(local.isTrusted(host)).isFalse();
     }
 
     @ParameterizedTest

@@ -72,7 +72,7 @@ class DeliveryTest {
         Post post = sent(Form.WEBHOOK, receiver.url() + "/hook?a=b", "s3cret");
 
         assertThat(post.path()).isEqualTo("/hook?a=b");
-        assertThat(post.header(HttpDelivery.SIGNATURE))
+        assertThat(post.header(HttpDelivery.SIGNATURE_HEADER))
                 .isEqualTo(
                         "sha256=" + HttpDelivery.signature("s3cret", post.body().getBytes(StandardCharsets.UTF_8)));
         JsonNode json = JSON.readTree(post.body());

@@ -45,9 +45,9 @@ class FollowerNotifierTest {
 
     private void passAMinuteWithABlock(FollowerNotifier notifier) {
         long now = System.currentTimeMillis();
-        notifier.look(now);
+        notifier.poll(now);
         journal.append(JournalNewsTest.block(Status.FOUND, 1));
-        notifier.look(now + 60_000);
+        notifier.poll(now + 60_000);
     }
 
     @Test

@@ -58,7 +58,7 @@ class TargetQueueTest {
 
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
-            queue.work();
+            queue.sendNext();
             clock.advance(Duration.ofSeconds(1));
         }
     }
@@ -91,7 +91,7 @@ class TargetQueueTest {
         receiver.answer(400);
         open(Form.WEBHOOK, receiver.url(), "");
         pass(3_600);
-        assertThat(posts("poison")).isEqualTo(TargetQueue.MAX_REFUSALS);
+        assertThat(posts("poison")).isEqualTo(TargetQueue.MAX_REJECTIONS);
         assertThat(queue.health().detail()).contains("was dropped");
 
         receiver.answer(200);

@@ -40,7 +40,7 @@ class TroubleNewsTest {
 
     private List<String> at(int seconds, ComponentHealth... components) {
         PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(components));
-        return news.look(health, seconds * 1_000L).stream()
+        return news.check(health, seconds * 1_000L).stream()
                 .map(Notification::text)
                 .toList();
     }
@@ -74,8 +74,8 @@ class TroubleNewsTest {
         ComponentHealth late = ComponentHealth.degraded("outcomes", "failed checks: payment")
                 .with(ComponentHealth.degraded("payment", "5 BTC is overdue").because("late", "Pay."));
         PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(late));
-        assertThat(news.look(health, 0)).isEmpty();
-        assertThat(news.look(health, 30_000)).singleElement().satisfies(notification -> {
+        assertThat(news.check(health, 0)).isEmpty();
+        assertThat(news.check(health, 30_000)).singleElement().satisfies(notification -> {
             assertThat(notification.text()).isEqualTo("late. Pay. (payment: 5 BTC is overdue)");
             assertThat(notification.kind()).isEqualTo(Notification.Kind.PAYMENTS_HELD);
         });

@@ -36,7 +36,7 @@ class SortedPagesTest {
     private static List<WorkerSnapshot> sorted(WorkerOrder order, int count) {
         return IntStream.range(0, count)
                 .mapToObj(SortedPagesTest::worker)
-                .sorted(order.at(NOW))
+                .sorted(order.comparatorAt(NOW))
                 .toList();
     }
 

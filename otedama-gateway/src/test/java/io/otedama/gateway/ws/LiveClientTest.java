@@ -31,7 +31,7 @@ class LiveClientTest {
 
     private void reads(int messages) {
         socket.room = messages;
-        client.onRoom();
+        client.onWritable();
     }
 
     @Test
@@ -51,19 +51,20 @@ class LiveClientTest {
     @Test
     void eventsWaitInOrderAndTheOldestAreLostBeyondTheLimit() {
         socket.room = 0;
-        for (int height = 1; height <= LiveClient.MAX_EVENTS; height++) {
+        for (int height = 1; height <= LiveClient.MAX_QUEUED_EVENTS; height++) {
             block(height);
         }
         reads(0);
         assertThat(socket.sent).isEmpty();
-        block(LiveClient.MAX_EVENTS + 1);
+        block(LiveClient.MAX_QUEUED_EVENTS + 1);
         reads(2);
         assertThat(socket.sent.get(0)).isEqualTo("{\"type\":\"lagged\",\"topic\":\"blocks\",\"lost\":1}");
         assertThat(socket.sent.get(1)).contains("\"height\":2,");
-        block(LiveClient.MAX_EVENTS + 2); // A new event must not overtake the queued ones.
+        block(LiveClient.MAX_QUEUED_EVENTS + 2); // A new event must not overtake the queued ones.
         reads(1_000);
-        assertThat(socket.sent).hasSize(LiveClient.MAX_EVENTS + 2);
-        assertThat(socket.sent.get(socket.sent.size() - 1)).contains("\"height\":" + (LiveClient.MAX_EVENTS + 2) + ",");
+        assertThat(socket.sent).hasSize(LiveClient.MAX_QUEUED_EVENTS + 2);
+        assertThat(socket.sent.get(socket.sent.size() - 1))
+                .contains("\"height\":" + (LiveClient.MAX_QUEUED_EVENTS + 2) + ",");
     }
 
     @Test
@@ -140,11 +141,11 @@ class LiveClientTest {
     @Test
     void whoAsksAndDoesNotReadIsEnded() {
         socket.room = 0;
-        assertThat(client.stuckNs(1_000)).isZero();
-        assertThat(client.stuckNs(5_000)).isEqualTo(4_000);
-        client.say(LiveMessage.error("no such topic"));
-        assertThat(socket.closedWith).isEqualTo(LiveHub.TRY_LATER);
+        assertThat(client.stalledNs(1_000)).isZero();
+        assertThat(client.stalledNs(5_000)).isEqualTo(4_000);
+        client.respond(LiveMessage.error("no such topic"));
+        assertThat(socket.closedWith).isEqualTo(LiveHub.TRY_AGAIN_LATER);
         socket.room = 5;
-        assertThat(client.stuckNs(9_000)).isZero();
+        assertThat(client.stalledNs(9_000)).isZero();
     }
 }

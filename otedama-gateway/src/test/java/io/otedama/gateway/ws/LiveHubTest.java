@@ -72,7 +72,7 @@ class LiveHubTest {
     }
 
     private LiveClient join(PipeEnd socket, String json) {
-        assertThat(hub.takePlace()).isTrue();
+        assertThat(hub.tryAcquireSlot()).isTrue();
         LiveClient client = hub.add(socket, rule);
         say(client, json);
         return client;
@@ -96,11 +96,11 @@ class LiveHubTest {
             broken.broken = true;
             sockets.forEach(socket -> socket.sent.clear());
             block(1);
-            assertThat(broken.closedWith).isEqualTo(LiveHub.INTERNAL);
+            assertThat(broken.closedWith).isEqualTo(LiveHub.INTERNAL_ERROR);
             broken.closedWith = 0;
             clock.advance(Duration.ofMillis(LiveHub.HEARTBEAT_MILLIS));
             hub.tick();
-            assertThat(broken.closedWith).isEqualTo(LiveHub.INTERNAL);
+            assertThat(broken.closedWith).isEqualTo(LiveHub.INTERNAL_ERROR);
             for (PipeEnd socket : sockets) {
                 if (socket != broken) {
                     assertThat(socket.closedWith).isZero();
@@ -131,7 +131,7 @@ class LiveHubTest {
     }
 
     private String key(Scope scope) {
-        return authenticator.keys().make("x", Set.of(scope), null, null, null).key();
+        return authenticator.keys().create("x", Set.of(scope), null, null, null).key();
     }
 
     private static String token(String text) {
@@ -140,8 +140,8 @@ class LiveHubTest {
 
     @Test
     void aCredentialThatIsNotGoodAnyMoreEndsItsConnectionsAndNoOthers() {
-        ApiKeys.Made key = authenticator.keys().make("x", Set.of(Scope.READ), null, null, null);
-        Tokens.Made made = authenticator.tokens().make(Set.of(Scope.READ), null, Duration.ofHours(1), "");
+        ApiKeys.CreatedKey key = authenticator.keys().create("x", Set.of(Scope.READ), null, null, null);
+        Tokens.IssuedToken made = authenticator.tokens().issue(Set.of(Scope.READ), null, Duration.ofHours(1), "");
         PipeEnd withKey = new PipeEnd();
         PipeEnd withToken = new PipeEnd();
         PipeEnd withOther = new PipeEnd();
@@ -154,11 +154,11 @@ class LiveHubTest {
         assertThat(List.of(withKey, withToken, withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
         authenticator.keys().delete(key.id(), "");
         hub.tick();
-        assertThat(withKey.closedWith).isEqualTo(LiveHub.POLICY);
+        assertThat(withKey.closedWith).isEqualTo(LiveHub.POLICY_VIOLATION);
         assertThat(List.of(withToken, withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
         authenticator.tokens().revoke(made.id());
         hub.tick();
-        assertThat(withToken.closedWith).isEqualTo(LiveHub.POLICY);
+        assertThat(withToken.closedWith).isEqualTo(LiveHub.POLICY_VIOLATION);
         assertThat(List.of(withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
     }
 
@@ -166,11 +166,11 @@ class LiveHubTest {
     void whatHasExpiredIsNoGuess() {
         String token = authenticator
                 .tokens()
-                .make(Set.of(Scope.READ), null, Duration.ofSeconds(1), "")
+                .issue(Set.of(Scope.READ), null, Duration.ofSeconds(1), "")
                 .token();
         String key = authenticator
                 .keys()
-                .make("x", Set.of(Scope.READ), null, clock.epochMillis() + 1_000, null)
+                .create("x", Set.of(Scope.READ), null, clock.epochMillis() + 1_000, null)
                 .key();
         clock.advance(Duration.ofHours(1));
         key(Scope.READ);
@@ -202,12 +202,12 @@ class LiveHubTest {
         assertThat(socket.sent).hasSize(1);
         String bob = authenticator
                 .keys()
-                .make("x", Set.of(Scope.MINER), "bob", null, null)
+                .create("x", Set.of(Scope.MINER), "bob", null, null)
                 .key();
         socket.sent.clear();
         socket.room = 100;
         say(client, token(bob));
-        client.onRoom();
+        client.onWritable();
         client.offerState("miner:alice", "alice's again");
         client.offerState("miner:bob", "bob's again");
         block(3);
@@ -232,7 +232,7 @@ class LiveHubTest {
     @Test
     void aConnectedClientLosesTheNamesWhenThePoolTurnsItsLeaderboardOff() {
         PipeEnd socket = new PipeEnd();
-        assertThat(hub.takePlace()).isTrue();
+        assertThat(hub.tryAcquireSlot()).isTrue();
         say(hub.add(socket, rule(PublicAccess.MINERS)), "{\"subscribe\":[\"blocks\"]}");
         block(1);
         site = new PoolSite(null, null, false, true, false, Map.of(), true);

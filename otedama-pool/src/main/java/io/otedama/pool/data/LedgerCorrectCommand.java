@@ -59,7 +59,7 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
     @Override
     protected void print(CorrectionReport report, Network chain) {
         if (isJson()) {
-            output().json(LedgerRoutes.Answer.of(report));
+            output().json(LedgerRoutes.CorrectionResponse.of(report));
             return;
         }
         CoinUnit unit = CoinUnit.of(chain);

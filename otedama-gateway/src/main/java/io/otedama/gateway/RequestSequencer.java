@@ -19,7 +19,7 @@ import java.util.ArrayDeque;
  * Vert.x cannot cleanly close a connection with a queued request: it logs a stack trace and never reports the close. Runs on
  * the connection's event loop.
  */
-final class RequestTurns extends ChannelDuplexHandler {
+final class RequestSequencer extends ChannelDuplexHandler {
     /**
      * The maximum number of queued header blocks and body chunks: two for each of 128 requests without a body.
      * Exceeding it closes the connection.
@@ -27,50 +27,50 @@ final class RequestTurns extends ChannelDuplexHandler {
     private static final int MAX_WAITING = 256;
 
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
-    private final Runnable tooMany;
-    private boolean answering;
-    private boolean ended;
+    private final Runnable onOverflow;
+    private boolean responseInProgress;
+    private boolean closed;
 
-    private RequestTurns(Runnable tooMany) {
-        this.tooMany = tooMany;
+    private RequestSequencer(Runnable onOverflow) {
+        this.onOverflow = onOverflow;
     }
 
     /**
      * Adds this handler to a connection's pipeline.
      *
-     * @param tooMany called when the connection is closed for queueing too many requests
+     * @param onOverflow called when the connection is closed for queueing too many requests
      */
-    static void keepOn(HttpConnection connection, Runnable tooMany) {
+    static void install(HttpConnection connection, Runnable onOverflow) {
         ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
         ChannelHandlerContext encoder = pipeline.context(HttpResponseEncoder.class);
         if (encoder != null) { // Without an encoder, the connection is already closed.
-            pipeline.addAfter(encoder.name(), null, new RequestTurns(tooMany));
+            pipeline.addAfter(encoder.name(), null, new RequestSequencer(onOverflow));
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (ended) {
+        if (closed) {
             ReferenceCountUtil.release(message);
-        } else if (waiting.isEmpty() && mayPass(message)) {
-            pass(context, message);
+        } else if (waiting.isEmpty() && canForward(message)) {
+            forward(context, message);
         } else {
             waiting.add(message);
             context.channel().config().setAutoRead(false);
             if (waiting.size() > MAX_WAITING) {
-                ended = true;
-                tooMany.run();
+                closed = true;
+                onOverflow.run();
                 var unused = context.close();
             }
         }
     }
 
-    private boolean mayPass(Object message) {
-        return !answering || !(message instanceof HttpRequest);
+    private boolean canForward(Object message) {
+        return !responseInProgress || !(message instanceof HttpRequest);
     }
 
-    private void pass(ChannelHandlerContext context, Object message) {
-        answering |= message instanceof HttpRequest;
+    private void forward(ChannelHandlerContext context, Object message) {
+        responseInProgress |= message instanceof HttpRequest;
         context.fireChannelRead(message);
     }
 
@@ -79,7 +79,7 @@ final class RequestTurns extends ChannelDuplexHandler {
         HttpResponseStatus status = message instanceof HttpResponse head ? head.status() : null;
         ChannelPromise written = promise;
         if (message instanceof LastHttpContent && !HttpResponseStatus.CONTINUE.equals(status)) {
-            written = promise.unvoid().addListener(done -> context.executor().execute(() -> next(context)));
+            written = promise.unvoid().addListener(done -> context.executor().execute(() -> forwardNext(context)));
         }
         var unused = context.write(message, written);
         if (HttpResponseStatus.SWITCHING_PROTOCOLS.equals(status)) {
@@ -87,13 +87,13 @@ final class RequestTurns extends ChannelDuplexHandler {
         }
     }
 
-    private void next(ChannelHandlerContext context) {
-        answering = false;
-        if (ended || waiting.isEmpty()) {
+    private void forwardNext(ChannelHandlerContext context) {
+        responseInProgress = false;
+        if (closed || waiting.isEmpty()) {
             return;
         }
-        while (!waiting.isEmpty() && context.channel().isActive() && mayPass(waiting.element())) {
-            pass(context, waiting.remove());
+        while (!waiting.isEmpty() && context.channel().isActive() && canForward(waiting.element())) {
+            forward(context, waiting.remove());
         }
         context.fireChannelReadComplete();
         context.channel().config().setAutoRead(waiting.isEmpty());

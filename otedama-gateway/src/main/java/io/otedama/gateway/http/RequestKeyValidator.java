@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * misspelled {@code dryRun}, for example, would turn a preview into a real change.
  */
 @SuppressWarnings("removal")
-final class GivenKeys {
+final class RequestKeyValidator {
     /** Clients request the first page with an empty cursor, and forms send an empty search field. */
     private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");
 
-    private GivenKeys() {}
+    private RequestKeyValidator() {}
 
     /**
      * Validates the query parameters and body fields.
@@ -27,24 +27,24 @@ final class GivenKeys {
      * @param body a JSON object, or null
      * @throws ProblemException naming the offending key and the one that was probably meant
      */
-    static void requireUnderstood(ApiRoute route, List<Map.Entry<String, String>> query, @Nullable JsonNode body) {
-        if (route.need() == Permission.OPEN) {
+    static void validate(ApiRoute route, List<Map.Entry<String, String>> query, @Nullable JsonNode body) {
+        if (route.permission() == Permission.OPEN) {
             return; // Health probes always get a response, whatever their query contains.
         }
         Set<String> seen = new HashSet<>();
-        for (Map.Entry<String, String> given : query) {
-            String key = given.getKey();
-            if (route.isForeign() && !key.equals(ApiRoute.COIN)) {
+        for (Map.Entry<String, String> parameter : query) {
+            String key = parameter.getKey();
+            if (route.isCompatibilityRoute() && !key.equals(ApiRoute.COIN)) {
                 continue; // Apps add cache-busting parameters, which the imitated pool software ignores.
             }
             if (!route.query().contains(key)) {
                 throw unknownInQuery(key, route);
             }
             if (!seen.add(key)) {
-                throw ApiRequest.bad("'" + key + "' is in the query twice: give it once");
+                throw ApiRequest.badRequest("'" + key + "' is in the query twice: give it once");
             }
-            if (given.getValue().isBlank() && !(route.isRead() && MAY_BE_EMPTY.contains(key))) {
-                throw ApiRequest.bad("'" + key + "' is empty in the query: give it a value, or leave it out");
+            if (parameter.getValue().isBlank() && !(route.isRead() && MAY_BE_EMPTY.contains(key))) {
+                throw ApiRequest.badRequest("'" + key + "' is empty in the query: give it a value, or leave it out");
             }
         }
         if (body != null) {
@@ -56,7 +56,7 @@ final class GivenKeys {
             // An explicit null is not the same as an omitted field: the client meant something by it.
             for (Map.Entry<String, JsonNode> field : body.properties()) {
                 if (field.getValue().isNull()) {
-                    throw ApiRequest.bad("'" + field.getKey() + "' is null: give it a value, or leave it out");
+                    throw ApiRequest.badRequest("'" + field.getKey() + "' is null: give it a value, or leave it out");
                 }
             }
         }
@@ -64,25 +64,25 @@ final class GivenKeys {
 
     private static ProblemException unknownInQuery(String key, ApiRoute route) {
         if (key.equals(ApiRoute.COIN)) {
-            return ApiRequest.bad("This route is not specific to a coin: leave coin out");
+            return ApiRequest.badRequest("This route is not specific to a coin: leave coin out");
         }
         if (route.keys().contains(key)) {
-            return ApiRequest.bad("'" + key + "' is in the query, but belongs in the body: {\"" + key + "\":…}");
+            return ApiRequest.badRequest("'" + key + "' is in the query, but belongs in the body: {\"" + key + "\":…}");
         }
-        return ApiRequest.bad("The query has '" + shown(key) + "', which this route does not know. "
+        return ApiRequest.badRequest("The query has '" + truncate(key) + "', which this route does not know. "
                 + (route.query().isEmpty() ? "It takes no parameters" : "It takes " + String.join(", ", route.query()))
-                + meant(key, route.query()));
+                + suggestion(key, route.query()));
     }
 
     private static ProblemException unknownInBody(String key, ApiRoute route) {
         if (!route.takesBody()) {
-            return ApiRequest.bad("This route takes no request body: omit it, or send {}"
+            return ApiRequest.badRequest("This route takes no request body: omit it, or send {}"
                     + (route.query().contains(key) ? "; '" + key + "' belongs in the query: ?" + key + "=…" : ""));
         }
-        return ApiRequest.bad("The body has '" + shown(key) + "', which this route does not know. It takes "
+        return ApiRequest.badRequest("The body has '" + truncate(key) + "', which this route does not know. It takes "
                 + String.join(", ", route.keys())
-                + (route.ofCoins() ? "; a coin is named in the query, as ?coin=TICKER" : "")
-                + meant(key, route.keys()));
+                + (route.acceptsCoin() ? "; a coin is named in the query, as ?coin=TICKER" : "")
+                + suggestion(key, route.keys()));
     }
 
     /**
@@ -90,15 +90,15 @@ final class GivenKeys {
      *
      * @param key the key as it was sent; an overlong one gets no suggestion
      */
-    private static String meant(String key, List<String> known) {
-        return shown(key).equals(key)
-                ? NearestKey.of(key, known)
-                        .map(near -> ". Did you mean '" + near + "'?")
+    private static String suggestion(String key, List<String> validKeys) {
+        return truncate(key).equals(key)
+                ? NearestKey.of(key, validKeys)
+                        .map(nearest -> ". Did you mean '" + nearest + "'?")
                         .orElse("")
                 : "";
     }
 
-    private static String shown(String key) {
+    private static String truncate(String key) {
         return key.length() > ApiRequest.MAX_TEXT_CHARS ? key.substring(0, ApiRequest.MAX_TEXT_CHARS) + "…" : key;
     }
 }
