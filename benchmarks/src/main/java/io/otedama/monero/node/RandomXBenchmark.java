@@ -31,7 +31,7 @@ public class RandomXBenchmark extends ShortRuns {
 
     private static final int RESERVED_OFFSET = 128;
 
-    private final byte[] answer = new byte[MoneroPuzzle.ANSWER_BYTES];
+    private final byte[] answer = new byte[MoneroPuzzle.SOLUTION_BYTES];
     private RandomX randomX;
     private RandomXSeed seed;
     private MoneroPuzzle puzzle;

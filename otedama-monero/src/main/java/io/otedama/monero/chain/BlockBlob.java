@@ -168,15 +168,15 @@ public final class BlockBlob {
 
     /** Returns what miners hash: the header with this nonce, and the root of the tree with these reserved bytes. */
     public byte[] hashingBlob(byte[] reserved, byte[] nonce) {
-        byte[] front = fill(Arrays.copyOf(template, prefixEnd), reserved, nonce);
-        byte[] prefixHash = Keccak.hash(Arrays.copyOfRange(front, headerBytes, prefixEnd));
+        byte[] headerAndPrefix = fill(Arrays.copyOf(template, prefixEnd), reserved, nonce);
+        byte[] prefixHash = Keccak.hash(Arrays.copyOfRange(headerAndPrefix, headerBytes, prefixEnd));
         byte[] node = Keccak.hash(prefixHash, EMPTY_SIGNATURES_HASH, new byte[Keccak.BYTES]);
         for (byte[] sibling : branch) {
             node = Keccak.hash(node, sibling);
         }
         byte[] leaves = VarInt.encode(transactions + 1L);
         return ByteBuffer.allocate(headerBytes + Keccak.BYTES + leaves.length)
-                .put(front, 0, headerBytes)
+                .put(headerAndPrefix, 0, headerBytes)
                 .put(node)
                 .put(leaves)
                 .array();

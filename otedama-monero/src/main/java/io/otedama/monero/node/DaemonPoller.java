@@ -17,10 +17,10 @@ final class DaemonPoller {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonPoller.class);
 
     /** The template refresh interval, which determines how soon new transactions and their fees reach the miners. */
-    private static final long TEMPLATE_AGE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TEMPLATE_REFRESH_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** A daemon whose poll has been outstanding for this long is not used. */
-    private static final long HUNG_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long HUNG_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final MoneroDaemon daemon;
     private final String networkType;
@@ -47,11 +47,11 @@ final class DaemonPoller {
 
     void poll() {
         try {
-            DaemonStatus status = usable(daemon.status());
-            Work known = work;
-            if (known == null
-                    || !known.template().parent().equals(status.tip())
-                    || System.nanoTime() - fetchedNs >= TEMPLATE_AGE_NS) {
+            DaemonStatus status = requireUsable(daemon.status());
+            Work cached = work;
+            if (cached == null
+                    || !cached.template().parent().equals(status.tip())
+                    || System.nanoTime() - fetchedNs >= TEMPLATE_REFRESH_NS) {
                 work = new Work(status, daemon.template(poolAddress, DaemonTemplate::of));
                 fetchedNs = System.nanoTime();
             }
@@ -67,7 +67,7 @@ final class DaemonPoller {
         polledNs = System.nanoTime();
     }
 
-    private DaemonStatus usable(DaemonStatus status) {
+    private DaemonStatus requireUsable(DaemonStatus status) {
         if (!status.networkType().equals(networkType)) {
             throw new NodeException(
                     daemon.name() + " is on " + status.networkType() + ", but the pool mines " + networkType,
@@ -84,16 +84,18 @@ final class DaemonPoller {
         return status;
     }
 
-    private void report(@Nullable NodeException now) {
-        NodeException before = problem;
-        if (now == null || now instanceof UnsupportedForkException) {
-            fork = (UnsupportedForkException) now;
+    private void report(@Nullable NodeException newProblem) {
+        NodeException previousProblem = problem;
+        if (newProblem == null || newProblem instanceof UnsupportedForkException) {
+            fork = (UnsupportedForkException) newProblem;
         }
-        problem = now;
-        if (now == null && before != null) {
+        problem = newProblem;
+        if (newProblem == null && previousProblem != null) {
             LOG.info("Monero daemon {} is usable again", daemon.name());
-        } else if (now != null && (before == null || !Objects.equals(before.getMessage(), now.getMessage()))) {
-            LOG.warn("Monero daemon is not usable: {}", now.getMessage());
+        } else if (newProblem != null
+                && (previousProblem == null
+                        || !Objects.equals(previousProblem.getMessage(), newProblem.getMessage()))) {
+            LOG.warn("Monero daemon is not usable: {}", newProblem.getMessage());
         }
     }
 
@@ -104,7 +106,7 @@ final class DaemonPoller {
     }
 
     private boolean isHung() {
-        return System.nanoTime() - polledNs > HUNG_NS;
+        return System.nanoTime() - polledNs > HUNG_TIMEOUT_NS;
     }
 
     /** Returns the problem if the daemon's last template was of an unsupported hard fork, even if it is down now. */
@@ -114,14 +116,14 @@ final class DaemonPoller {
     }
 
     ComponentHealth health() {
-        NodeException known = problem;
+        NodeException lastProblem = problem;
         Work newest = work();
         if (newest != null) {
             return ComponentHealth.up(
                     daemon.name(), "template for height " + newest.template().height());
         }
-        if (known != null) {
-            return ComponentHealth.down(daemon.name(), known.problem()).withRemedy(known.remedy());
+        if (lastProblem != null) {
+            return ComponentHealth.down(daemon.name(), lastProblem.problem()).withRemedy(lastProblem.remedy());
         }
         return ComponentHealth.down(daemon.name(), isHung() ? "not responding" : "no template yet");
     }

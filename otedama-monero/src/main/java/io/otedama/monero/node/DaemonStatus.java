@@ -24,13 +24,13 @@ record DaemonStatus(String networkType, Hash256 tip, BigInteger chainWork, boole
         return new DaemonStatus(
                 info.required("nettype").asText(),
                 Hash256.ofDisplay(info.required("top_block_hash").asText()),
-                wide(info.required("wide_cumulative_difficulty")),
+                parseWideNumber(info.required("wide_cumulative_difficulty")),
                 info.required("synchronized").asBoolean(),
                 connected);
     }
 
     /** Reads a 128-bit number, which the daemon writes in hexadecimal after {@code 0x}. */
-    static BigInteger wide(JsonNode number) {
+    static BigInteger parseWideNumber(JsonNode number) {
         if (!number.asText().matches("0x\\p{XDigit}{1,32}")) {
             throw new IllegalArgumentException("a difficulty is not a hexadecimal 128-bit number");
         }

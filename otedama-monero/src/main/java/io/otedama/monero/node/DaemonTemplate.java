@@ -32,7 +32,7 @@ record DaemonTemplate(
         if (!Arrays.equals(derived, bytes(result, "blockhashing_blob"))) {
             throw new IllegalArgumentException("its hashing blob does not match its block");
         }
-        BigInteger difficulty = DaemonStatus.wide(result.required("wide_difficulty"));
+        BigInteger difficulty = DaemonStatus.parseWideNumber(result.required("wide_difficulty"));
         int height = result.required("height").asInt();
         long reward = result.required("expected_reward").asLong();
         if (difficulty.signum() == 0 || height < 1 || reward <= 0) {

@@ -35,7 +35,7 @@ public final class MoneroNode implements CoinNode {
     private static final Logger LOG = LoggerFactory.getLogger(MoneroNode.class);
     private static final String NAME = "node";
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long CLOSE_MS = 5_000;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final List<MoneroDaemon> daemons;
     private final String poolAddress;
@@ -83,25 +83,25 @@ public final class MoneroNode implements CoinNode {
 
     /** Returns the network type of the first daemon that responds. The pollers exclude daemons on other networks. */
     private String networkType() {
-        String known = networkType;
-        if (known == null) {
-            known = fromFirst(daemons, daemon -> daemon.status().networkType());
-            networkType = known;
+        String cached = networkType;
+        if (cached == null) {
+            cached = callWithFailover(daemons, daemon -> daemon.status().networkType());
+            networkType = cached;
         }
-        return known;
+        return cached;
     }
 
-    private static <T> T fromFirst(List<MoneroDaemon> candidates, Function<MoneroDaemon, T> call) {
-        NodeException last =
+    private static <T> T callWithFailover(List<MoneroDaemon> candidates, Function<MoneroDaemon, T> call) {
+        NodeException lastFailure =
                 new NodeException("no Monero daemon is usable", "See the pool's health for the reason", null);
         for (MoneroDaemon daemon : candidates) {
             try {
                 return call.apply(daemon);
             } catch (NodeException e) {
-                last = e;
+                lastFailure = e;
             }
         }
-        throw last;
+        throw lastFailure;
     }
 
     @Override
@@ -113,7 +113,7 @@ public final class MoneroNode implements CoinNode {
                 .map(daemon -> new DaemonPoller(daemon, networkType(), poolAddress))
                 .toList();
         TemplateSelector selector = new TemplateSelector(pollers, hasher, listener);
-        pollers.forEach(poller -> threads.add(Threads.of("otedama-monerod", () -> follow(poller, selector))));
+        pollers.forEach(poller -> threads.add(Threads.of("otedama-monerod", () -> pollLoop(poller, selector))));
         threads.forEach(Thread::start);
     }
 
@@ -127,7 +127,7 @@ public final class MoneroNode implements CoinNode {
         }
     }
 
-    private void follow(DaemonPoller poller, TemplateSelector selector) {
+    private void pollLoop(DaemonPoller poller, TemplateSelector selector) {
         while (!closed) {
             try {
                 poller.poll();
@@ -168,20 +168,20 @@ public final class MoneroNode implements CoinNode {
         return new ChainView() {
             @Override
             public BlockPosition find(Hash256 block) {
-                return askSynchronized(daemon -> daemon.find(block));
+                return querySynchronized(daemon -> daemon.find(block));
             }
 
             @Override
             public BlockPosition find(Hash256 block, int height) {
-                return askSynchronized(daemon -> daemon.find(block, height));
+                return querySynchronized(daemon -> daemon.find(block, height));
             }
         };
     }
 
     /** Looks a block up on synchronized daemons only, because a lagging one would report a valid block as unknown. */
-    private BlockPosition askSynchronized(Function<MoneroDaemon, BlockPosition> lookup) {
+    private BlockPosition querySynchronized(Function<MoneroDaemon, BlockPosition> lookup) {
         if (pollers.isEmpty()) {
-            return fromFirst(daemons, daemon -> {
+            return callWithFailover(daemons, daemon -> {
                 if (!daemon.status().synced()) {
                     throw new NodeException(daemon.name() + " is still synchronizing");
                 }
@@ -197,7 +197,7 @@ public final class MoneroNode implements CoinNode {
         }
         usable.sort(Map.Entry.comparingByValue(
                 Comparator.comparing(DaemonStatus::chainWork).reversed()));
-        return fromFirst(usable.stream().map(Map.Entry::getKey).toList(), lookup);
+        return callWithFailover(usable.stream().map(Map.Entry::getKey).toList(), lookup);
     }
 
     @Override
@@ -206,10 +206,10 @@ public final class MoneroNode implements CoinNode {
         long usable = parts.stream()
                 .filter(part -> part.status() == ComponentHealth.Status.UP)
                 .count();
-        return overall(usable).withParts(parts);
+        return overallHealth(usable).withParts(parts);
     }
 
-    private ComponentHealth overall(long usable) {
+    private ComponentHealth overallHealth(long usable) {
         NodeException fork = pollers.stream()
                 .map(DaemonPoller::unsupportedFork)
                 .filter(Objects::nonNull)
@@ -239,7 +239,7 @@ public final class MoneroNode implements CoinNode {
         closed = true;
         daemons.forEach(MoneroDaemon::close);
         threads.forEach(LockSupport::unpark);
-        Threads.joinAll(threads, CLOSE_MS);
+        Threads.joinAll(threads, CLOSE_TIMEOUT_MS);
         RandomX hasher = randomX;
         if (hasher != null) {
             hasher.close();

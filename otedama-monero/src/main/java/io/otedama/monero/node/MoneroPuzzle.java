@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * </pre>
  */
 public final class MoneroPuzzle implements Puzzle {
-    public static final int ANSWER_BYTES = BlockBlob.NONCE_BYTES + RandomXSeed.HASH_BYTES;
+    public static final int SOLUTION_BYTES = BlockBlob.NONCE_BYTES + RandomXSeed.HASH_BYTES;
 
     private final BlockBlob blob;
     private final Target target;
@@ -76,24 +76,24 @@ public final class MoneroPuzzle implements Puzzle {
     }
 
     @Override
-    public Attempt attempt(long extranonce, byte[] answer) {
-        if (answer.length != ANSWER_BYTES) {
-            throw new IllegalArgumentException("an answer has " + ANSWER_BYTES + " bytes, not " + answer.length);
+    public Attempt attempt(long extranonce, byte[] solution) {
+        if (solution.length != SOLUTION_BYTES) {
+            throw new IllegalArgumentException("an answer has " + SOLUTION_BYTES + " bytes, not " + solution.length);
         }
-        return new MinersAttempt(
+        return new MinerAttempt(
                 reserved(extranonce),
-                Arrays.copyOf(answer, BlockBlob.NONCE_BYTES),
-                Hash256.ofInternal(answer, BlockBlob.NONCE_BYTES));
+                Arrays.copyOf(solution, BlockBlob.NONCE_BYTES),
+                Hash256.ofInternal(solution, BlockBlob.NONCE_BYTES));
     }
 
-    private final class MinersAttempt implements Attempt {
+    private final class MinerAttempt implements Attempt {
         private final byte[] reserved;
         private final byte[] nonce;
         private final Hash256 claimedProof;
         private final byte[] hashingBlob;
         private final Hash256 id;
 
-        MinersAttempt(byte[] reserved, byte[] nonce, Hash256 claimedProof) {
+        MinerAttempt(byte[] reserved, byte[] nonce, Hash256 claimedProof) {
             this.reserved = reserved;
             this.nonce = nonce;
             this.claimedProof = claimedProof;

@@ -52,23 +52,23 @@ final class TemplateSelector {
         return one.status().chainWork().compareTo(other.status().chainWork()) > 0;
     }
 
-    private void publish(DaemonPoller from, Work work) {
+    private void publish(DaemonPoller poller, Work work) {
         DaemonTemplate template = work.template();
-        Work before = published;
-        if (before != null && from != source && hasMoreChainWork(before, work)) {
+        Work previous = published;
+        if (previous != null && poller != source && hasMoreChainWork(previous, work)) {
             return; // This daemon lags behind the one that failed, whose template is still the best.
         }
-        boolean reorg = before != null
-                && template.height() <= before.template().height()
-                && !template.parent().equals(before.template().parent());
+        boolean reorg = previous != null
+                && template.height() <= previous.template().height()
+                && !template.parent().equals(previous.template().parent());
         MoneroPuzzle puzzle =
                 new MoneroPuzzle(template.blob(), template.target(), randomX.use(template.seed()), () -> forked);
         listener.onTemplate(new TemplateUpdate(
-                template.withPuzzle(puzzle), reorg, from.daemon().name()));
-        if (from != source) {
-            LOG.debug("Templates now come from {}", from.daemon().name());
+                template.withPuzzle(puzzle), reorg, poller.daemon().name()));
+        if (poller != source) {
+            LOG.debug("Templates now come from {}", poller.daemon().name());
         }
-        source = from;
+        source = poller;
         published = work;
         if (!template.nextSeed().isEmpty()) {
             randomX.announce(template.nextSeed());

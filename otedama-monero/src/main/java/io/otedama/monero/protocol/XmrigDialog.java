@@ -94,9 +94,9 @@ public final class XmrigDialog implements LineDialog {
             rejectLogin(id, user, String.valueOf(unsupported.getMessage()));
             return;
         }
-        Optional<String> refusal = link.login(login.user(), login.password(), text(params, "agent"));
-        if (refusal.isPresent()) {
-            reject(id, refusal.get());
+        Optional<String> rejection = link.login(login.user(), login.password(), text(params, "agent"));
+        if (rejection.isPresent()) {
+            reject(id, rejection.get());
         } else {
             pendingLogin = id;
         }

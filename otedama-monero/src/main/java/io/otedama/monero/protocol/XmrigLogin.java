@@ -32,10 +32,10 @@ record XmrigLogin(String user, String password) {
      * @throws IllegalArgumentException with a message for the miner if the pool cannot honour this login
      */
     static XmrigLogin of(String login, String password, String rigId) {
-        int secretAt = login.indexOf(PASSWORD_IN_NAME);
-        String user = (secretAt < 0 ? login : login.substring(0, secretAt)).strip();
+        int passwordIndex = login.indexOf(PASSWORD_IN_NAME);
+        String user = (passwordIndex < 0 ? login : login.substring(0, passwordIndex)).strip();
         user = EMAIL.matcher(user).replaceAll("");
-        String secret = secretAt < 0 ? "" : login.substring(secretAt).strip();
+        String secret = passwordIndex < 0 ? "" : login.substring(passwordIndex).strip();
         String options = password;
         Matcher difficulty = DIFFICULTY.matcher(user);
         if (difficulty.find()) {

@@ -94,7 +94,7 @@ final class LibRandomX {
 
     static native @Nullable Pointer createVm(int flags, @Nullable Pointer cache, @Nullable Pointer dataset);
 
-    static native void destroyVm(Pointer machine);
+    static native void destroyVm(Pointer vm);
 
-    static native void calculateHash(Pointer machine, byte[] input, long inputSize, byte[] output);
+    static native void calculateHash(Pointer vm, byte[] input, long inputSize, byte[] output);
 }

@@ -22,8 +22,8 @@ public final class RandomX implements AutoCloseable {
     public static final String SYSTEM_LIBRARY = "randomx";
 
     private static final Logger LOG = LoggerFactory.getLogger(RandomX.class);
-    private static final int KEPT_SEEDS = 3;
-    private static final long CLOSE_MS = 10_000;
+    private static final int MAX_CACHED_SEEDS = 3;
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     // The first of the reference implementation's test vectors.
     private static final String TEST_KEY = "test key 000";
@@ -33,14 +33,14 @@ public final class RandomX implements AutoCloseable {
     private static boolean selfTested;
 
     private final Mode mode;
-    private final Map<String, RandomXSeed> seeds = new LinkedHashMap<>(KEPT_SEEDS + 1, 1, true);
+    private final Map<String, RandomXSeed> seeds = new LinkedHashMap<>(MAX_CACHED_SEEDS + 1, 1, true);
     private final ExecutorService background = Threads.pool("otedama-randomx", 1, 16);
     private volatile @Nullable RandomXSeed current;
     private volatile String announced = "";
     private volatile boolean closed;
 
     /** The seed that holds the dataset. Confined to the background thread until that has stopped. */
-    private volatile @Nullable RandomXSeed withDataset;
+    private volatile @Nullable RandomXSeed datasetSeed;
 
     /** How shares are verified. */
     public enum Mode {
@@ -81,7 +81,7 @@ public final class RandomX implements AutoCloseable {
 
     /** Makes a seed the current one and returns it. Blocks for about half a second unless it was announced before. */
     public RandomXSeed use(String seedHex) {
-        RandomXSeed seed = prepared(seedHex);
+        RandomXSeed seed = getOrPrepare(seedHex);
         if (seed != current) {
             current = seed;
             LOG.info("RandomX seed is now {}", seedHex);
@@ -98,7 +98,7 @@ public final class RandomX implements AutoCloseable {
             announced = seedHex;
             Threads.offer(background, () -> {
                 try {
-                    prepared(seedHex);
+                    getOrPrepare(seedHex);
                 } catch (IllegalStateException e) {
                     LOG.warn("The next RandomX seed could not be prepared in advance: {}", e.getMessage());
                 }
@@ -110,16 +110,16 @@ public final class RandomX implements AutoCloseable {
      * Returns the prepared seed, building it if necessary. The build runs outside the lock, so that preparing the next
      * seed never delays a template for the current one.
      */
-    private RandomXSeed prepared(String seedHex) {
-        RandomXSeed known = find(seedHex);
-        return known != null ? known : keep(new RandomXSeed(seedHex));
+    private RandomXSeed getOrPrepare(String seedHex) {
+        RandomXSeed cached = find(seedHex);
+        return cached != null ? cached : addToCache(new RandomXSeed(seedHex));
     }
 
     private synchronized @Nullable RandomXSeed find(String seedHex) {
         return seeds.get(seedHex);
     }
 
-    private synchronized RandomXSeed keep(RandomXSeed built) {
+    private synchronized RandomXSeed addToCache(RandomXSeed built) {
         if (closed) {
             built.releaseCache();
             throw new IllegalStateException("RandomX is closed");
@@ -129,7 +129,7 @@ public final class RandomX implements AutoCloseable {
             built.releaseCache();
             return builtMeanwhile;
         }
-        for (Iterator<RandomXSeed> oldest = seeds.values().iterator(); seeds.size() > KEPT_SEEDS; ) {
+        for (Iterator<RandomXSeed> oldest = seeds.values().iterator(); seeds.size() > MAX_CACHED_SEEDS; ) {
             RandomXSeed seed = oldest.next();
             if (seed != current) {
                 oldest.remove();
@@ -142,7 +142,7 @@ public final class RandomX implements AutoCloseable {
     /** Builds the dataset for a seed. Frees the old dataset first, so that there is never more than one. */
     private void moveDatasetTo(RandomXSeed seed) {
         dropDataset();
-        withDataset = seed;
+        datasetSeed = seed;
         try {
             seed.buildDataset(() -> closed || seed != current);
             if (seed.isFast()) {
@@ -154,7 +154,7 @@ public final class RandomX implements AutoCloseable {
     }
 
     private void dropDataset() {
-        RandomXSeed seed = withDataset;
+        RandomXSeed seed = datasetSeed;
         if (seed != null) {
             seed.dropDataset();
         }
@@ -164,7 +164,7 @@ public final class RandomX implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Threads.shutdownAndWait(background, CLOSE_MS);
+        Threads.shutdownAndWait(background, CLOSE_TIMEOUT_MS);
         dropDataset();
         synchronized (this) {
             seeds.values().forEach(RandomXSeed::releaseCache);

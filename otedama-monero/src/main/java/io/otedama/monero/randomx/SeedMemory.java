@@ -19,8 +19,8 @@ final class SeedMemory implements AutoCloseable {
     private final Pointer memory;
     private final boolean isDataset;
     private final int flags;
-    private final Deque<Pointer> idleMachines = new ArrayDeque<>();
-    private int uses;
+    private final Deque<Pointer> idleVms = new ArrayDeque<>();
+    private int activeUses;
     private boolean closed;
 
     private SeedMemory(Pointer memory, boolean isDataset, int flags) {
@@ -33,12 +33,12 @@ final class SeedMemory implements AutoCloseable {
     static SeedMemory cache(byte[] seed) {
         int supported = LibRandomX.getFlags();
         int flags = (supported & LibRandomX.JIT) == 0 ? supported : supported | LibRandomX.SECURE;
-        Pointer cache = allocated(LibRandomX.allocCache(flags), "256 MiB cache");
+        Pointer cache = requireAllocated(LibRandomX.allocCache(flags), "256 MiB cache");
         LibRandomX.initCache(cache, seed, seed.length);
         return new SeedMemory(cache, false, flags);
     }
 
-    private static Pointer allocated(@Nullable Pointer memory, String what) {
+    private static Pointer requireAllocated(@Nullable Pointer memory, String what) {
         if (memory == null) {
             throw new IllegalStateException("RandomX could not allocate its " + what + "; free some memory");
         }
@@ -52,7 +52,7 @@ final class SeedMemory implements AutoCloseable {
             return null;
         }
         try {
-            Pointer dataset = allocated(LibRandomX.allocDataset(flags), "2,080 MiB dataset");
+            Pointer dataset = requireAllocated(LibRandomX.allocDataset(flags), "2,080 MiB dataset");
             long items = LibRandomX.datasetItemCount().longValue();
             for (long from = 0; from < items; from += ITEMS_PER_STEP) {
                 if (cancelled.getAsBoolean()) {
@@ -73,37 +73,37 @@ final class SeedMemory implements AutoCloseable {
         if (!retain()) {
             return false;
         }
-        Pointer machine = null;
+        Pointer vm = null;
         try {
-            machine = machine();
-            LibRandomX.calculateHash(machine, input, input.length, output);
+            vm = acquireVm();
+            LibRandomX.calculateHash(vm, input, input.length, output);
             return true;
         } finally {
-            release(machine);
+            release(vm);
         }
     }
 
-    private synchronized Pointer machine() {
-        Pointer idle = idleMachines.poll();
+    private synchronized Pointer acquireVm() {
+        Pointer idle = idleVms.poll();
         if (idle != null) {
             return idle;
         }
-        return allocated(
+        return requireAllocated(
                 LibRandomX.createVm(flags, isDataset ? null : memory, isDataset ? memory : null), "virtual machine");
     }
 
     private synchronized boolean retain() {
         if (!closed) {
-            uses++;
+            activeUses++;
         }
         return !closed;
     }
 
-    private synchronized void release(@Nullable Pointer machine) {
-        if (machine != null) {
-            idleMachines.push(machine);
+    private synchronized void release(@Nullable Pointer vm) {
+        if (vm != null) {
+            idleVms.push(vm);
         }
-        if (--uses == 0 && closed) {
+        if (--activeUses == 0 && closed) {
             free();
         }
     }
@@ -112,15 +112,15 @@ final class SeedMemory implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            if (uses == 0) {
+            if (activeUses == 0) {
                 free();
             }
         }
     }
 
     private void free() {
-        idleMachines.forEach(LibRandomX::destroyVm);
-        idleMachines.clear();
+        idleVms.forEach(LibRandomX::destroyVm);
+        idleVms.clear();
         if (isDataset) {
             LibRandomX.releaseDataset(memory);
         } else {

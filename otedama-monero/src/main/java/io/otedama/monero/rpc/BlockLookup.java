@@ -46,8 +46,8 @@ public final class BlockLookup {
         if (!info.path("synchronized").asBoolean() || tip < height) {
             return position;
         }
-        BlockPosition again = find(daemon, block); // It may have arrived between the two calls.
-        return again.equals(BlockPosition.UNKNOWN) ? BlockPosition.STALE : again;
+        BlockPosition secondLookup = find(daemon, block); // It may have arrived between the two calls.
+        return secondLookup.equals(BlockPosition.UNKNOWN) ? BlockPosition.STALE : secondLookup;
     }
 
     private static JsonNode result(MoneroRpc daemon, String method, Map<String, ?> parameters) {

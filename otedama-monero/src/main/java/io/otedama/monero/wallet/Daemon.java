@@ -74,14 +74,14 @@ final class Daemon {
 
     /** Searches the candidates in order for transactions that spend any of these key images, until all are found. */
     List<Transaction> spenders(Collection<Hash256> keyImages, List<Hash256> candidates) {
-        List<Hash256> wanted = new ArrayList<>(keyImages);
+        List<Hash256> remaining = new ArrayList<>(keyImages);
         List<Transaction> found = new ArrayList<>();
-        for (List<Hash256> part : parts(candidates, TRANSACTIONS_PER_CALL)) {
-            if (wanted.isEmpty()) {
+        for (List<Hash256> batch : partition(candidates, TRANSACTIONS_PER_CALL)) {
+            if (remaining.isEmpty()) {
                 break;
             }
-            for (Transaction transaction : transactions(part, true)) {
-                if (wanted.removeAll(transaction.keyImages())) {
+            for (Transaction transaction : transactions(batch, true)) {
+                if (remaining.removeAll(transaction.keyImages())) {
                     found.add(transaction);
                 }
             }
@@ -91,10 +91,10 @@ final class Daemon {
 
     private List<Transaction> transactions(List<Hash256> txids, boolean pruned) {
         List<Transaction> found = new ArrayList<>();
-        for (JsonNode entry : post("get_transactions", Map.of("txs_hashes", texts(txids), "prune", pruned))
+        for (JsonNode entry : post("get_transactions", Map.of("txs_hashes", toHexStrings(txids), "prune", pruned))
                 .path("txs")) {
-            String whole = entry.path("as_hex").asText();
-            String hex = whole.isEmpty() ? entry.required("pruned_as_hex").asText() : whole;
+            String unprunedHex = entry.path("as_hex").asText();
+            String hex = unprunedHex.isEmpty() ? entry.required("pruned_as_hex").asText() : unprunedHex;
             int height = entry.required("in_pool").asBoolean()
                     ? -1
                     : entry.required("block_height").asInt();
@@ -117,13 +117,13 @@ final class Daemon {
     /** Returns those of the key images that are spent. */
     Map<Hash256, Spent> spent(List<Hash256> keyImages) {
         Map<Hash256, Spent> spent = new HashMap<>();
-        for (List<Hash256> part : parts(keyImages, KEY_IMAGES_PER_CALL)) {
-            JsonNode statuses = post("is_key_image_spent", Map.of("key_images", texts(part)))
+        for (List<Hash256> batch : partition(keyImages, KEY_IMAGES_PER_CALL)) {
+            JsonNode statuses = post("is_key_image_spent", Map.of("key_images", toHexStrings(batch)))
                     .required("spent_status");
-            for (int i = 0; i < part.size(); i++) {
+            for (int i = 0; i < batch.size(); i++) {
                 int status = statuses.required(i).asInt();
                 if (status != 0) {
-                    spent.put(part.get(i), status == 1 ? Spent.IN_CHAIN : Spent.IN_MEMPOOL);
+                    spent.put(batch.get(i), status == 1 ? Spent.IN_CHAIN : Spent.IN_MEMPOOL);
                 }
             }
         }
@@ -179,15 +179,15 @@ final class Daemon {
         }
     }
 
-    private static List<String> texts(List<Hash256> hashes) {
+    private static List<String> toHexStrings(List<Hash256> hashes) {
         return hashes.stream().map(Hash256::toString).toList();
     }
 
-    private static List<List<Hash256>> parts(List<Hash256> all, int size) {
-        List<List<Hash256>> parts = new ArrayList<>();
+    private static List<List<Hash256>> partition(List<Hash256> all, int size) {
+        List<List<Hash256>> batches = new ArrayList<>();
         for (int from = 0; from < all.size(); from += size) {
-            parts.add(all.subList(from, Math.min(all.size(), from + size)));
+            batches.add(all.subList(from, Math.min(all.size(), from + size)));
         }
-        return parts;
+        return batches;
     }
 }

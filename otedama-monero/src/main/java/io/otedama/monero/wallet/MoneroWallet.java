@@ -57,7 +57,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      * How long a signed transaction's metadata may be relayed. It refers to the wallet's outputs by index, which a
      * rescan changes.
      */
-    private static final Duration METADATA_LIFE = Duration.ofMinutes(1);
+    private static final Duration METADATA_MAX_AGE = Duration.ofMinutes(1);
 
     // From wallet_rpc_server_error_codes.h
     private static final int DENIED = -7;
@@ -71,7 +71,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     private final SendHistory history;
     private final TransactionStates states;
 
-    private @Nullable Signed justSigned;
+    private @Nullable Signed lastSigned;
     private long signedNs;
     private volatile ComponentHealth health = Wallet.super.health();
 
@@ -93,7 +93,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public long spendable() {
-        return ask(() -> {
+        return execute(() -> {
             wallet.refresh();
             return wallet.call("get_balance", Map.of())
                     .required("unlocked_balance")
@@ -103,7 +103,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public long funds() {
-        return ask(() -> {
+        return execute(() -> {
             wallet.refresh();
             JsonNode balance = wallet.call("get_balance", Map.of());
             long immature = wallet.lockedRewards(Math.max(0, wallet.height() - UNLOCKED_REWARD_DEPTH));
@@ -115,13 +115,13 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public void checkCanSign() {
-        if (ask(wallet::isMultisig)) {
+        if (execute(wallet::isMultisig)) {
             throw new ConfigurationException(
                     "wallet",
                     "is a multisig wallet, which cannot sign payments by itself",
                     "Use a wallet that has its whole spend key");
         }
-        if (ask(wallet::isViewOnly)) {
+        if (execute(wallet::isViewOnly)) {
             throw new ConfigurationException(
                     "wallet",
                     "is view-only and cannot sign payments",
@@ -132,7 +132,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     /** Returns whether this is the wallet's primary address; no other can receive block rewards. */
     @Override
     public boolean ownsAddress(String address) {
-        return ask(() -> wallet.call("get_address", Map.of("account_index", 0, "address_index", List.of(0)))
+        return execute(() -> wallet.call("get_address", Map.of("account_index", 0, "address_index", List.of(0)))
                 .required("address")
                 .asText()
                 .equals(address));
@@ -150,7 +150,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public Set<TxOutPoint> lockedByOthers() {
-        return ask(() -> Set.copyOf(outPoints(locks.lockedByOthers())));
+        return execute(() -> Set.copyOf(outPoints(locks.lockedByOthers())));
     }
 
     @Override
@@ -160,11 +160,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public PreparedTransaction prepare(TransactionPlan plan, Set<TxOutPoint> spendFirst) {
-        return ask(() -> {
+        return execute(() -> {
             wallet.refresh();
             List<Output> preferred = spendable(keyImages(spendFirst));
             Signed signed = preferred.isEmpty() ? signer.sign(plan) : signer.signSpending(plan, preferred);
-            return keep(signed, List.of());
+            return lockAndRecord(signed, List.of());
         });
     }
 
@@ -174,32 +174,32 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      */
     @Override
     public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
-        return ask(() -> {
-            List<Hash256> before = TransactionBlob.keyImages(raw);
-            if (!daemons.select().spent(before).isEmpty()) {
+        return execute(() -> {
+            List<Hash256> previousInputs = TransactionBlob.keyImages(raw);
+            if (!daemons.select().spent(previousInputs).isEmpty()) {
                 throw new WalletException(
                         Reason.REFUSED, "Monero cannot replace a transaction that is in the mempool or the chain");
             }
             wallet.refresh();
             Signed signed;
             try {
-                locks.unlock(before);
-                List<Output> same = spendable(before);
-                if (same.isEmpty()) {
+                locks.unlock(previousInputs);
+                List<Output> reusableInputs = spendable(previousInputs);
+                if (reusableInputs.isEmpty()) {
                     throw new WalletException(
                             Reason.REFUSED,
                             "the wallet cannot spend the inputs of the previous version yet; it releases those of a"
                                     + " dropped transaction after about ten minutes");
                 }
-                signed = signer.signSpending(plan, same);
+                signed = signer.signSpending(plan, reusableInputs);
             } finally {
-                locks.lock(before);
+                locks.lock(previousInputs);
             }
-            if (Collections.disjoint(signed.keyImages(), before)) {
+            if (Collections.disjoint(signed.keyImages(), previousInputs)) {
                 throw new WalletException(
                         Reason.REFUSED, "the wallet chose none of the inputs of the previous version");
             }
-            return keep(signed, before);
+            return lockAndRecord(signed, previousInputs);
         });
     }
 
@@ -217,7 +217,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      *
      * @param lockedBefore inputs that stay locked if this fails
      */
-    private PreparedTransaction keep(Signed signed, List<Hash256> lockedBefore) {
+    private PreparedTransaction lockAndRecord(Signed signed, List<Hash256> lockedBefore) {
         List<Hash256> inputs = signed.keyImages();
         long change = amountOf(inputs) - signed.fee() - sum(signed.outputs());
         locks.lock(inputs);
@@ -235,7 +235,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
             locks.unlock(inputs.stream().filter(i -> !lockedBefore.contains(i)).toList());
             throw e;
         }
-        justSigned = signed;
+        lastSigned = signed;
         signedNs = clock.nanoTime();
         return new PreparedTransaction(
                 signed.txid(),
@@ -263,7 +263,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
         if (!TransactionBlob.id(raw).equals(txid)) {
             throw new IllegalArgumentException("the bytes are not transaction " + txid);
         }
-        return ask(() -> {
+        return execute(() -> {
             Daemon daemon = daemons.select();
             if (daemon.transaction(txid).isPresent()) {
                 return BroadcastResult.KNOWN;
@@ -279,11 +279,11 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      * @return false if the wallet was not used or failed; only the daemon gives a reason
      */
     private boolean relayThroughWallet(Hash256 txid) {
-        Signed signed = justSigned;
-        if (signed == null || !signed.txid().equals(txid) || clock.nanoTime() - signedNs > METADATA_LIFE.toNanos()) {
+        Signed signed = lastSigned;
+        if (signed == null || !signed.txid().equals(txid) || clock.nanoTime() - signedNs > METADATA_MAX_AGE.toNanos()) {
             return false;
         }
-        justSigned = null;
+        lastSigned = null;
         try {
             wallet.call("relay_tx", Map.of("hex", signed.metadata()));
         } catch (MoneroRpcException e) {
@@ -299,7 +299,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public TransactionState state(Hash256 txid, List<TxOutPoint> inputs) {
-        return ask(() -> states.of(daemons.select(), txid, keyImages(inputs)));
+        return execute(() -> states.of(daemons.select(), txid, keyImages(inputs)));
     }
 
     @Override
@@ -309,14 +309,14 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public Origin origin(Hash256 txid) {
-        return ask(() -> SignedPayment.read(wallet, txid).isPresent() ? Origin.POOL : Origin.OTHER);
+        return execute(() -> SignedPayment.read(wallet, txid).isPresent() ? Origin.POOL : Origin.OTHER);
     }
 
     @Override
     public Optional<WalletTransaction> find(Hash256 txid) {
-        return ask(() -> {
-            Optional<Transaction> whole = daemons.select().transaction(txid);
-            byte[] raw = whole.map(Transaction::blob).orElse(new byte[0]);
+        return execute(() -> {
+            Optional<Transaction> transaction = daemons.select().transaction(txid);
+            byte[] raw = transaction.map(Transaction::blob).orElse(new byte[0]);
             Optional<SignedPayment> signed = SignedPayment.read(wallet, txid);
             if (signed.isPresent()) {
                 List<Hash256> inputs = signed.get().keyImages().stream()
@@ -330,7 +330,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
                         signed.get().fee()));
             }
             List<TxOutPoint> inputs =
-                    outPoints(whole.map(Transaction::keyImages).orElse(List.of()));
+                    outPoints(transaction.map(Transaction::keyImages).orElse(List.of()));
             return outgoing(txid)
                     .map(entry -> new WalletTransaction(
                             txid,
@@ -355,7 +355,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
-        return ask(() -> history.since(daemons.select(), isKnown));
+        return execute(() -> history.since(daemons.select(), isKnown));
     }
 
     @Override
@@ -374,7 +374,7 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
      */
     @Override
     public boolean isAbandoned(Hash256 txid) {
-        return ask(() -> SignedPayment.read(wallet, txid).isEmpty()
+        return execute(() -> SignedPayment.read(wallet, txid).isEmpty()
                 && wallet.outgoing(txid)
                         .filter(entry -> entry.path("type").asText().equals("failed"))
                         .isPresent());
@@ -387,13 +387,13 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public boolean owns(List<TxOutPoint> coins) {
-        return ask(() ->
+        return execute(() ->
                 keyImages(coins).stream().allMatch(image -> wallet.hasOutput(image) || locks.wasEverLocked(image)));
     }
 
     @Override
     public Optional<String> lag(@Nullable Hash256 newest, int height) {
-        return ask(() -> {
+        return execute(() -> {
             Daemon daemon = daemons.select();
             if (newest != null && daemon.tip() < height && daemon.find(newest).state() == State.UNKNOWN) {
                 return Optional.of("daemon " + daemon.name() + " is at height " + daemon.tip() + ", below the pool's "
@@ -410,17 +410,17 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
 
     @Override
     public boolean isOrphaned(Hash256 block) {
-        return ask(() -> daemons.select().find(block).state() == State.STALE);
+        return execute(() -> daemons.select().find(block).state() == State.STALE);
     }
 
     @Override
     public boolean isOrphaned(Hash256 block, int height) {
-        return ask(() -> daemons.select().find(block, height).state() == State.STALE);
+        return execute(() -> daemons.select().find(block, height).state() == State.STALE);
     }
 
     @Override
     public Optional<Hash256> settledBlock() {
-        return ask(() -> {
+        return execute(() -> {
             Daemon daemon = daemons.select();
             int height = daemon.tip() - SPENDABLE_DEPTH;
             return height > 0 ? Optional.of(daemon.blockAt(height)) : Optional.empty();
@@ -433,14 +433,14 @@ public final class MoneroWallet implements Wallet, AutoCloseable {
     }
 
     private void run(Runnable calls) {
-        var unused = ask(() -> {
+        var unused = execute(() -> {
             calls.run();
             return true;
         });
     }
 
     /** Makes calls to the wallet or a daemon, and translates their failures. */
-    private <T> T ask(Supplier<T> calls) {
+    private <T> T execute(Supplier<T> calls) {
         try {
             T result = calls.get();
             health = ComponentHealth.up(COMPONENT, "monero-wallet-rpc at " + wallet.name());

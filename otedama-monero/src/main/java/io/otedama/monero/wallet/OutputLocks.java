@@ -26,7 +26,7 @@ final class OutputLocks {
 
     private final WalletRpc wallet;
     private final PoolClock clock;
-    private final Set<Hash256> held = new HashSet<>();
+    private final Set<Hash256> lockedByThisProcess = new HashSet<>();
     private final Map<Hash256, Long> foreignSinceNs = new HashMap<>();
 
     OutputLocks(WalletRpc wallet, PoolClock clock) {
@@ -36,24 +36,24 @@ final class OutputLocks {
 
     /** Freezes the outputs. If this fails, those already frozen are later thawed as leftovers. */
     void lock(Collection<Hash256> keyImages) {
-        Set<Hash256> wanted = Set.copyOf(keyImages);
+        Set<Hash256> requested = Set.copyOf(keyImages);
         List<Output> unspent = wallet.unspent();
         for (Output output : unspent) {
-            if (wanted.contains(output.keyImage()) && !output.frozen()) {
+            if (requested.contains(output.keyImage()) && !output.frozen()) {
                 wallet.setAttribute(key(output.keyImage()), LOCKED);
                 wallet.call("freeze", Map.of("key_image", output.keyImage().toString()));
             }
         }
-        held.retainAll(unspent.stream().map(Output::keyImage).collect(Collectors.toSet()));
-        held.addAll(wanted);
+        lockedByThisProcess.retainAll(unspent.stream().map(Output::keyImage).collect(Collectors.toSet()));
+        lockedByThisProcess.addAll(requested);
     }
 
     /** Thaws the outputs. If this fails, those still frozen are later thawed as leftovers. */
     void unlock(Collection<Hash256> keyImages) {
-        Set<Hash256> wanted = Set.copyOf(keyImages);
-        held.removeAll(wanted);
+        Set<Hash256> requested = Set.copyOf(keyImages);
+        lockedByThisProcess.removeAll(requested);
         for (Output output : wallet.unspent()) {
-            if (wanted.contains(output.keyImage()) && isLockedByAPool(output)) {
+            if (requested.contains(output.keyImage()) && isLockedByAPool(output)) {
                 thaw(output.keyImage());
             }
         }
@@ -64,9 +64,9 @@ final class OutputLocks {
         Set<Hash256> foreign = new HashSet<>();
         for (Output output : wallet.unspent()) {
             Hash256 image = output.keyImage();
-            if (!held.contains(image) && isLockedByAPool(output)) {
+            if (!lockedByThisProcess.contains(image) && isLockedByAPool(output)) {
                 long now = clock.nanoTime();
-                if (now - foreignSinceNs.computeIfAbsent(image, first -> now) < LEFTOVER_AGE.toNanos()) {
+                if (now - foreignSinceNs.computeIfAbsent(image, key -> now) < LEFTOVER_AGE.toNanos()) {
                     foreign.add(image);
                 } else {
                     thaw(image);

@@ -31,7 +31,7 @@ final class SendHistory {
     /** The first range of blocks that is read, about three days. Each further one is twice as long. */
     private static final int FIRST_RANGE = 2_048;
 
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final WalletRpc wallet;
     private final AddressFormat addresses;
@@ -44,15 +44,15 @@ final class SendHistory {
     /** Returns the sends, oldest first, at least back to the newest settled one that the caller knows. */
     List<WalletSend> since(Daemon daemon, Predicate<Hash256> isKnown) {
         // In this order, a transaction that is mined in the meantime appears twice instead of not at all.
-        List<Transaction> overlooked = overlooked(daemon);
+        List<Transaction> missedSpends = findMissedSpends(daemon);
         List<JsonNode> pending = entries("pending", Map.of("pending", true));
         Map<Hash256, WalletSend> sends = new LinkedHashMap<>();
         List<JsonNode> mined = minedSince(isKnown);
         for (int i = mined.size() - 1; i >= 0; i--) {
-            sends.put(txid(mined.get(i)), send(mined.get(i)));
+            sends.put(txid(mined.get(i)), toSend(mined.get(i)));
         }
-        pending.forEach(entry -> sends.computeIfAbsent(txid(entry), txid -> send(entry)));
-        overlooked.forEach(transaction -> sends.computeIfAbsent(transaction.txid(), txid -> send(transaction)));
+        pending.forEach(entry -> sends.computeIfAbsent(txid(entry), txid -> toSend(entry)));
+        missedSpends.forEach(transaction -> sends.computeIfAbsent(transaction.txid(), txid -> toSend(transaction)));
         return List.copyOf(sends.values());
     }
 
@@ -61,8 +61,8 @@ final class SendHistory {
      *
      * @throws WalletException if such an output is spent in the chain, so that the history is incomplete
      */
-    private List<Transaction> overlooked(Daemon daemon) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    private List<Transaction> findMissedSpends(Daemon daemon) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             wallet.refresh();
             Map<Hash256, Spent> spent =
                     daemon.spent(wallet.unspent().stream().map(Output::keyImage).toList());
@@ -87,23 +87,24 @@ final class SendHistory {
     private List<JsonNode> minedSince(Predicate<Hash256> isKnown) {
         List<JsonNode> found = new ArrayList<>();
         int tip = wallet.height();
-        long upTo = Integer.MAX_VALUE;
-        for (long range = FIRST_RANGE; upTo > 0; range *= 2) {
-            long above = Math.max(0, Math.min(upTo, tip) - range);
-            List<JsonNode> part = entries(
-                    "out", Map.of("out", true, "filter_by_height", true, "min_height", above, "max_height", upTo));
-            part.sort(Comparator.comparingInt(SendHistory::height).reversed());
-            int knownAt = 0;
-            for (JsonNode entry : part) {
-                if (height(entry) < knownAt) {
+        long maxHeight = Integer.MAX_VALUE;
+        for (long range = FIRST_RANGE; maxHeight > 0; range *= 2) {
+            long minHeight = Math.max(0, Math.min(maxHeight, tip) - range);
+            List<JsonNode> batch = entries(
+                    "out",
+                    Map.of("out", true, "filter_by_height", true, "min_height", minHeight, "max_height", maxHeight));
+            batch.sort(Comparator.comparingInt(SendHistory::height).reversed());
+            int knownHeight = 0;
+            for (JsonNode entry : batch) {
+                if (height(entry) < knownHeight) {
                     break;
                 }
                 found.add(entry);
                 if (tip - height(entry) >= SETTLED_DEPTH && isKnown.test(txid(entry))) {
-                    knownAt = height(entry);
+                    knownHeight = height(entry);
                 }
             }
-            upTo = knownAt > 0 ? 0 : above;
+            maxHeight = knownHeight > 0 ? 0 : minHeight;
         }
         return found;
     }
@@ -119,18 +120,18 @@ final class SendHistory {
         return entries;
     }
 
-    private WalletSend send(JsonNode entry) {
+    private WalletSend toSend(JsonNode entry) {
         List<PaymentOutput> payees = payees(entry);
         boolean paysOthers = entry.required("amount").asLong() > 0;
         long millis = TimeUnit.SECONDS.toMillis(entry.required("timestamp").asLong());
         return new WalletSend(txid(entry), millis, payees, height(entry), payees.isEmpty() && paysOthers);
     }
 
-    private WalletSend send(Transaction overlooked) {
-        Hash256 txid = overlooked.txid();
+    private WalletSend toSend(Transaction transaction) {
+        Hash256 txid = transaction.txid();
         Optional<SignedPayment> signed = SignedPayment.read(wallet, txid);
         List<PaymentOutput> payees = signed.map(this::payees).orElse(List.of());
-        long millis = signed.map(SignedPayment::epochMillis).orElse(overlooked.receivedMillis());
+        long millis = signed.map(SignedPayment::epochMillis).orElse(transaction.receivedMillis());
         return new WalletSend(txid, millis, payees, WalletSend.WAITS, payees.isEmpty());
     }
 

@@ -102,10 +102,10 @@ final class TransactionSigner {
                 .map(Output::amount)
                 .sorted(Comparator.reverseOrder())
                 .toList();
-        long all = usable.stream().mapToLong(Long::longValue).sum();
-        long largest =
+        long totalFunds = usable.stream().mapToLong(Long::longValue).sum();
+        long largestInputsTotal =
                 usable.stream().limit(MAX_INPUTS).mapToLong(Long::longValue).sum();
-        if (largest < amount && amount <= all) {
+        if (largestInputsTotal < amount && amount <= totalFunds) {
             throw new PaymentTooLargeException("the payment needs more than " + MAX_INPUTS + " inputs");
         }
     }

@@ -21,10 +21,10 @@ final class TransactionStates {
 
     private final WalletRpc wallet;
     private final SendHistory history;
-    private final Map<Hash256, Wait> waits = RecentMap.byUse(MAX_WAITING);
+    private final Map<Hash256, MempoolWait> waits = RecentMap.byUse(MAX_WAITING);
 
     /** The heights of the tip when a transaction was first and last seen in the mempool. */
-    private record Wait(int first, int last) {
+    private record MempoolWait(int first, int last) {
         int blocks() {
             return last - first;
         }
@@ -40,8 +40,8 @@ final class TransactionStates {
         if (state.status() == TransactionState.Status.IN_MEMPOOL) {
             waits.merge(
                     txid,
-                    new Wait(daemon.tip(), daemon.tip()),
-                    (before, now) -> new Wait(Math.min(before.first, now.first), now.last));
+                    new MempoolWait(daemon.tip(), daemon.tip()),
+                    (before, now) -> new MempoolWait(Math.min(before.first, now.first), now.last));
         } else {
             waits.remove(txid);
         }
@@ -65,7 +65,7 @@ final class TransactionStates {
     private TransactionState find(Daemon daemon, Hash256 txid, List<Hash256> keyImages) {
         Optional<Transaction> found = daemon.transaction(txid);
         if (found.isPresent()) {
-            return located(daemon, found.get());
+            return stateOf(daemon, found.get());
         }
         Map<Hash256, Spent> spent = daemon.spent(keyImages);
         if (spent.isEmpty()) {
@@ -74,12 +74,12 @@ final class TransactionStates {
                     : TransactionState.UNKNOWN;
         }
         return daemon.transaction(txid) // It may have arrived between the two calls.
-                .map(arrived -> located(daemon, arrived))
-                .orElseGet(
-                        () -> TransactionState.conflicted(rival(daemon, spent).orElse(null)));
+                .map(arrived -> stateOf(daemon, arrived))
+                .orElseGet(() ->
+                        TransactionState.conflicted(findConflict(daemon, spent).orElse(null)));
     }
 
-    private static TransactionState located(Daemon daemon, Transaction transaction) {
+    private static TransactionState stateOf(Daemon daemon, Transaction transaction) {
         if (!transaction.isMined()) {
             return TransactionState.IN_MEMPOOL;
         }
@@ -91,7 +91,7 @@ final class TransactionStates {
      * Finds the conflicting transaction. The daemon does not report what spent a key image, but a mined conflict is in
      * the wallet's history.
      */
-    private Optional<Hash256> rival(Daemon daemon, Map<Hash256, Spent> spent) {
+    private Optional<Hash256> findConflict(Daemon daemon, Map<Hash256, Spent> spent) {
         List<Hash256> candidates;
         if (spent.containsValue(Spent.IN_CHAIN)) {
             wallet.refresh();

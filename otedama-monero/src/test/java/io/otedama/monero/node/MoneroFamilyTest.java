@@ -52,7 +52,7 @@ class MoneroFamilyTest extends CoinFamilyContract {
 
     @Override
     protected byte[] answer(Puzzle puzzle, long extranonce) {
-        return ByteBuffer.allocate(MoneroPuzzle.ANSWER_BYTES)
+        return ByteBuffer.allocate(MoneroPuzzle.SOLUTION_BYTES)
                 .putInt(0)
                 .put(seed.hash(((MoneroPuzzle) puzzle).hashingBlob(extranonce)))
                 .array();
