@@ -7,7 +7,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.RecentMap;
-import io.otedama.p2p.OwnNodes.Answer;
+import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.wire.HeaderMessage;
@@ -67,14 +67,14 @@ final class BlockExchange {
      * How long to wait for missing transactions before requesting the full block. Half a megabyte of them takes four
      * seconds on a 1 Mbit/s link, and the full block would queue behind them.
      */
-    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    static final long REBUILD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The limits, by count and by size, of the cache of blocks that peers can request. The newest block is always kept.
      */
-    private static final int MAX_SHELF_BLOCKS = 64;
+    private static final int MAX_CACHED_BLOCKS = 64;
 
-    private static final long MAX_SHELF_BYTES = 64L * 1024 * 1024;
+    private static final long MAX_CACHED_BYTES = 64L * 1024 * 1024;
     private static final int BLOCKS_PER_SECOND = 4;
     private static final int MAX_UNDELIVERED = 16;
     private static final int MAX_TEMPLATES = 4;
@@ -84,10 +84,10 @@ final class BlockExchange {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
 
-    private final FetchContext with;
-    private final ProofCheck proof;
+    private final FetchContext context;
+    private final ProofCheck proofCheck;
     private final BlockFetch fetch;
-    private final boolean relays;
+    private final boolean relayEnabled;
 
     /**
      * The pool's latest templates, used to reconstruct compact blocks. Their transactions share memory with the jobs.
@@ -95,7 +95,7 @@ final class BlockExchange {
     private final Deque<BlockTemplate> templates = new ArrayDeque<>();
 
     /** The latest blocks, cached to serve peers' requests. */
-    private final Map<Hash256, FoundBlock> shelf = RecentMap.byAge(MAX_SHELF_BLOCKS);
+    private final Map<Hash256, FoundBlock> recentBlocks = RecentMap.byAge(MAX_CACHED_BLOCKS);
 
     /** This pool's blocks that no peer has accepted yet. They are sent to every peer that connects. */
     private final Map<Hash256, CompactBlock> undelivered = RecentMap.byAge(MAX_UNDELIVERED);
@@ -103,39 +103,39 @@ final class BlockExchange {
     private final Set<Link> links = new LinkedHashSet<>();
 
     /** The request rate limit of each peer, which survives reconnections. */
-    private final Map<PeerKey, TokenBucket> budgets = new HashMap<>();
+    private final Map<PeerKey, TokenBucket> rateLimits = new HashMap<>();
 
     private final Map<Hash256, CompactBlockRebuild> rebuilds = new HashMap<>();
     private final Set<Hash256> seen = RecentMap.set(MAX_SEEN);
-    private final RepeatLog verdicts = new RepeatLog(LOG);
-    private Spreading others = (block, from) -> {};
+    private final RepeatLog verdictLog = new RepeatLog(LOG);
+    private Forwarder forwarder = (block, from) -> {};
     private @Nullable Tip tip;
 
     /** Forwards blocks beyond the directly connected peer pools. */
-    interface Spreading {
+    interface Forwarder {
         /**
          * Gossips a block.
          *
          * @param from the peer that sent it; null if it is this pool's own block, which has already been sent to all
          *     connected peers
          */
-        void spread(CompactBlock block, @Nullable PeerKey from);
+        void forward(CompactBlock block, @Nullable PeerKey from);
 
         /** Marks a block as seen without forwarding it, so that it is not requested when peers announce it again. */
-        default void passOver(CompactBlock block) {}
+        default void ignore(CompactBlock block) {}
     }
 
-    /** @param relays if false, this pool announces its tip to peers but neither serves nor accepts blocks */
-    BlockExchange(FetchContext with, boolean relays) {
-        this.with = with;
-        this.proof = with.proof();
-        this.relays = relays;
-        this.fetch = new BlockFetch(with);
+    /** @param relayEnabled if false, this pool announces its tip to peers but neither serves nor accepts blocks */
+    BlockExchange(FetchContext context, boolean relayEnabled) {
+        this.context = context;
+        this.proofCheck = context.proof();
+        this.relayEnabled = relayEnabled;
+        this.fetch = new BlockFetch(context);
     }
 
     /** Sets the forwarder that passes peers' blocks on to other pools. */
-    void spreadBy(Spreading way) {
-        others = way;
+    void setForwarder(Forwarder forwarder) {
+        this.forwarder = forwarder;
     }
 
     void onOpen(Link link) {
@@ -149,18 +149,18 @@ final class BlockExchange {
 
     /** Handles a peer's block-related messages and ignores all others. */
     void onMessage(Link from, LinkMessage message) {
-        if (message instanceof Tip m && relays) {
+        if (message instanceof Tip m && relayEnabled) {
             fetch.onTip(from, m);
         } else if (message instanceof CompactBlock m) {
-            onCompact(from, m);
+            onCompactBlock(from, m);
         } else if (message instanceof AskForTransactions m) {
-            onAskForTransactions(from, m);
+            onTransactionsRequest(from, m);
         } else if (message instanceof Transactions m) {
             onTransactions(from, m);
         } else if (message instanceof AskForBlock m) {
-            onAskForBlock(from, m);
+            onBlockRequest(from, m);
         } else if (message instanceof WholeBlock m) {
-            fetch.catchupWith(from).ifPresent(catchup -> catchup.onWhole(m));
+            fetch.catchupWith(from).ifPresent(catchup -> catchup.onBlock(m));
         } else if (message instanceof HeaderMessage m) {
             onHeaders(from, m);
         } else if (message instanceof Verdict m) {
@@ -172,27 +172,27 @@ final class BlockExchange {
         if (verdict.result().outcome() != SubmitResult.Outcome.REJECTED) {
             undelivered.remove(verdict.block());
         }
-        String said = "Peer pool " + from.member().shortText() + " reports on block " + verdict.block() + ": ";
+        String prefix = "Peer pool " + from.peerKey().shortText() + " reports on block " + verdict.block() + ": ";
         String reason = RepeatLog.clean(verdict.result().reason());
-        verdicts.info(said, said + verdict.result().outcome() + " " + reason);
+        verdictLog.info(prefix, prefix + verdict.result().outcome() + " " + reason);
     }
 
     void onClosed(Link link) {
         links.remove(link);
-        List<Hash256> lost = new ArrayList<>();
-        fetch.catchupWith(link).ifPresent(catchup -> lost.add(catchup.goal()));
+        List<Hash256> abandoned = new ArrayList<>();
+        fetch.catchupWith(link).ifPresent(catchup -> abandoned.add(catchup.targetBlock()));
         fetch.onClosed(link);
         rebuilds.values().stream()
                 .filter(rebuild -> rebuild.from().equals(link))
-                .forEach(rebuild -> lost.add(rebuild.hash()));
-        lost.forEach(rebuilds::remove);
-        lost.forEach(seen::remove); // Allows these blocks to be offered again.
+                .forEach(rebuild -> abandoned.add(rebuild.hash()));
+        abandoned.forEach(rebuilds::remove);
+        abandoned.forEach(seen::remove); // Allows these blocks to be offered again.
     }
 
     void onTemplate(BlockTemplate template) {
         if (!template.transactions().isEmpty()) { // An empty template would evict one that has transactions.
-            BlockTemplate before = templates.peekFirst();
-            templates.addFirst(before == null ? template : template.sharingTransactionsOf(before));
+            BlockTemplate previous = templates.peekFirst();
+            templates.addFirst(previous == null ? template : template.sharingTransactionsOf(previous));
             if (templates.size() > MAX_TEMPLATES) {
                 templates.removeLast();
             }
@@ -205,57 +205,57 @@ final class BlockExchange {
      *
      * @param target the target of the next block
      */
-    void onWork(Target target, Tip now) {
-        proof.onTarget(target);
-        if (!now.equals(tip)) {
-            tip = now;
+    void onWork(Target target, Tip newTip) {
+        proofCheck.onTarget(target);
+        if (!newTip.equals(tip)) {
+            tip = newTip;
             fetch.onOwnTip();
-            links.forEach(link -> link.send(now));
+            links.forEach(link -> link.send(newTip));
         }
     }
 
     /** Relays a block that this pool has found. */
     void onFound(FoundBlock block) {
-        if (!relays) {
+        if (!relayEnabled) {
             return;
         }
         seen.add(block.hash());
         CompactBlock compact = CompactBlock.of(block);
         undelivered.put(block.hash(), compact);
         links.forEach(link -> link.send(compact));
-        others.spread(compact, null);
-        shelve(block);
+        forwarder.forward(compact, null);
+        cacheBlock(block);
     }
 
-    void onCompact(Link from, CompactBlock compact) {
-        if (!relays) {
-            others.passOver(compact); // Otherwise the block would be fetched each time a peer announces it.
+    void onCompactBlock(Link from, CompactBlock compact) {
+        if (!relayEnabled) {
+            forwarder.ignore(compact); // Otherwise the block would be fetched each time a peer announces it.
             return;
         }
         BlockHeader header = BlockHeader.parse(compact.header(), 0);
-        Hash256 hash = proof.nameOf(compact.header());
+        Hash256 hash = proofCheck.blockHash(compact.header());
         if (seen.contains(hash)) {
             return;
         }
-        if (!proof.isProven(compact.header())) {
+        if (!proofCheck.hasValidProofOfWork(compact.header())) {
             // If the header is not conclusive, the block is requested once the peer's daemon has accepted it.
-            if (proof.decides()) {
+            if (proofCheck.isConclusive()) {
                 from.close("it sent a block without valid proof of work");
             }
             return;
         }
-        with.shown().add(hash, header);
-        if (!proof.counts(ProofCheck.work(header))) {
+        context.knownHeaders().add(hash, header);
+        if (!proofCheck.isEnoughWork(ProofCheck.work(header))) {
             return; // A block on a low-difficulty branch is requested only once that branch has more work than ours.
         }
         seen.add(hash);
-        CompactBlockRebuild rebuild =
-                new CompactBlockRebuild(from, compact, hash, known(hash, compact.shortIds()), with.nowNs());
+        CompactBlockRebuild rebuild = new CompactBlockRebuild(
+                from, compact, hash, findTransactions(hash, compact.shortIds()), context.nowNs());
         int[] missing = rebuild.missing();
         if (missing.length == 0) {
             finish(rebuild);
         } else if (rebuilds.size() >= MAX_REBUILDS || missing.length > MessageCodec.MAX_TRANSACTIONS) {
-            fetch.ask(from, hash);
+            fetch.request(from, hash);
         } else {
             rebuilds.put(hash, rebuild);
             from.sendPacked(new AskForTransactions(hash, missing));
@@ -267,7 +267,7 @@ final class BlockExchange {
      * unknown ones. This delays the block, so older templates are searched only for what the newest one lacks, which is
      * usually nothing.
      */
-    private @Nullable TemplateTransaction[] known(Hash256 block, byte[] shortIds) {
+    private @Nullable TemplateTransaction[] findTransactions(Hash256 block, byte[] shortIds) {
         TemplateTransaction[] found = new TemplateTransaction[shortIds.length / ShortIds.BYTES];
         Map<Long, Integer> missing = new HashMap<>(found.length * 2);
         for (int i = 0; i < found.length; i++) {
@@ -279,20 +279,20 @@ final class BlockExchange {
                 break;
             }
             for (TemplateTransaction transaction : template.transactions()) {
-                Integer place = missing.remove(ids.of(transaction.wtxid()));
-                if (place != null) {
-                    found[place] = transaction;
+                Integer index = missing.remove(ids.of(transaction.wtxid()));
+                if (index != null) {
+                    found[index] = transaction;
                 }
             }
         }
         return found;
     }
 
-    void onTransactions(Link from, Transactions answer) {
-        CompactBlockRebuild rebuild = rebuilds.get(answer.block());
+    void onTransactions(Link from, Transactions response) {
+        CompactBlockRebuild rebuild = rebuilds.get(response.block());
         if (rebuild != null && rebuild.from().equals(from)) {
-            rebuilds.remove(answer.block());
-            rebuild.fill(answer.transactions());
+            rebuilds.remove(response.block());
+            rebuild.fill(response.transactions());
             finish(rebuild);
         }
     }
@@ -300,86 +300,90 @@ final class BlockExchange {
     private void finish(CompactBlockRebuild rebuild) {
         FoundBlock block = rebuild.block();
         if (block == null) {
-            fetch.ask(rebuild.from(), rebuild.hash());
+            fetch.request(rebuild.from(), rebuild.hash());
             return;
         }
         byte[] raw = block.toBytes();
         Hash256 parent = BlockHeader.parse(raw, 0).previousBlock();
-        with.submit(raw, rebuild.hash(), parent, answer -> judged(rebuild.from(), block, answer));
+        context.submit(raw, rebuild.hash(), parent, response -> onSubmitted(rebuild.from(), block, response));
     }
 
-    private void judged(Link from, FoundBlock block, Answer answer) {
-        String pool = from.member().shortText();
-        if (answer instanceof Answer.Judged judged) {
+    private void onSubmitted(Link from, FoundBlock block, SubmitResponse response) {
+        String peerName = from.peerKey().shortText();
+        if (response instanceof SubmitResponse.Evaluated judged) {
             SubmitResult result = judged.result();
             LOG.info(
                     "Submitted block {} from peer pool {}: {} {}",
                     block.hash(),
-                    pool,
+                    peerName,
                     result.outcome(),
                     result.reason());
             from.send(new Verdict(block.hash(), result));
             if (result.outcome() != SubmitResult.Outcome.REJECTED) {
-                others.spread(CompactBlock.of(block), from.member());
-                shelve(block);
+                forwarder.forward(CompactBlock.of(block), from.peerKey());
+                cacheBlock(block);
             }
-        } else if (answer instanceof Answer.ParentMissing) {
-            fetch.ask(from, block.hash());
-        } else if (answer instanceof Answer.Silence silence) {
+        } else if (response instanceof SubmitResponse.ParentMissing) {
+            fetch.request(from, block.hash());
+        } else if (response instanceof SubmitResponse.Unreachable unreachable) {
             seen.remove(block.hash()); // Allows another peer to resend the block once the daemons are reachable again.
-            LOG.warn("Block {} from peer pool {} could not be submitted: {}", block.hash(), pool, silence.reason());
+            LOG.warn(
+                    "Block {} from peer pool {} could not be submitted: {}",
+                    block.hash(),
+                    peerName,
+                    unreachable.reason());
         }
     }
 
-    void onAskForTransactions(Link from, AskForTransactions question) {
-        FoundBlock block = shelf.get(question.block());
-        if (block == null || !mayAsk(from, 1)) {
+    void onTransactionsRequest(Link from, AskForTransactions request) {
+        FoundBlock block = recentBlocks.get(request.block());
+        if (block == null || !tryAcquire(from, 1)) {
             // An empty response makes the peer request the full block.
-            from.send(new Transactions(question.block(), List.of()));
+            from.send(new Transactions(request.block(), List.of()));
             return;
         }
         List<TemplateTransaction> all = block.transactions();
-        List<Transactions.Raw> answer = new ArrayList<>();
+        List<Transactions.Raw> response = new ArrayList<>();
         int last = -1;
-        for (int place : question.places()) {
-            if (place <= last || place >= all.size()) {
-                from.close("it requested transactions that block " + question.block() + " does not have");
+        for (int index : request.indexes()) {
+            if (index <= last || index >= all.size()) {
+                from.close("it requested transactions that block " + request.block() + " does not have");
                 return;
             }
-            last = place;
-            answer.add(
-                    new Transactions.Raw(all.get(place).txid(), all.get(place).data()));
+            last = index;
+            response.add(
+                    new Transactions.Raw(all.get(index).txid(), all.get(index).data()));
         }
-        from.send(new Transactions(question.block(), answer));
+        from.send(new Transactions(request.block(), response));
     }
 
-    void onAskForBlock(Link from, AskForBlock question) {
-        FoundBlock block = shelf.get(question.hash());
-        if (!mayAsk(from, 1)) {
-            from.send(new WholeBlock(question.hash(), new byte[0]));
+    void onBlockRequest(Link from, AskForBlock request) {
+        FoundBlock block = recentBlocks.get(request.hash());
+        if (!tryAcquire(from, 1)) {
+            from.send(new WholeBlock(request.hash(), new byte[0]));
         } else if (block != null) {
-            from.send(WholeBlock.of(question.hash(), block.toBytes()));
+            from.send(WholeBlock.of(request.hash(), block.toBytes()));
         } else {
             // The block is compressed on the thread that read it.
-            with.nodes().fetch(question.hash(), raw -> from.sendPacked(WholeBlock.of(question.hash(), raw)));
+            context.nodes().fetch(request.hash(), raw -> from.sendPacked(WholeBlock.of(request.hash(), raw)));
         }
     }
 
-    private boolean mayAsk(Link from, int cost) {
-        long nowNs = with.nowNs();
-        TokenBucket budget =
-                budgets.computeIfAbsent(from.member(), key -> new TokenBucket(BURST_BLOCKS, BLOCKS_PER_SECOND, nowNs));
-        return relays && links.contains(from) && budget.tryTake(cost, nowNs);
+    private boolean tryAcquire(Link from, int cost) {
+        long nowNs = context.nowNs();
+        TokenBucket rateLimit = rateLimits.computeIfAbsent(
+                from.peerKey(), key -> new TokenBucket(BURST_BLOCKS, BLOCKS_PER_SECOND, nowNs));
+        return relayEnabled && links.contains(from) && rateLimit.tryTake(cost, nowNs);
     }
 
     void onHeaders(Link from, HeaderMessage message) {
-        if (message instanceof Headers answer) {
-            fetch.catchupWith(from).ifPresent(catchup -> catchup.onHeaders(answer));
-        } else if (message instanceof AskForHeaders question) {
-            if (mayAsk(from, HEADERS_COST)) {
-                sendHeaders(from, question.last(), question.last(), new ByteArrayOutputStream());
+        if (message instanceof Headers response) {
+            fetch.catchupWith(from).ifPresent(catchup -> catchup.onHeaders(response));
+        } else if (message instanceof AskForHeaders request) {
+            if (tryAcquire(from, HEADERS_COST)) {
+                sendHeaders(from, request.last(), request.last(), new ByteArrayOutputStream());
             } else {
-                from.send(new Headers(question.last(), new byte[0]));
+                from.send(new Headers(request.last(), new byte[0]));
             }
         }
     }
@@ -392,7 +396,7 @@ final class BlockExchange {
      * @param next the next header to fetch and append
      */
     private void sendHeaders(Link to, Hash256 last, Hash256 next, ByteArrayOutputStream headers) {
-        with.header(next, header -> {
+        context.header(next, header -> {
             boolean found = header.length > 0;
             headers.writeBytes(header);
             Hash256 previous = found ? BlockHeader.parse(header, 0).previousBlock() : Hash256.ZERO;
@@ -409,21 +413,21 @@ final class BlockExchange {
      * downloads.
      */
     void tick() {
-        long nowNs = with.nowNs();
+        long nowNs = context.nowNs();
         List<CompactBlockRebuild> overdue = rebuilds.values().stream()
-                .filter(rebuild -> nowNs - rebuild.askedAtNs() > PATIENCE_NS)
+                .filter(rebuild -> nowNs - rebuild.requestedAtNs() > REBUILD_TIMEOUT_NS)
                 .toList();
         overdue.forEach(rebuild -> {
             rebuilds.remove(rebuild.hash());
-            fetch.ask(rebuild.from(), rebuild.hash());
+            fetch.request(rebuild.from(), rebuild.hash());
         });
         fetch.tick();
     }
 
     /** Caches a block for peers' requests. Call after relaying it, because summing the cached sizes takes time. */
-    private void shelve(FoundBlock block) {
-        shelf.put(block.hash(), block);
-        RecentMap.trimBytes(shelf.values(), FoundBlock::sizeBytes, MAX_SHELF_BYTES);
+    private void cacheBlock(FoundBlock block) {
+        recentBlocks.put(block.hash(), block);
+        RecentMap.trimBytes(recentBlocks.values(), FoundBlock::sizeBytes, MAX_CACHED_BYTES);
     }
 
     /**
@@ -437,7 +441,7 @@ final class BlockExchange {
             CompactBlock compact,
             Hash256 hash,
             @Nullable TemplateTransaction[] transactions,
-            long askedAtNs) {
+            long requestedAtNs) {
         /** Returns the indexes of the transactions that are still missing. */
         int[] missing() {
             return IntStream.range(0, transactions.length)
@@ -446,11 +450,12 @@ final class BlockExchange {
         }
 
         /** Fills in the requested transactions, which must be in the order of the request. */
-        void fill(List<Transactions.Raw> answer) {
-            int[] places = missing();
-            for (int i = 0; i < Math.min(places.length, answer.size()); i++) {
-                Transactions.Raw raw = answer.get(i);
-                transactions[places[i]] = new TemplateTransaction(raw.data(), raw.txid(), Sha256d.of(raw.data()), 0, 0);
+        void fill(List<Transactions.Raw> response) {
+            int[] indexes = missing();
+            for (int i = 0; i < Math.min(indexes.length, response.size()); i++) {
+                Transactions.Raw raw = response.get(i);
+                transactions[indexes[i]] =
+                        new TemplateTransaction(raw.data(), raw.txid(), Sha256d.of(raw.data()), 0, 0);
             }
         }
 

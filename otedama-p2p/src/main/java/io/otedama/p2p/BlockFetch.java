@@ -2,7 +2,7 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.OwnNodes.Holding;
+import io.otedama.p2p.OwnNodes.BlockStatus;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import java.util.LinkedHashMap;
@@ -26,13 +26,13 @@ final class BlockFetch {
      * The maximum retry delay. The delay doubles after each unsuccessful fetch and is reset when either pool's tip
      * changes.
      */
-    static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
+    static final long MAX_RETRY_DELAY_NS = TimeUnit.MINUTES.toNanos(10);
 
     /** How often a peer's tip is checked again, because a daemon can lose blocks, for example across a restart. */
-    static final long LOOK_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);
+    static final long RECHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** The retry delay when a daemon is too far behind for a catch-up and must sync from its own network instead. */
-    private static final long TOO_FAR_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long TOO_FAR_RETRY_NS = TimeUnit.HOURS.toNanos(1);
 
     /**
      * The maximum number of peers from which the same block is fetched at once. More than one, because a peer may be
@@ -42,16 +42,16 @@ final class BlockFetch {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
 
-    private final FetchContext with;
+    private final FetchContext context;
     private final Map<Link, Branch> branches = new LinkedHashMap<>();
 
     /** The peer tip most recently found in our chain. Cached because all peers usually have the same tip. */
-    private Hash256 common = Hash256.ZERO;
+    private Hash256 commonTip = Hash256.ZERO;
 
-    private long commonNs;
+    private long commonTipCheckedNs;
 
-    BlockFetch(FetchContext with) {
-        this.with = with;
+    BlockFetch(FetchContext context) {
+        this.context = context;
     }
 
     /** The tip that a peer pool has announced, and the progress of fetching it. */
@@ -59,17 +59,17 @@ final class BlockFetch {
         private @Nullable Tip tip;
 
         /** Whether our chain contained the peer's tip at the last check. */
-        private boolean shared = true;
+        private boolean inOurChain = true;
 
-        private long dueNs;
-        private long pauseNs = HEAD_START_NS;
-        private boolean looks;
+        private long nextCheckNs;
+        private long retryDelayNs = HEAD_START_NS;
+        private boolean checkPending;
         private @Nullable Catchup catchup;
 
-        private void pause(long nowNs) {
+        private void backOff(long nowNs) {
             catchup = null;
-            dueNs = nowNs + pauseNs;
-            pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
+            nextCheckNs = nowNs + retryDelayNs;
+            retryDelayNs = Math.min(2 * retryDelayNs, MAX_RETRY_DELAY_NS);
         }
     }
 
@@ -85,110 +85,118 @@ final class BlockFetch {
      * Resets the retry delays, because our daemons may now accept blocks that they rejected or did not connect before.
      */
     void onOwnTip() {
-        long nowNs = with.nowNs();
-        branches.values().stream().filter(branch -> !branch.shared).forEach(branch -> {
-            branch.pauseNs = HEAD_START_NS;
-            branch.dueNs = Math.min(branch.dueNs, nowNs);
+        long nowNs = context.nowNs();
+        branches.values().stream().filter(branch -> !branch.inOurChain).forEach(branch -> {
+            branch.retryDelayNs = HEAD_START_NS;
+            branch.nextCheckNs = Math.min(branch.nextCheckNs, nowNs);
         });
     }
 
-    void onTip(Link from, Tip theirs) {
+    void onTip(Link from, Tip peerTip) {
         Branch branch = branches.get(from);
-        if (branch != null && !theirs.equals(branch.tip)) {
-            long startNs = with.nowNs() + HEAD_START_NS;
+        if (branch != null && !peerTip.equals(branch.tip)) {
+            long startNs = context.nowNs() + HEAD_START_NS;
             // Keeps an earlier deadline, or a peer that finds blocks quickly would restart the head start forever.
-            branch.dueNs = branch.shared ? startNs : Math.min(branch.dueNs, startNs);
-            branch.tip = theirs;
-            branch.shared = false;
-            branch.pauseNs = HEAD_START_NS;
+            branch.nextCheckNs = branch.inOurChain ? startNs : Math.min(branch.nextCheckNs, startNs);
+            branch.tip = peerTip;
+            branch.inOurChain = false;
+            branch.retryDelayNs = HEAD_START_NS;
         }
     }
 
     /** Requests a block that a peer has just found, unless a download from that peer is already running. */
-    void ask(Link from, Hash256 hash) {
+    void request(Link from, Hash256 hash) {
         Branch branch = branches.get(from);
         if (branch != null && branch.catchup == null) {
-            begin(from, branch, hash, true);
+            startCatchup(from, branch, hash, true);
         }
     }
 
-    private void begin(Link from, Branch branch, Hash256 goal, boolean pushed) {
-        branch.catchup = new Catchup(from, goal, pushed, with, end -> ended(from, branch, goal, end));
-        branch.catchup.begin();
+    private void startCatchup(Link from, Branch branch, Hash256 targetBlock, boolean pushed) {
+        branch.catchup = new Catchup(
+                from, targetBlock, pushed, context, outcome -> onCatchupFinished(from, branch, targetBlock, outcome));
+        branch.catchup.start();
     }
 
-    private void ended(Link from, Branch branch, Hash256 goal, Catchup.End end) {
-        String pool = from.member().shortText();
-        branch.pause(with.nowNs());
-        if (end == Catchup.End.TOO_FAR) {
-            branch.dueNs = with.nowNs() + TOO_FAR_NS;
-            branch.shared = true;
+    private void onCatchupFinished(Link from, Branch branch, Hash256 targetBlock, Catchup.Outcome outcome) {
+        String peerName = from.peerKey().shortText();
+        branch.backOff(context.nowNs());
+        if (outcome == Catchup.Outcome.TOO_FAR) {
+            branch.nextCheckNs = context.nowNs() + TOO_FAR_RETRY_NS;
+            branch.inOurChain = true;
             LOG.warn(
                     "Our nodes lack more than {} blocks of peer pool {}'s chain; check that they have peers",
                     Catchup.MAX_HEADERS,
-                    pool);
+                    peerName);
         } else {
-            LOG.info("Download of missing blocks up to block {} from peer pool {} ended: {}", goal, pool, end);
+            LOG.info(
+                    "Download of missing blocks up to block {} from peer pool {} ended: {}",
+                    targetBlock,
+                    peerName,
+                    outcome);
         }
     }
 
     /** Returns the running catch-up from this peer, which handles the peer's responses. */
-    Optional<Catchup> catchupWith(Link member) {
-        return Optional.ofNullable(branches.get(member)).map(branch -> branch.catchup);
+    Optional<Catchup> catchupWith(Link peer) {
+        return Optional.ofNullable(branches.get(peer)).map(branch -> branch.catchup);
     }
 
-    private boolean isWanted(Hash256 block) {
+    private boolean needsAnotherSource(Hash256 block) {
         return branches.values().stream()
-                        .filter(branch ->
-                                branch.catchup != null && branch.catchup.goal().equals(block))
+                        .filter(branch -> branch.catchup != null
+                                && branch.catchup.targetBlock().equals(block))
                         .count()
                 < MAX_SOURCES;
     }
 
     /** Called periodically: continues running catch-ups, and checks that our daemons have each peer's tip. */
     void tick() {
-        long nowNs = with.nowNs();
+        long nowNs = context.nowNs();
         List.copyOf(branches.entrySet()).forEach(entry -> {
             Branch branch = entry.getValue();
-            Tip theirs = branch.tip;
+            Tip peerTip = branch.tip;
             if (branch.catchup != null) {
                 branch.catchup.tick();
-            } else if (theirs != null && !branch.looks && nowNs - branch.dueNs >= 0 && isWanted(theirs.hash())) {
-                look(entry.getKey(), branch, theirs, nowNs);
+            } else if (peerTip != null
+                    && !branch.checkPending
+                    && nowNs - branch.nextCheckNs >= 0
+                    && needsAnotherSource(peerTip.hash())) {
+                checkTip(entry.getKey(), branch, peerTip, nowNs);
             }
         });
     }
 
-    private void look(Link from, Branch branch, Tip theirs, long nowNs) {
-        if (theirs.hash().equals(common) && nowNs - commonNs < LOOK_AGAIN_NS) {
-            branch.shared = true;
-            branch.dueNs = commonNs + LOOK_AGAIN_NS;
+    private void checkTip(Link from, Branch branch, Tip peerTip, long nowNs) {
+        if (peerTip.hash().equals(commonTip) && nowNs - commonTipCheckedNs < RECHECK_INTERVAL_NS) {
+            branch.inOurChain = true;
+            branch.nextCheckNs = commonTipCheckedNs + RECHECK_INTERVAL_NS;
             return;
         }
-        branch.looks = true;
-        BlockHeader header = with.shown().header(theirs.hash());
-        with.look(
-                theirs.hash(),
+        branch.checkPending = true;
+        BlockHeader header = context.knownHeaders().header(peerTip.hash());
+        context.lookUp(
+                peerTip.hash(),
                 header == null ? Hash256.ZERO : header.previousBlock(),
-                holding -> looked(from, branch, theirs, holding));
+                status -> onTipChecked(from, branch, peerTip, status));
     }
 
-    private void looked(Link from, Branch branch, Tip theirs, Holding holding) {
-        long nowNs = with.nowNs();
-        branch.looks = false;
-        if (branches.get(from) != branch || branch.catchup != null || !theirs.equals(branch.tip)) {
+    private void onTipChecked(Link from, Branch branch, Tip peerTip, BlockStatus status) {
+        long nowNs = context.nowNs();
+        branch.checkPending = false;
+        if (branches.get(from) != branch || branch.catchup != null || !peerTip.equals(branch.tip)) {
             return;
         }
-        switch (holding.standing()) {
+        switch (status.state()) {
             case CHAIN -> {
-                branch.shared = true;
-                branch.pauseNs = HEAD_START_NS;
-                branch.dueNs = nowNs + LOOK_AGAIN_NS;
-                common = theirs.hash();
-                commonNs = nowNs;
+                branch.inOurChain = true;
+                branch.retryDelayNs = HEAD_START_NS;
+                branch.nextCheckNs = nowNs + RECHECK_INTERVAL_NS;
+                commonTip = peerTip.hash();
+                commonTipCheckedNs = nowNs;
             }
-            case REFUSED, SILENT -> branch.dueNs = nowNs + LOOK_AGAIN_NS;
-            default -> begin(from, branch, theirs.hash(), false);
+            case REFUSED, SILENT -> branch.nextCheckNs = nowNs + RECHECK_INTERVAL_NS;
+            default -> startCatchup(from, branch, peerTip.hash(), false);
         }
     }
 }

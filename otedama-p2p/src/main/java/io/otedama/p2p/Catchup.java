@@ -2,9 +2,9 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.OwnNodes.Answer;
-import io.otedama.p2p.OwnNodes.Holding;
-import io.otedama.p2p.OwnNodes.Standing;
+import io.otedama.p2p.OwnNodes.BlockState;
+import io.otedama.p2p.OwnNodes.BlockStatus;
+import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
@@ -28,53 +28,53 @@ import java.util.function.Consumer;
  * transferred once, and only a few are held in memory.
  *
  * <p>It first finds the fork point ({@code ForkSearch}) and checks that the peer's branch has more work than this
- * pool's. It then requests the blocks that a daemon lacks, from the fork point forward and {@value #BATCH} at a time,
+ * pool's. It then requests the blocks that a daemon lacks, from the fork point forward and {@value #BATCH_SIZE} at a time,
  * and submits them to the daemons in order.
  *
  * <p>Not thread-safe.
  */
 final class Catchup {
     /** The number of blocks requested at a time, once our daemons have accepted the first. */
-    static final int BATCH = 4;
+    static final int BATCH_SIZE = 4;
 
     /** The timeout for the first headers. A peer that has them responds immediately. */
-    static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    static final long FIRST_HEADERS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** The maximum length of a catch-up: twenty weeks of Bitcoin blocks, or five of Litecoin. */
     static final int MAX_HEADERS = 20_160;
 
     /** The timeout without progress, which is enough for two megabytes at a third of a megabit per second. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Link from;
-    private final Hash256 goal;
+    private final Hash256 targetBlock;
     private final boolean pushed;
-    private final FetchContext with;
-    private final Consumer<End> then;
+    private final FetchContext context;
+    private final Consumer<Outcome> callback;
     private final ForkSearch search;
-    final Map<Hash256, byte[]> arrived = new HashMap<>();
-    private final Set<Hash256> awaited = new HashSet<>();
-    private final Set<Hash256> putOff = new LinkedHashSet<>();
+    final Map<Hash256, byte[]> received = new HashMap<>();
+    private final Set<Hash256> requested = new HashSet<>();
+    private final Set<Hash256> deferred = new LinkedHashSet<>();
 
     /** The blocks that need no further processing. */
     private final Set<Hash256> done = new HashSet<>();
 
     /** The blocks that our chain lacks, newest first; empty until the fork point is known. */
-    private List<Step> road = List.of();
+    private List<BranchBlock> missingBlocks = List.of();
 
-    private boolean looks;
-    private boolean submits;
-    private boolean ended;
-    private int ahead = 1;
-    private int asked;
-    private int due;
-    private long progressNs;
+    private boolean lookupPending;
+    private boolean submitPending;
+    private boolean finished;
+    private int maxInFlight = 1;
+    private int nextRequestIndex;
+    private int nextSubmitIndex;
+    private long lastProgressNs;
 
     /** One block of the peer's branch that is being downloaded. */
-    private record Step(Hash256 hash, BlockHeader header) {}
+    private record BranchBlock(Hash256 hash, BlockHeader header) {}
 
     /** The outcome of a catch-up. */
-    enum End {
+    enum Outcome {
         /** Our daemons have the block. */
         DONE,
         /** Our branch has at least as much work, so the peer will switch to it. */
@@ -90,42 +90,42 @@ final class Catchup {
     }
 
     /**
-     * @param goal the block that our daemons should end up with
+     * @param targetBlock the block that our daemons should end up with
      * @param pushed whether the peer has just found the block at the current difficulty, in which case it is submitted
      *     even if its branch has less work
      */
-    Catchup(Link from, Hash256 goal, boolean pushed, FetchContext with, Consumer<End> then) {
+    Catchup(Link from, Hash256 targetBlock, boolean pushed, FetchContext context, Consumer<Outcome> callback) {
         this.from = from;
-        this.goal = goal;
+        this.targetBlock = targetBlock;
         this.pushed = pushed;
-        this.with = with;
-        this.then = then;
+        this.context = context;
+        this.callback = callback;
         this.search = new ForkSearch();
     }
 
-    Hash256 goal() {
-        return goal;
+    Hash256 targetBlock() {
+        return targetBlock;
     }
 
-    void begin() {
+    void start() {
         onProgress();
-        search.goBack();
+        search.walkBack();
     }
 
-    void onHeaders(Headers answer) {
-        if (!ended) {
-            search.onHeaders(answer);
+    void onHeaders(Headers response) {
+        if (!finished) {
+            search.onHeaders(response);
         }
     }
 
     private void onProgress() {
-        progressNs = with.nowNs();
+        lastProgressNs = context.nowNs();
     }
 
-    private void onEnd(End how) {
-        if (!ended) {
-            ended = true;
-            then.accept(how);
+    private void finish(Outcome outcome) {
+        if (!finished) {
+            finished = true;
+            callback.accept(outcome);
         }
     }
 
@@ -136,130 +136,141 @@ final class Catchup {
      * @param missing the blocks that our chain lacks, newest first
      * @param fork the parent of the oldest missing block
      */
-    private void onFork(List<Step> missing, Hash256 fork) {
-        if (ended || missing.isEmpty()) {
-            onEnd(End.DONE);
+    private void onFork(List<BranchBlock> missing, Hash256 fork) {
+        if (finished || missing.isEmpty()) {
+            finish(Outcome.DONE);
             return;
         }
-        BigInteger theirs = with.proof().decides() ? work(missing) : BigInteger.ZERO;
-        with.workAbove(fork, ours -> {
-            boolean worked = with.proof().decides() && with.proof().counts(theirs);
-            with.tips().onBranch(from.member(), missing.stream().map(Step::hash).toList(), ours.signum() > 0, worked);
-            if (pushed || !with.proof().decides() || (worked && theirs.compareTo(ours) > 0)) {
-                road = missing;
-                due = missing.size() - 1;
-                asked = due;
-                goOn();
+        BigInteger peerWork = context.proof().isConclusive() ? totalWork(missing) : BigInteger.ZERO;
+        context.workAbove(fork, ourWork -> {
+            boolean hasEnoughWork =
+                    context.proof().isConclusive() && context.proof().isEnoughWork(peerWork);
+            context.tips()
+                    .onBranch(
+                            from.peerKey(),
+                            missing.stream().map(BranchBlock::hash).toList(),
+                            ourWork.signum() > 0,
+                            hasEnoughWork);
+            if (pushed || !context.proof().isConclusive() || (hasEnoughWork && peerWork.compareTo(ourWork) > 0)) {
+                missingBlocks = missing;
+                nextSubmitIndex = missing.size() - 1;
+                nextRequestIndex = nextSubmitIndex;
+                advance();
             } else {
-                onEnd(End.LESS_WORK);
+                finish(Outcome.LESS_WORK);
             }
         });
     }
 
     /** Returns the total work of these blocks, in expected hashes. */
-    private static BigInteger work(List<Step> blocks) {
+    private static BigInteger totalWork(List<BranchBlock> blocks) {
         return blocks.stream().map(step -> ProofCheck.work(step.header())).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    private void goOn() {
-        if (ended) {
+    private void advance() {
+        if (finished) {
             return;
         }
         onProgress();
-        while (due >= 0 && done.remove(road.get(due).hash())) {
-            due--;
+        while (nextSubmitIndex >= 0
+                && done.remove(missingBlocks.get(nextSubmitIndex).hash())) {
+            nextSubmitIndex--;
         }
-        if (due < 0) {
-            onEnd(End.DONE);
+        if (nextSubmitIndex < 0) {
+            finish(Outcome.DONE);
             return;
         }
         submitNext();
-        lookFurther();
+        lookUpNext();
     }
 
-    private void lookFurther() {
-        if (!ended && !looks && asked >= 0 && due - asked < ahead) {
-            looks = true;
-            Step next = road.get(asked);
-            with.look(next.hash(), next.header().previousBlock(), holding -> looked(next.hash(), holding));
+    private void lookUpNext() {
+        if (!finished && !lookupPending && nextRequestIndex >= 0 && nextSubmitIndex - nextRequestIndex < maxInFlight) {
+            lookupPending = true;
+            BranchBlock next = missingBlocks.get(nextRequestIndex);
+            context.lookUp(next.hash(), next.header().previousBlock(), status -> onLookedUp(next.hash(), status));
         }
     }
 
-    private void looked(Hash256 block, Holding holding) {
-        looks = false;
-        asked--;
-        if (ended) {
+    private void onLookedUp(Hash256 block, BlockStatus status) {
+        lookupPending = false;
+        nextRequestIndex--;
+        if (finished) {
             return;
         }
-        switch (holding.standing()) {
-            case SILENT -> onEnd(End.STUCK);
-            case REFUSED -> refused(block);
+        switch (status.state()) {
+            case SILENT -> finish(Outcome.STUCK);
+            case REFUSED -> onRejected(block);
             case BLOCK, CHAIN -> {
                 done.add(block);
-                goOn();
+                advance();
             }
             case NOTHING, HEADER -> {
-                fetch(block, holding.near());
-                lookFurther();
+                fetch(block, status.availableLocally());
+                lookUpNext();
             }
         }
     }
 
-    private void fetch(Hash256 block, boolean near) {
-        awaited.add(block);
-        byte[] known = with.shown().refused(block);
-        if (known != null) {
-            onWhole(new WholeBlock(block, known));
-        } else if (near) {
-            with.fetch(block, raw -> onWhole(new WholeBlock(block, raw)));
+    private void fetch(Hash256 block, boolean availableLocally) {
+        requested.add(block);
+        byte[] cached = context.knownHeaders().rejectedBlock(block);
+        if (cached != null) {
+            onBlock(new WholeBlock(block, cached));
+        } else if (availableLocally) {
+            context.fetch(block, raw -> onBlock(new WholeBlock(block, raw)));
         } else {
             from.send(new AskForBlock(block));
         }
     }
 
-    void onWhole(WholeBlock answer) {
-        Hash256 block = answer.hash();
-        if (ended || !awaited.contains(block)) {
+    void onBlock(WholeBlock response) {
+        Hash256 block = response.hash();
+        if (finished || !requested.contains(block)) {
             return;
         }
-        byte[] raw = answer.rawBlock();
+        byte[] raw = response.rawBlock();
         if (raw.length < BlockHeader.BYTES) {
-            if (ahead == 1) {
-                onEnd(End.STUCK); // The peer does not have the block.
+            if (maxInFlight == 1) {
+                finish(Outcome.STUCK); // The peer does not have the block.
             } else {
-                putOff.add(block); // The peer has served other blocks, so it is probably rate limiting us.
+                deferred.add(block); // The peer has served other blocks, so it is probably rate limiting us.
             }
-        } else if (!with.proof().nameOf(raw).equals(block)) {
+        } else if (!context.proof().blockHash(raw).equals(block)) {
             from.close("it sent a block other than the one requested");
         } else {
             onProgress();
-            awaited.remove(block);
-            arrived.put(block, raw);
+            requested.remove(block);
+            received.put(block, raw);
             submitNext();
         }
     }
 
     private void submitNext() {
-        Step next = road.get(due);
-        byte[] raw = submits ? null : arrived.remove(next.hash());
+        BranchBlock next = missingBlocks.get(nextSubmitIndex);
+        byte[] raw = submitPending ? null : received.remove(next.hash());
         if (raw != null) {
-            submits = true;
-            with.submit(raw, next.hash(), next.header().previousBlock(), answer -> judged(next.hash(), raw, answer));
+            submitPending = true;
+            context.submit(
+                    raw,
+                    next.hash(),
+                    next.header().previousBlock(),
+                    response -> onSubmitted(next.hash(), raw, response));
         }
     }
 
-    private void judged(Hash256 block, byte[] raw, Answer answer) {
-        submits = false;
-        if (!(answer instanceof Answer.Judged judged)) {
-            onEnd(End.STUCK);
+    private void onSubmitted(Hash256 block, byte[] raw, SubmitResponse response) {
+        submitPending = false;
+        if (!(response instanceof SubmitResponse.Evaluated judged)) {
+            finish(Outcome.STUCK);
         } else if (judged.result().outcome() == SubmitResult.Outcome.REJECTED) {
-            ahead = 1;
-            with.shown().onRefused(block, raw);
-            refused(block);
+            maxInFlight = 1;
+            context.knownHeaders().onRejected(block, raw);
+            onRejected(block);
         } else {
-            ahead = BATCH;
+            maxInFlight = BATCH_SIZE;
             done.add(block);
-            goOn();
+            advance();
         }
     }
 
@@ -267,29 +278,29 @@ final class Catchup {
      * Handles a rejected block. A daemon that rejects a block rejects all its descendants, but another daemon may still
      * accept it.
      */
-    private void refused(Hash256 block) {
-        with.look(goal, block, holding -> {
-            if (holding.standing() == Standing.REFUSED) {
-                onEnd(End.REFUSED);
+    private void onRejected(Hash256 block) {
+        context.lookUp(targetBlock, block, status -> {
+            if (status.state() == BlockState.REFUSED) {
+                finish(Outcome.REFUSED);
             } else {
                 done.add(block);
-                goOn();
+                advance();
             }
         });
     }
 
     /** Called periodically: repeats deferred requests, and aborts the catch-up if it has stalled. */
     void tick() {
-        long silentNs = with.nowNs() - progressNs;
-        if (search.way.isEmpty() && silentNs > FIRST_PATIENCE_NS) {
-            onEnd(End.NO_HEADERS);
-        } else if (silentNs > PATIENCE_NS && !submits) {
-            onEnd(End.STUCK);
+        long idleNs = context.nowNs() - lastProgressNs;
+        if (search.branch.isEmpty() && idleNs > FIRST_HEADERS_TIMEOUT_NS) {
+            finish(Outcome.NO_HEADERS);
+        } else if (idleNs > STALL_TIMEOUT_NS && !submitPending) {
+            finish(Outcome.STUCK);
         } else {
             search.tick();
-            List<Hash256> again = List.copyOf(putOff);
-            putOff.clear();
-            again.forEach(block -> from.send(new AskForBlock(block)));
+            List<Hash256> retries = List.copyOf(deferred);
+            deferred.clear();
+            retries.forEach(block -> from.send(new AskForBlock(block)));
         }
     }
 
@@ -301,72 +312,73 @@ final class Catchup {
      */
     private final class ForkSearch {
         /** The headers collected so far, newest first. */
-        private final List<Step> way = new ArrayList<>();
+        private final List<BranchBlock> branch = new ArrayList<>();
 
-        private Hash256 wanted = goal;
+        private Hash256 nextHash = targetBlock;
         private boolean withheld;
-        private boolean found;
+        private boolean forkReached;
 
         /** Walks back through the cached headers, then requests more unless our chain contains the next block. */
-        void goBack() {
-            BlockHeader next = with.shown().header(wanted);
-            while (next != null && way.size() <= MAX_HEADERS) {
-                step(next);
-                next = with.shown().header(wanted);
+        void walkBack() {
+            BlockHeader next = context.knownHeaders().header(nextHash);
+            while (next != null && branch.size() <= MAX_HEADERS) {
+                addHeader(next);
+                next = context.knownHeaders().header(nextHash);
             }
-            if (wanted.equals(Hash256.ZERO)) {
-                search(0, way.size());
-            } else if (way.isEmpty()) {
-                from.send(new AskForHeaders(wanted));
+            if (nextHash.equals(Hash256.ZERO)) {
+                bisect(0, branch.size());
+            } else if (branch.isEmpty()) {
+                from.send(new AskForHeaders(nextHash));
             } else {
-                ifInChain(wanted, Hash256.ZERO, () -> search(0, way.size()), this::askFurther);
+                ifInChain(nextHash, Hash256.ZERO, () -> bisect(0, branch.size()), this::requestMoreHeaders);
             }
         }
 
-        private void step(BlockHeader header) {
-            way.add(new Step(wanted, header));
-            wanted = header.previousBlock();
+        private void addHeader(BlockHeader header) {
+            branch.add(new BranchBlock(nextHash, header));
+            nextHash = header.previousBlock();
         }
 
-        private void askFurther() {
-            if (way.size() > MAX_HEADERS) {
-                onEnd(End.TOO_FAR);
+        private void requestMoreHeaders() {
+            if (branch.size() > MAX_HEADERS) {
+                finish(Outcome.TOO_FAR);
             } else {
-                from.send(new AskForHeaders(wanted));
+                from.send(new AskForHeaders(nextHash));
             }
         }
 
-        void onHeaders(Headers answer) {
-            if (found || !answer.last().equals(wanted)) {
+        void onHeaders(Headers response) {
+            if (forkReached || !response.last().equals(nextHash)) {
                 return;
             }
-            ProofCheck proof = with.proof();
-            byte[] headers = answer.headers();
+            ProofCheck proof = context.proof();
+            byte[] headers = response.headers();
             if (headers.length == 0) {
-                withheld = !way.isEmpty();
-                if (way.isEmpty()) {
-                    onEnd(End.NO_HEADERS);
+                withheld = !branch.isEmpty();
+                if (branch.isEmpty()) {
+                    finish(Outcome.NO_HEADERS);
                 }
                 return;
             }
-            for (int at = 0; at < headers.length; at += BlockHeader.BYTES) {
-                byte[] header = Arrays.copyOfRange(headers, at, at + BlockHeader.BYTES);
-                if (!proof.nameOf(header).equals(wanted) || (proof.decides() && !proof.isProven(header))) {
-                    onEnd(End.NO_HEADERS);
+            for (int offset = 0; offset < headers.length; offset += BlockHeader.BYTES) {
+                byte[] header = Arrays.copyOfRange(headers, offset, offset + BlockHeader.BYTES);
+                if (!proof.blockHash(header).equals(nextHash)
+                        || (proof.isConclusive() && !proof.hasValidProofOfWork(header))) {
+                    finish(Outcome.NO_HEADERS);
                     return;
                 }
-                step(BlockHeader.parse(header, 0));
+                addHeader(BlockHeader.parse(header, 0));
             }
             onProgress();
-            goBack();
+            walkBack();
         }
 
-        private void ifInChain(Hash256 block, Hash256 parent, Runnable yes, Runnable no) {
-            with.look(block, parent, holding -> {
-                if (holding.standing() == Standing.SILENT) {
-                    onEnd(End.STUCK);
+        private void ifInChain(Hash256 block, Hash256 parent, Runnable ifPresent, Runnable ifAbsent) {
+            context.lookUp(block, parent, status -> {
+                if (status.state() == BlockState.SILENT) {
+                    finish(Outcome.STUCK);
                 } else {
-                    (holding.standing() == Standing.CHAIN ? yes : no).run();
+                    (status.state() == BlockState.CHAIN ? ifPresent : ifAbsent).run();
                 }
             });
         }
@@ -375,18 +387,20 @@ final class Catchup {
          * Binary-searches the collected headers for the newest block that is in our chain. {@code high} is the index of
          * a block in our chain, or the size of the list.
          */
-        private void search(int low, int high) {
-            found = true;
+        private void bisect(int low, int high) {
+            forkReached = true;
             if (low < high) {
                 int middle = (low + high) / 2;
-                Step step = way.get(middle);
+                BranchBlock step = branch.get(middle);
                 ifInChain(
                         step.hash(),
                         step.header().previousBlock(),
-                        () -> search(low, middle),
-                        () -> search(middle + 1, high));
+                        () -> bisect(low, middle),
+                        () -> bisect(middle + 1, high));
             } else {
-                onFork(way.subList(0, low), low < way.size() ? way.get(low).hash() : wanted);
+                onFork(
+                        branch.subList(0, low),
+                        low < branch.size() ? branch.get(low).hash() : nextHash);
             }
         }
 
@@ -394,7 +408,7 @@ final class Catchup {
         void tick() {
             if (withheld) {
                 withheld = false;
-                from.send(new AskForHeaders(wanted));
+                from.send(new AskForHeaders(nextHash));
             }
         }
     }

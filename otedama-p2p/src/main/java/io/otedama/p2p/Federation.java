@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Federation implements BlockRelay {
     /** The maximum number of queued messages. A peer that sends more is disconnected. */
-    static final int MAX_WAITING = 1_024;
+    static final int MAX_QUEUED = 1_024;
 
     private static final String NAME = "federation";
     private static final long TICK_MS = 500;
@@ -65,12 +65,12 @@ public final class Federation implements BlockRelay {
     private volatile List<Member> members;
     private final Settings settings;
 
-    private final WorkQueue work = new WorkQueue(MAX_WAITING);
+    private final WorkQueue workQueue = new WorkQueue(MAX_QUEUED);
 
     private final Map<Hash256, MergedExchange> merged = new ConcurrentHashMap<>();
 
     private RelayHost host = RelayHost.SILENT;
-    private volatile @Nullable Attachment attached;
+    private volatile @Nullable Attachment attachment;
     private @Nullable PeerFinder finder;
     private volatile boolean closed;
 
@@ -78,7 +78,7 @@ public final class Federation implements BlockRelay {
     record Settings(
             @Nullable InetSocketAddress listen,
             String name,
-            Supplier<List<String>> doors,
+            Supplier<List<String>> minerUrls,
             int capacity,
             boolean relay,
             boolean watch,
@@ -117,19 +117,19 @@ public final class Federation implements BlockRelay {
     public static Map<String, String> call(Path keyFile, List<String> members, Network network, String name)
             throws IOException {
         Libraries.requireNetty(Federation.class);
-        TlsIdentity own = Files.exists(keyFile) ? TlsIdentity.of(keyFile) : TlsIdentity.create();
+        TlsIdentity identity = Files.exists(keyFile) ? TlsIdentity.of(keyFile) : TlsIdentity.create();
         Greeting greeting = new Greeting(network, name, software());
-        Map<String, String> answers = new ConcurrentSkipListMap<>();
-        List<Thread> calls = members.stream()
+        Map<String, String> results = new ConcurrentSkipListMap<>();
+        List<Thread> probes = members.stream()
                 .map(Member::parse)
                 .filter(member -> member.host() != null)
                 .map(member -> new Thread(
-                        () -> answers.put(member.key().shortText(), PeerProbe.ask(own, member, greeting)),
+                        () -> results.put(member.key().shortText(), PeerProbe.probe(identity, member, greeting)),
                         "otedama-federation-call"))
                 .toList();
-        calls.forEach(Thread::start);
-        calls.forEach(call -> Threads.join(call, Long.MAX_VALUE));
-        return answers;
+        probes.forEach(Thread::start);
+        probes.forEach(probe -> Threads.join(probe, Long.MAX_VALUE));
+        return results;
     }
 
     /** Returns this pool's public key, which peer pools add to their member lists. */
@@ -141,7 +141,7 @@ public final class Federation implements BlockRelay {
      * Returns the address that peer pools connect to, once started; empty if this pool only makes outbound connections.
      */
     public Optional<InetSocketAddress> address() {
-        return Optional.ofNullable(attached).map(pool -> pool.links.address());
+        return Optional.ofNullable(attachment).map(pool -> pool.links.address());
     }
 
     @Override
@@ -156,13 +156,13 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void attach(CoinNode node, Network network) {
-        attached = new Attachment(node, network);
+        attachment = new Attachment(node, network);
     }
 
     @Override
     public void attachMerged(MergedNode node, Network network) {
         if (settings.relay) {
-            merged.put(network.id(), new MergedExchange(node, network, work));
+            merged.put(network.id(), new MergedExchange(node, network, workQueue));
         }
     }
 
@@ -173,60 +173,60 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void start() {
-        Attachment pool = attached;
+        Attachment pool = attachment;
         if (pool == null) {
             throw new IllegalStateException(
                     "a federation must be attached to a pool: use Pool.builder().relay(federation)");
         }
         pool.links.start(settings.listen);
-        finder = settings.lookUp ? PeerFinder.start(pool.links, work, identity, () -> members) : null;
-        work.execute(pool::tick);
+        finder = settings.lookUp ? PeerFinder.start(pool.links, workQueue, identity, () -> members) : null;
+        workQueue.execute(pool::tick);
         LOG.info("Federation started: this pool has the key {}, {} peer pools", key(), members.size());
         if (members.isEmpty()) {
             LOG.warn("federation.members lists no peer pool: add the keys of the other pools, not this pool's own");
         }
     }
 
-    private void ifAttached(Consumer<Attachment> step) {
-        Optional.ofNullable(attached).ifPresent(step);
+    private void ifAttached(Consumer<Attachment> action) {
+        Optional.ofNullable(attachment).ifPresent(action);
     }
 
     /** Runs an action on the exchange of every merge-mined chain. Call on the federation's thread. */
-    private void along(Consumer<MergedExchange> step) {
-        merged.values().forEach(chain -> WorkQueue.run(() -> step.accept(chain)));
+    private void withMergedExchange(Consumer<MergedExchange> action) {
+        merged.values().forEach(chain -> WorkQueue.runLogged(() -> action.accept(chain)));
     }
 
-    private void along(Network network, Consumer<MergedExchange> step) {
+    private void withMergedExchange(Network network, Consumer<MergedExchange> action) {
         MergedExchange chain = merged.get(network.id());
         if (chain != null) {
-            work.execute(() -> step.accept(chain));
+            workQueue.execute(() -> action.accept(chain));
         }
     }
 
     @Override
     public void onDraining() {
-        ifAttached(pool -> work.execute(pool.others::drain));
+        ifAttached(pool -> workQueue.execute(pool.peerMessages::drain));
     }
 
     @Override
     public List<BackupPool> backupPools() {
-        Attachment pool = attached;
+        Attachment pool = attachment;
         return pool == null ? List.of() : pool.offers.pools();
     }
 
     @Override
     public void onFound(FoundBlock block) {
-        ifAttached(pool -> work.executeFirst(() -> pool.blocks.onFound(block)));
+        ifAttached(pool -> workQueue.executeFirst(() -> pool.blocks.onFound(block)));
     }
 
     @Override
     public void onMergedWork(Network network, MergedWork next) {
-        along(network, chain -> chain.onWork(next));
+        withMergedExchange(network, chain -> chain.onWork(next));
     }
 
     @Override
     public void onMergedFound(Network network, Hash256 block, int height) {
-        along(network, chain -> chain.onFound(block, height));
+        withMergedExchange(network, chain -> chain.onFound(block, height));
     }
 
     @Override
@@ -234,26 +234,26 @@ public final class Federation implements BlockRelay {
         ifAttached(pool -> {
             Tip tip = new Tip(template.height() - 1, template.previousBlock());
             pool.tips.onOwnTip(tip);
-            work.execute(() -> pool.blocks.onTemplate(template));
-            work.execute(() -> pool.proofs.onOwnTip(tip));
+            workQueue.execute(() -> pool.blocks.onTemplate(template));
+            workQueue.execute(() -> pool.proofs.onOwnTip(tip));
         });
     }
 
     /**
      * Replaces the list of peer pools, disconnecting removed ones and connecting to new ones.
      *
-     * @param now as in {@link FederationBuilder#member}
+     * @param peers as in {@link FederationBuilder#member}
      * @throws io.otedama.error.ConfigurationException listing every error; the list is then unchanged
      */
-    public void members(List<String> now) {
-        members = FederationBuilder.membersBeside(identity.key(), now);
-        ifAttached(pool -> pool.links.members(members));
+    public void members(List<String> peers) {
+        members = FederationBuilder.parseExcludingSelf(identity.key(), peers);
+        ifAttached(pool -> pool.links.setMembers(members));
         LOG.info("Federation member list changed: {} peer pools", members.size());
     }
 
     /** Returns the current state of each peer pool; empty before the pool is built. */
     public List<MemberState> members() {
-        Attachment pool = attached;
+        Attachment pool = attachment;
         return pool == null
                 ? List.of()
                 : members.stream()
@@ -273,7 +273,7 @@ public final class Federation implements BlockRelay {
             finder.close();
         }
         ifAttached(pool -> pool.links.close());
-        work.close();
+        workQueue.close();
         ifAttached(pool -> pool.daemons.close());
         merged.values().forEach(MergedExchange::close);
     }
@@ -289,21 +289,21 @@ public final class Federation implements BlockRelay {
         private final Links links;
         private final TipProofs proofs;
         private final OfferBook offers;
-        private final PeerMessages others;
+        private final PeerMessages peerMessages;
 
         Attachment(CoinNode node, Network network) {
             daemons = OwnDaemons.of(node);
-            FetchContext with = new FetchContext(daemons, work, new ProofCheck(network), settings.watch);
-            tips = with.tips();
-            blocks = new BlockExchange(with, settings.relay);
+            FetchContext context = new FetchContext(daemons, workQueue, new ProofCheck(network), settings.watch);
+            tips = context.tips();
+            blocks = new BlockExchange(context, settings.relay);
             links = new Links(identity, members, new Greeting(network, settings.name, software()), this);
             Hash256 scope = ServiceOffer.scope(network.genesis(), settings.name);
             offers = new OfferBook(links.keys(), scope, System::currentTimeMillis);
-            OwnOffer own =
-                    new OwnOffer(identity, scope, host, settings.doors, settings.capacity, System::currentTimeMillis);
-            proofs = new TipProofs(with);
-            others = new PeerMessages(links.context(work), offers, own, proofs);
-            blocks.spreadBy(others);
+            OwnOffer ownOffer = new OwnOffer(
+                    identity, scope, host, settings.minerUrls, settings.capacity, System::currentTimeMillis);
+            proofs = new TipProofs(context);
+            peerMessages = new PeerMessages(links.context(workQueue), offers, ownOffer, proofs);
+            blocks.setForwarder(peerMessages);
         }
 
         /** Runs the periodic tasks and schedules the next run. Queued messages are processed in between. */
@@ -311,49 +311,49 @@ public final class Federation implements BlockRelay {
             if (closed) {
                 return;
             }
-            WorkQueue.run(blocks::tick);
-            along(MergedExchange::tick);
-            WorkQueue.run(others::tick);
-            WorkQueue.run(() -> tips.alarm(host));
-            links.schedule(() -> work.execute(this::tick), TICK_MS);
+            WorkQueue.runLogged(blocks::tick);
+            withMergedExchange(MergedExchange::tick);
+            WorkQueue.runLogged(peerMessages::tick);
+            WorkQueue.runLogged(() -> tips.raiseAlarms(host));
+            links.schedule(() -> workQueue.execute(this::tick), TICK_MS);
         }
 
         @Override
         public void onOpen(Link link) {
-            orDrop(link, 0, () -> blocks.onOpen(link));
-            work.execute(() -> others.onOpen(link));
-            work.execute(() -> along(chain -> chain.onOpen(link)));
+            enqueueOrDisconnect(link, 0, () -> blocks.onOpen(link));
+            workQueue.execute(() -> peerMessages.onOpen(link));
+            workQueue.execute(() -> withMergedExchange(chain -> chain.onOpen(link)));
         }
 
         @Override
         public void onMessage(Link link, LinkMessage message) {
             if (message instanceof Tip tip) {
-                tips.onTip(link.member(), tip);
+                tips.onTip(link.peerKey(), tip);
             }
-            orDrop(link, message.sizeBytes(), () -> dispatch(link, message));
+            enqueueOrDisconnect(link, message.sizeBytes(), () -> dispatch(link, message));
         }
 
         @Override
         public void onClosed(Link link) {
-            boolean last = links.to(link.member()) == null;
-            if (last) {
-                tips.onClosed(link.member());
+            boolean wasLastLink = links.linkTo(link.peerKey()) == null;
+            if (wasLastLink) {
+                tips.onClosed(link.peerKey());
             }
-            work.execute(() -> others.onClosed(link, last));
-            work.execute(() -> blocks.onClosed(link));
-            work.execute(() -> along(chain -> chain.onClosed(link)));
+            workQueue.execute(() -> peerMessages.onClosed(link, wasLastLink));
+            workQueue.execute(() -> blocks.onClosed(link));
+            workQueue.execute(() -> withMergedExchange(chain -> chain.onClosed(link)));
         }
 
-        private void orDrop(Link link, int bytes, Runnable step) {
-            if (!work.offer(link.member(), bytes, step)) {
+        private void enqueueOrDisconnect(Link link, int bytes, Runnable action) {
+            if (!workQueue.offer(link.peerKey(), bytes, action)) {
                 link.close("it sends messages faster than they can be processed");
             }
         }
 
         private void dispatch(Link link, LinkMessage message) {
-            WorkQueue.run(() -> others.onMessage(link, message));
+            WorkQueue.runLogged(() -> peerMessages.onMessage(link, message));
             if (message instanceof Merged merged) {
-                along(chain -> chain.onMessage(link, merged));
+                withMergedExchange(chain -> chain.onMessage(link, merged));
             } else {
                 blocks.onMessage(link, message);
             }

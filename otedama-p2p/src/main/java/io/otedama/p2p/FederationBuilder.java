@@ -30,7 +30,7 @@ public final class FederationBuilder {
     private @Nullable Path keyFile;
     private @Nullable InetSocketAddress listen;
     private String name = "";
-    private Supplier<List<String>> doors = List::of;
+    private Supplier<List<String>> minerUrls = List::of;
     private int capacity = 1;
     private boolean relay = true;
     private boolean watch = true;
@@ -60,8 +60,8 @@ public final class FederationBuilder {
     }
 
     /** Sets the federation's name; pools with different names do not connect. Default: the empty name. */
-    public FederationBuilder name(String federation) {
-        name = federation;
+    public FederationBuilder name(String name) {
+        this.name = name;
         return this;
     }
 
@@ -69,8 +69,8 @@ public final class FederationBuilder {
      * Sets whether this pool and its peers submit each other's blocks to their daemons, and serve blocks that the
      * daemons lack. Default: true.
      */
-    public FederationBuilder relay(boolean blocks) {
-        relay = blocks;
+    public FederationBuilder relay(boolean enabled) {
+        relay = enabled;
         return this;
     }
 
@@ -78,8 +78,8 @@ public final class FederationBuilder {
      * Sets whether this pool reports and raises an alarm when a peer builds on a different chain for a prolonged time.
      * Default: true.
      */
-    public FederationBuilder watch(boolean tips) {
-        watch = tips;
+    public FederationBuilder watch(boolean enabled) {
+        watch = enabled;
         return this;
     }
 
@@ -87,8 +87,8 @@ public final class FederationBuilder {
      * Sets whether peer addresses are discovered through the Kademlia DHT. This pool then also queries and responds to
      * pools outside its member list; otherwise it communicates only with members. Default: true.
      */
-    public FederationBuilder lookUp(boolean addresses) {
-        lookUp = addresses;
+    public FederationBuilder lookUp(boolean enabled) {
+        lookUp = enabled;
         return this;
     }
 
@@ -102,7 +102,7 @@ public final class FederationBuilder {
      * @param capacity the number of connections that the pool can accept
      */
     public FederationBuilder miners(Supplier<List<String>> addresses, int capacity) {
-        doors = addresses;
+        minerUrls = addresses;
         this.capacity = capacity;
         return this;
     }
@@ -134,16 +134,16 @@ public final class FederationBuilder {
         if (identity == null || !problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
-        Federation.Settings settings = new Federation.Settings(listen, name, doors, capacity, relay, watch, lookUp);
-        return new Federation(identity, membersBeside(identity.key(), members), settings);
+        Federation.Settings settings = new Federation.Settings(listen, name, minerUrls, capacity, relay, watch, lookUp);
+        return new Federation(identity, parseExcludingSelf(identity.key(), members), settings);
     }
 
     /** Parses a member list and removes this pool's own entry, so that all pools can share the same list. */
-    static List<Member> membersBeside(PeerKey own, List<String> members) {
+    static List<Member> parseExcludingSelf(PeerKey ownKey, List<String> members) {
         ConfigChecks checks = new ConfigChecks("federation.");
         List<Member> parsed = parse(members, checks);
         checks.throwIfAny();
-        return parsed.stream().filter(member -> !member.key().equals(own)).toList();
+        return parsed.stream().filter(member -> !member.key().equals(ownKey)).toList();
     }
 
     private static List<Member> parse(List<String> members, ConfigChecks checks) {
@@ -152,8 +152,9 @@ public final class FederationBuilder {
         for (String member : members) {
             try {
                 Member next = Member.parse(member);
-                String twice = "names the key of '" + member + "' twice";
-                checks.require(keys.add(next.key()), "members", twice, "List each pool once, with one address");
+                String duplicateMessage = "names the key of '" + member + "' twice";
+                checks.require(
+                        keys.add(next.key()), "members", duplicateMessage, "List each pool once, with one address");
                 parsed.add(next);
             } catch (IllegalArgumentException e) {
                 checks.add("members", "has '" + member + "'", String.valueOf(e.getMessage()));

@@ -2,8 +2,8 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.OwnNodes.Answer;
-import io.otedama.p2p.OwnNodes.Holding;
+import io.otedama.p2p.OwnNodes.BlockStatus;
+import io.otedama.p2p.OwnNodes.SubmitResponse;
 import java.math.BigInteger;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -15,24 +15,29 @@ import java.util.function.LongSupplier;
  */
 final class FetchContext {
     private final OwnNodes nodes;
-    private final Executor own;
+    private final Executor executor;
     private final LongSupplier clock;
     private final ProofCheck proof;
-    private final KnownHeaders shown;
+    private final KnownHeaders knownHeaders;
     private final TipWatch tips;
 
     /**
-     * @param own the executor of the federation's thread
+     * @param executor the executor of the federation's thread
      * @param clock a monotonic clock in nanoseconds
-     * @param shown the header cache, shared with everything else that receives headers from peers
+     * @param knownHeaders the header cache, shared with everything else that receives headers from peers
      */
     FetchContext(
-            OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, TipWatch tips) {
+            OwnNodes nodes,
+            Executor executor,
+            LongSupplier clock,
+            ProofCheck proof,
+            KnownHeaders knownHeaders,
+            TipWatch tips) {
         this.nodes = nodes;
-        this.own = own;
+        this.executor = executor;
         this.clock = clock;
         this.proof = proof;
-        this.shown = shown;
+        this.knownHeaders = knownHeaders;
         this.tips = tips;
     }
 
@@ -40,16 +45,16 @@ final class FetchContext {
         return nodes;
     }
 
-    Executor own() {
-        return own;
+    Executor executor() {
+        return executor;
     }
 
     ProofCheck proof() {
         return proof;
     }
 
-    KnownHeaders shown() {
-        return shown;
+    KnownHeaders knownHeaders() {
+        return knownHeaders;
     }
 
     TipWatch tips() {
@@ -61,14 +66,14 @@ final class FetchContext {
      *
      * @param watch whether to report peers that are on a different chain
      */
-    FetchContext(OwnNodes nodes, Executor own, ProofCheck proof, boolean watch) {
+    FetchContext(OwnNodes nodes, Executor executor, ProofCheck proof, boolean watch) {
         this(
                 nodes,
-                own,
+                executor,
                 System::nanoTime,
                 proof,
                 new KnownHeaders(),
-                new TipWatch(System::nanoTime, watch, proof.decides()));
+                new TipWatch(System::nanoTime, watch, proof.isConclusive()));
     }
 
     long nowNs() {
@@ -78,35 +83,36 @@ final class FetchContext {
     /**
      * Calls {@link OwnNodes#submit}. This method and the following ones run their callbacks on the federation's thread.
      */
-    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
-        nodes.submit(rawBlock, hash, parent, onOwnThread(then));
+    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> callback) {
+        nodes.submit(rawBlock, hash, parent, onFederationThread(callback));
     }
 
-    void fetch(Hash256 hash, Consumer<byte[]> then) {
-        nodes.fetch(hash, onOwnThread(then));
+    void fetch(Hash256 hash, Consumer<byte[]> callback) {
+        nodes.fetch(hash, onFederationThread(callback));
     }
 
     /**
      * Fetches a block's 80-byte header. The callback gets an empty array if the daemons return no header or the wrong
      * one.
      */
-    void header(Hash256 hash, Consumer<byte[]> then) {
-        nodes.header(hash, onOwnThread(header -> then.accept(isOf(hash, header) ? header : new byte[0])));
+    void header(Hash256 hash, Consumer<byte[]> callback) {
+        nodes.header(
+                hash, onFederationThread(header -> callback.accept(isHeaderOf(hash, header) ? header : new byte[0])));
     }
 
-    private boolean isOf(Hash256 block, byte[] header) {
-        return header.length == BlockHeader.BYTES && proof.nameOf(header).equals(block);
+    private boolean isHeaderOf(Hash256 block, byte[] header) {
+        return header.length == BlockHeader.BYTES && proof.blockHash(header).equals(block);
     }
 
-    void look(Hash256 block, Hash256 parent, Consumer<Holding> then) {
-        nodes.look(block, parent, onOwnThread(then));
+    void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> callback) {
+        nodes.lookUp(block, parent, onFederationThread(callback));
     }
 
-    void workAbove(Hash256 block, Consumer<BigInteger> then) {
-        nodes.workAbove(block, onOwnThread(then));
+    void workAbove(Hash256 block, Consumer<BigInteger> callback) {
+        nodes.workAbove(block, onFederationThread(callback));
     }
 
-    private <T> Consumer<T> onOwnThread(Consumer<T> then) {
-        return answer -> own.execute(() -> then.accept(answer));
+    private <T> Consumer<T> onFederationThread(Consumer<T> callback) {
+        return result -> executor.execute(() -> callback.accept(result));
     }
 }

@@ -15,8 +15,8 @@ final class KnownHeaders {
     static final int MAX_HEADERS = 1_440;
 
     private final Map<Hash256, BlockHeader> headers = RecentMap.byAge(MAX_HEADERS);
-    private Hash256 refused = Hash256.ZERO;
-    private byte[] rawRefused = {};
+    private Hash256 rejectedBlock = Hash256.ZERO;
+    private byte[] rawRejectedBlock = {};
 
     void add(Hash256 hash, BlockHeader header) {
         headers.putIfAbsent(hash, header);
@@ -27,16 +27,16 @@ final class KnownHeaders {
         return headers.get(hash);
     }
 
-    void onRefused(Hash256 hash, byte[] rawBlock) {
-        refused = hash;
-        rawRefused = rawBlock;
+    void onRejected(Hash256 hash, byte[] rawBlock) {
+        rejectedBlock = hash;
+        rawRejectedBlock = rawBlock;
     }
 
     /**
      * Returns the last rejected block if it has this hash, otherwise null. It is kept because an operator may make the
      * daemons reconsider it.
      */
-    byte @Nullable [] refused(Hash256 hash) {
-        return refused.equals(hash) && rawRefused.length > 0 ? rawRefused : null;
+    byte @Nullable [] rejectedBlock(Hash256 hash) {
+        return rejectedBlock.equals(hash) && rawRejectedBlock.length > 0 ? rawRejectedBlock : null;
     }
 }

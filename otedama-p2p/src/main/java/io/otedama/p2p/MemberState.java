@@ -31,10 +31,10 @@ public record MemberState(
         boolean well) {
     static MemberState of(Member member, Links links, TipWatch tips) {
         PeerKey key = member.key();
-        boolean linked = links.to(key) != null;
+        boolean linked = links.linkTo(key) != null;
         Optional<String> difference =
-                linked ? links.troubles().warning(key).or(() -> tips.difference(key)) : Optional.empty();
-        Optional<Tip> proven = tips.proven(key);
+                linked ? links.failures().warning(key).or(() -> tips.lastingDifference(key)) : Optional.empty();
+        Optional<Tip> proven = tips.provenTip(key);
         return new MemberState(
                 key.text(),
                 key.shortText(),
@@ -43,22 +43,22 @@ public record MemberState(
                 proven.map(Tip::height).orElse(-1),
                 proven.map(tip -> tip.hash().toString()).orElse(""),
                 linked
-                        ? difference.orElseGet(() -> tips.standing(key))
-                        : links.troubles().of(member),
+                        ? difference.orElseGet(() -> tips.describeTip(key))
+                        : links.failures().lastFailure(member),
                 linked && difference.isEmpty());
     }
 
     /** Returns the combined health of all peer pools. */
     static ComponentHealth health(String name, List<MemberState> all) {
-        long open = all.stream().filter(MemberState::linked).count();
+        long connected = all.stream().filter(MemberState::linked).count();
         String detail = all.stream()
                 .filter(member -> !member.well())
                 .map(member -> member.health().detail())
                 .findFirst()
-                .orElse("connected to " + open + " of " + all.size() + " peer pools");
+                .orElse("connected to " + connected + " of " + all.size() + " peer pools");
         boolean well = all.stream().allMatch(MemberState::well);
         ComponentHealth health = well ? ComponentHealth.up(name, detail) : ComponentHealth.degraded(name, detail);
-        health = health.with("members", all.size()).with("linked", open);
+        health = health.with("members", all.size()).with("linked", connected);
         for (MemberState member : all) {
             health = health.with(member.health());
         }
@@ -66,15 +66,15 @@ public record MemberState(
     }
 
     ComponentHealth health() {
-        String part = "pool " + name;
+        String componentName = "pool " + name;
         ComponentHealth health = well
-                ? ComponentHealth.up(part, "linked, " + detail)
+                ? ComponentHealth.up(componentName, "linked, " + detail)
                 : linked
-                        ? ComponentHealth.degraded(part, detail)
+                        ? ComponentHealth.degraded(componentName, detail)
                                 .because(
                                         "a peer pool builds on a different chain",
                                         "Compare the best blocks of both nodes with a block explorer, and upgrade the daemon that differs.")
-                        : ComponentHealth.degraded(part, "no link with " + part + ": " + detail)
+                        : ComponentHealth.degraded(componentName, "no link with " + componentName + ": " + detail)
                                 .because(
                                         "a peer pool is not connected",
                                         "Check that it is running, and that each pool has the other's address and key.");

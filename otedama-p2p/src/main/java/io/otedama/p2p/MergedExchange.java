@@ -21,27 +21,27 @@ import java.util.concurrent.Executor;
  */
 final class MergedExchange implements AutoCloseable {
     private final Hash256 chain;
-    private final FetchContext with;
-    private final OwnDaemons submission;
+    private final FetchContext context;
+    private final OwnDaemons daemons;
     private final BlockExchange blocks;
 
-    /** @param own the executor of the federation's thread */
-    MergedExchange(MergedNode node, Network network, Executor own) {
+    /** @param executor the executor of the federation's thread */
+    MergedExchange(MergedNode node, Network network, Executor executor) {
         this.chain = network.id();
 
-        this.submission = new OwnDaemons(
+        this.daemons = new OwnDaemons(
                 node::submitters,
                 node.chain(),
                 () -> {}); // No refresh is needed, because the pool polls for work every second.
-        this.with = new FetchContext(submission, own, new ProofCheck(network), false);
-        this.blocks = new BlockExchange(with, true);
+        this.context = new FetchContext(daemons, executor, new ProofCheck(network), false);
+        this.blocks = new BlockExchange(context, true);
     }
 
     /** A link scoped to one merge-mined chain. Two instances for the same link and chain are equal. */
     private record ChainLink(Link link, Hash256 chain) implements Link {
         @Override
-        public PeerKey member() {
-            return link.member();
+        public PeerKey peerKey() {
+            return link.peerKey();
         }
 
         @Override
@@ -61,7 +61,7 @@ final class MergedExchange implements AutoCloseable {
     }
 
     void onOpen(Link link) {
-        if (link.readsMerged()) {
+        if (link.supportsMerged()) {
             blocks.onOpen(new ChainLink(link, chain));
         }
     }
@@ -71,7 +71,7 @@ final class MergedExchange implements AutoCloseable {
     }
 
     void onMessage(Link from, Merged message) {
-        if (from.readsMerged() && message.chain().equals(chain)) {
+        if (from.supportsMerged() && message.chain().equals(chain)) {
             blocks.onMessage(new ChainLink(from, chain), message.message());
         }
     }
@@ -85,7 +85,7 @@ final class MergedExchange implements AutoCloseable {
      * full block.
      */
     void onFound(Hash256 block, int height) {
-        with.fetch(block, raw -> {
+        context.fetch(block, raw -> {
             if (raw.length > 0) {
                 int proofBytes = AuxPowRules.length(raw, BlockHeader.BYTES);
                 blocks.onFound(FoundBlock.parse(height, block, raw, BlockHeader.BYTES + proofBytes));
@@ -99,6 +99,6 @@ final class MergedExchange implements AutoCloseable {
 
     @Override
     public void close() {
-        submission.close();
+        daemons.close();
     }
 }

@@ -4,7 +4,7 @@ import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.RecentMap;
-import io.otedama.p2p.OwnNodes.Answer;
+import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.BlockSubmitter;
@@ -29,47 +29,50 @@ final class OwnDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(OwnDaemon.class);
 
     /** The maximum number of rejected blocks and their descendants to remember. */
-    static final int MAX_REFUSED = 4_096;
+    static final int MAX_REJECTED = 4_096;
 
     /**
      * How long rejections are remembered. They must expire, because the tip may stay the same when an operator makes
      * the daemon reconsider a block.
      */
-    static final long REFUSED_NS = TimeUnit.MINUTES.toNanos(10);
+    static final long REJECTION_TTL_NS = TimeUnit.MINUTES.toNanos(10);
 
     /** How long a submission is retried while the daemon is busy with the previous block. */
-    private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SUBMIT_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** The maximum number of blocks queued for the daemon, which gets any further ones from its own network. */
-    private static final int MAX_BEHIND = 8;
+    private static final int MAX_QUEUED_BLOCKS = 8;
 
     /** How long lookups skip a daemon after it has failed to respond, so that it does not delay other lookups. */
-    private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long UNREACHABLE_BACKOFF_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final NodeSubmitter sender;
     private final BlockSubmitter submitter;
     private final ChainView chain;
-    private final Set<Hash256> refused = RecentMap.set(MAX_REFUSED);
-    private Hash256 refusedOn = Hash256.ZERO;
-    private long refusedNs;
-    private volatile @Nullable Long silentNs;
+    private final Set<Hash256> rejected = RecentMap.set(MAX_REJECTED);
+    private Hash256 rejectedAtTip = Hash256.ZERO;
+    private long rejectedAtNs;
+    private volatile @Nullable Long unreachableSinceNs;
 
     OwnDaemon(BlockSubmitter submitter, ChainView chain) {
         this.chain = chain;
         this.submitter = submitter;
-        this.sender = new NodeSubmitter(submitter, GIVE_UP_NS, MAX_BEHIND);
+        this.sender = new NodeSubmitter(submitter, SUBMIT_RETRY_NS, MAX_QUEUED_BLOCKS);
     }
 
     /**
      * Submits a block asynchronously. The callback is invoked exactly once, even on an exception, because otherwise the
      * next block would wait forever.
      */
-    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
+    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> callback) {
         try {
             sender.submit(
-                    hash, node -> attempt(rawBlock, hash, parent), then, why -> then.accept(new Answer.Silence(why)));
+                    hash,
+                    node -> trySubmit(rawBlock, hash, parent),
+                    callback,
+                    reason -> callback.accept(new SubmitResponse.Unreachable(reason)));
         } catch (RejectedExecutionException e) {
-            then.accept(new Answer.Silence(submitter.name() + " is busy with earlier blocks"));
+            callback.accept(new SubmitResponse.Unreachable(submitter.name() + " is busy with earlier blocks"));
         }
     }
 
@@ -78,16 +81,16 @@ final class OwnDaemon {
         sender.close(0);
     }
 
-    private Answer attempt(byte[] rawBlock, Hash256 hash, Hash256 parent) {
+    private SubmitResponse trySubmit(byte[] rawBlock, Hash256 hash, Hash256 parent) {
         try {
             SubmitResult result = submitter.submit(rawBlock, hash);
             if (result.outcome() == SubmitResult.Outcome.REJECTED) {
-                refuse(hash);
+                markRejected(hash);
             }
-            return new Answer.Judged(result);
+            return new SubmitResponse.Evaluated(result);
         } catch (NodeException e) {
             if (lacks(parent)) {
-                return new Answer.ParentMissing();
+                return new SubmitResponse.ParentMissing();
             }
             throw e;
         }
@@ -95,22 +98,22 @@ final class OwnDaemon {
 
     private boolean lacks(Hash256 block) {
         try {
-            return holding(block).part() == Part.NOTHING;
+            return queryBlock(block).part() == Part.NOTHING;
         } catch (NodeException e) {
             LOG.debug("Could not look up block {}: {}", block, e.getMessage());
             return false;
         }
     }
 
-    private void refuse(Hash256 block) {
+    private void markRejected(Hash256 block) {
         Hash256 tip = tip();
-        synchronized (refused) {
-            if (!tip.equals(refusedOn)) {
-                refused.clear();
+        synchronized (rejected) {
+            if (!tip.equals(rejectedAtTip)) {
+                rejected.clear();
             }
-            refusedOn = tip;
-            refusedNs = System.nanoTime();
-            refused.add(block);
+            rejectedAtTip = tip;
+            rejectedAtNs = System.nanoTime();
+            rejected.add(block);
         }
     }
 
@@ -124,46 +127,46 @@ final class OwnDaemon {
     }
 
     /** Returns whether the daemon has rejected the block or its parent, and that rejection is still current. */
-    boolean refuses(Hash256 block, Hash256 parent) {
-        synchronized (refused) {
-            if (!refused.contains(block) && !refused.contains(parent)) {
+    boolean hasRejected(Hash256 block, Hash256 parent) {
+        synchronized (rejected) {
+            if (!rejected.contains(block) && !rejected.contains(parent)) {
                 return false;
             }
         }
         Hash256 tip = tip();
-        synchronized (refused) {
-            if (!tip.equals(refusedOn) || System.nanoTime() - refusedNs > REFUSED_NS) {
-                refused.clear();
+        synchronized (rejected) {
+            if (!tip.equals(rejectedAtTip) || System.nanoTime() - rejectedAtNs > REJECTION_TTL_NS) {
+                rejected.clear();
                 return false;
             }
-            refused.add(block);
+            rejected.add(block);
             return true;
         }
     }
 
     /** Returns what the daemon has of a block; empty if it failed to respond, now or recently. */
-    Optional<BlockHolding> look(Hash256 block) {
-        Long since = silentNs;
-        if (since != null && System.nanoTime() - since < SILENT_NS) {
+    Optional<BlockHolding> lookUp(Hash256 block) {
+        Long since = unreachableSinceNs;
+        if (since != null && System.nanoTime() - since < UNREACHABLE_BACKOFF_NS) {
             return Optional.empty();
         }
         try {
-            BlockHolding answer = holding(block);
-            silentNs = null;
-            return Optional.of(answer);
+            BlockHolding result = queryBlock(block);
+            unreachableSinceNs = null;
+            return Optional.of(result);
         } catch (NodeException e) {
             LOG.debug("Could not look up block {}: {}", block, e.getMessage());
-            silentNs = System.nanoTime();
+            unreachableSinceNs = System.nanoTime();
             return Optional.empty();
         }
     }
 
     /** Queries what the daemon has of a block, falling back to the chain view if the submitter cannot report it. */
-    private BlockHolding holding(Hash256 block) {
-        return submitter.holding(block).orElseGet(() -> new BlockHolding(part(block), BigInteger.ZERO));
+    private BlockHolding queryBlock(Hash256 block) {
+        return submitter.holding(block).orElseGet(() -> new BlockHolding(partFromChainView(block), BigInteger.ZERO));
     }
 
-    private Part part(Hash256 block) {
+    private Part partFromChainView(Hash256 block) {
         try {
             return switch (chain.find(block).state()) {
                 case UNKNOWN -> Part.NOTHING;
@@ -181,9 +184,9 @@ final class OwnDaemon {
      * Returns the work of the daemon's chain above a block, in expected hashes; empty if the block is not in its chain.
      */
     Optional<BigInteger> workAbove(Hash256 block) {
-        return look(block)
-                .filter(below -> below.part() == Part.CHAIN)
-                .flatMap(below -> look(tip())
-                        .map(top -> top.chainWork().subtract(below.chainWork()).max(BigInteger.ZERO)));
+        return lookUp(block)
+                .filter(base -> base.part() == Part.CHAIN)
+                .flatMap(base -> lookUp(tip())
+                        .map(top -> top.chainWork().subtract(base.chainWork()).max(BigInteger.ZERO)));
     }
 }

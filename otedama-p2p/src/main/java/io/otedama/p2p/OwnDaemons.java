@@ -4,7 +4,7 @@ import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Threads;
-import io.otedama.p2p.OwnNodes.Answer;
+import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.BlockSubmitter;
@@ -36,44 +36,44 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnDaemons implements OwnNodes, AutoCloseable {
     /** The maximum number of queued blocks, and of queued lookups. */
-    static final int MAX_WAITING = 64;
+    static final int MAX_QUEUED = 64;
 
     /** The maximum total size of the queued blocks. */
-    static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
+    static final long MAX_QUEUED_BYTES = 64L * 1024 * 1024;
 
     /**
      * The maximum number of queued reads for peers. They have their own queue, so that they neither delay nor displace
      * a new block.
      */
-    static final int MAX_FETCHES = 8;
+    static final int MAX_QUEUED_READS = 8;
 
     /**
      * How long to wait for another daemon to accept a block after one has rejected it. A Template Provider rejects
      * every block that is not its own.
      */
-    private static final long OTHERS_MS = 15_000;
+    private static final long OTHER_DAEMONS_TIMEOUT_MS = 15_000;
 
     private static final long CLOSE_WAIT_MS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(OwnDaemons.class);
 
     private final Supplier<List<BlockSubmitter>> submitters;
     private final ChainView chain;
-    private final Runnable taken;
-    private final ExecutorService thread = Threads.prestarted("otedama-federation-node", MAX_WAITING);
-    private final ExecutorService reads = Threads.pool("otedama-federation-read", 1, MAX_FETCHES);
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final Runnable onAccepted;
+    private final ExecutorService submitExecutor = Threads.prestarted("otedama-federation-node", MAX_QUEUED);
+    private final ExecutorService readExecutor = Threads.pool("otedama-federation-read", 1, MAX_QUEUED_READS);
+    private final AtomicLong queuedBytes = new AtomicLong();
 
-    private final ExecutorService looks = Threads.pool("otedama-federation-look", 1, MAX_WAITING);
+    private final ExecutorService lookupExecutor = Threads.pool("otedama-federation-look", 1, MAX_QUEUED);
     private final Map<BlockSubmitter, OwnDaemon> daemons = new ConcurrentHashMap<>();
 
     /**
      * @param submitters supplies the daemons' submitters; called on each use
-     * @param taken run for each block that a daemon has accepted
+     * @param onAccepted run for each block that a daemon has accepted
      */
-    OwnDaemons(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable taken) {
+    OwnDaemons(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable onAccepted) {
         this.submitters = submitters;
         this.chain = chain;
-        this.taken = taken;
+        this.onAccepted = onAccepted;
     }
 
     /** Creates the instance for the pool's main chain. */
@@ -89,119 +89,121 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     }
 
     @Override
-    public void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
-        Runnable judging = () -> {
+    public void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> callback) {
+        Runnable task = () -> {
             try {
-                then.accept(judge(rawBlock, hash, parent));
+                callback.accept(submitToAll(rawBlock, hash, parent));
             } finally {
-                waitingBytes.addAndGet(-rawBlock.length);
+                queuedBytes.addAndGet(-rawBlock.length);
             }
         };
-        if (waitingBytes.addAndGet(rawBlock.length) > MAX_WAITING_BYTES || !Threads.offer(thread, judging)) {
-            waitingBytes.addAndGet(-rawBlock.length);
-            then.accept(new Answer.Silence("too many blocks are queued for the nodes"));
+        if (queuedBytes.addAndGet(rawBlock.length) > MAX_QUEUED_BYTES || !Threads.offer(submitExecutor, task)) {
+            queuedBytes.addAndGet(-rawBlock.length);
+            callback.accept(new SubmitResponse.Unreachable("too many blocks are queued for the nodes"));
         }
     }
 
-    private Answer judge(byte[] rawBlock, Hash256 hash, Hash256 parent) {
+    private SubmitResponse submitToAll(byte[] rawBlock, Hash256 hash, Hash256 parent) {
         List<OwnDaemon> all = daemons();
-        BlockingQueue<Answer> replies = new LinkedBlockingQueue<>(Math.max(1, all.size()));
+        BlockingQueue<SubmitResponse> replies = new LinkedBlockingQueue<>(Math.max(1, all.size()));
         all.forEach(daemon -> daemon.submit(rawBlock, hash, parent, replies::add));
-        Answer answer = best(replies, all.size());
-        if (answer instanceof Answer.Judged judged && judged.result().isSuccess()) {
-            taken.run();
+        SubmitResponse result = bestResult(replies, all.size());
+        if (result instanceof SubmitResponse.Evaluated evaluated
+                && evaluated.result().isSuccess()) {
+            onAccepted.run();
         }
-        return answer;
+        return result;
     }
 
-    private static Answer best(BlockingQueue<Answer> replies, int daemons) {
+    private static SubmitResponse bestResult(BlockingQueue<SubmitResponse> replies, int daemons) {
         SubmitResult best = null;
         boolean lacksParent = false;
-        Answer silence = new Answer.Silence("there is no node");
+        SubmitResponse unreachable = new SubmitResponse.Unreachable("there is no node");
         try {
             for (int i = 0; i < daemons && (best == null || !best.isSuccess()); i++) {
-                Answer reply = best == null ? replies.take() : replies.poll(OTHERS_MS, TimeUnit.MILLISECONDS);
+                SubmitResponse reply =
+                        best == null ? replies.take() : replies.poll(OTHER_DAEMONS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
                 if (reply == null) {
                     break;
                 }
-                if (reply instanceof Answer.Silence away) {
-                    silence = away;
-                } else if (!(reply instanceof Answer.Judged judged)) {
+                if (reply instanceof SubmitResponse.Unreachable failure) {
+                    unreachable = failure;
+                } else if (!(reply instanceof SubmitResponse.Evaluated evaluated)) {
                     lacksParent = true;
-                } else if (best == null || judged.result().outcome().compareTo(best.outcome()) < 0) {
-                    best = judged.result();
+                } else if (best == null || evaluated.result().outcome().compareTo(best.outcome()) < 0) {
+                    best = evaluated.result();
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            silence = new Answer.Silence("the pool is shutting down");
+            unreachable = new SubmitResponse.Unreachable("the pool is shutting down");
         }
         if (best != null && (!lacksParent || best.outcome() != SubmitResult.Outcome.REJECTED)) {
-            return new Answer.Judged(best);
+            return new SubmitResponse.Evaluated(best);
         }
-        return lacksParent ? new Answer.ParentMissing() : silence;
+        return lacksParent ? new SubmitResponse.ParentMissing() : unreachable;
     }
 
     @Override
-    public void look(Hash256 block, Hash256 parent, Consumer<Holding> then) {
-        ask(looks, () -> holding(block, parent), new Holding(Standing.SILENT, false), then);
+    public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> callback) {
+        runQuery(lookupExecutor, () -> blockStatus(block, parent), new BlockStatus(BlockState.SILENT, false), callback);
     }
 
-    private Holding holding(Hash256 block, Hash256 parent) {
-        boolean near = false;
-        boolean refuses = false;
-        Part least = null;
+    private BlockStatus blockStatus(Hash256 block, Hash256 parent) {
+        boolean availableLocally = false;
+        boolean rejected = false;
+        Part min = null;
         for (OwnDaemon daemon : daemons()) {
-            if (daemon.refuses(block, parent)) {
-                refuses = true;
+            if (daemon.hasRejected(block, parent)) {
+                rejected = true;
                 continue;
             }
-            Part part = daemon.look(block).map(BlockHolding::part).orElse(null);
+            Part part = daemon.lookUp(block).map(BlockHolding::part).orElse(null);
             if (part != null) {
-                near |= part.compareTo(Part.BLOCK) >= 0;
-                least = least == null || part.compareTo(least) < 0 ? part : least;
+                availableLocally |= part.compareTo(Part.BLOCK) >= 0;
+                min = min == null || part.compareTo(min) < 0 ? part : min;
             }
         }
-        Standing none = refuses ? Standing.REFUSED : Standing.SILENT;
-        return new Holding(least == null ? none : Standing.valueOf(least.name()), near);
+        BlockState fallback = rejected ? BlockState.REFUSED : BlockState.SILENT;
+        return new BlockStatus(min == null ? fallback : BlockState.valueOf(min.name()), availableLocally);
     }
 
     @Override
-    public void workAbove(Hash256 block, Consumer<BigInteger> then) {
-        ask(
-                looks,
+    public void workAbove(Hash256 block, Consumer<BigInteger> callback) {
+        runQuery(
+                lookupExecutor,
                 () -> daemons().stream()
                         .flatMap(daemon -> daemon.workAbove(block).stream())
                         .min(Comparator.naturalOrder())
                         .orElse(BigInteger.ZERO),
                 BigInteger.ZERO,
-                then);
+                callback);
     }
 
     /**
      * Runs a query on a thread that is separate from block submission, so that it never delays a new block.
      *
-     * @param busy the result to deliver if the queue is full; the caller retries later
+     * @param busyResult the result to deliver if the queue is full; the caller retries later
      */
-    private static <T> void ask(Executor thread, Supplier<T> question, T busy, Consumer<T> then) {
-        if (!Threads.offer(thread, () -> then.accept(question.get()))) {
-            then.accept(busy);
+    private static <T> void runQuery(Executor executor, Supplier<T> query, T busyResult, Consumer<T> callback) {
+        if (!Threads.offer(executor, () -> callback.accept(query.get()))) {
+            callback.accept(busyResult);
         }
     }
 
     @Override
-    public void fetch(Hash256 hash, Consumer<byte[]> then) {
-        ask(reads, () -> answer(hash, chain::block), new byte[0], then);
+    public void fetch(Hash256 hash, Consumer<byte[]> callback) {
+        runQuery(readExecutor, () -> readOrEmpty(hash, chain::block), new byte[0], callback);
     }
 
     @Override
-    public void header(Hash256 hash, Consumer<byte[]> then) {
-        ask(reads, () -> answer(hash, chain::header), new byte[0], then);
+    public void header(Hash256 hash, Consumer<byte[]> callback) {
+        runQuery(readExecutor, () -> readOrEmpty(hash, chain::header), new byte[0], callback);
     }
 
-    private static byte[] answer(Hash256 hash, Function<Hash256, Optional<byte[]>> question) {
+    private static byte[] readOrEmpty(Hash256 hash, Function<Hash256, Optional<byte[]>> query) {
         try {
-            return question.apply(hash).orElse(new byte[0]);
+            return query.apply(hash).orElse(new byte[0]);
         } catch (NodeException e) {
             LOG.debug("Could not read block {} from the node: {}", hash, e.getMessage());
             return new byte[0];
@@ -210,11 +212,11 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
-        reads.shutdownNow();
-        looks.shutdownNow();
+        submitExecutor.shutdownNow();
+        readExecutor.shutdownNow();
+        lookupExecutor.shutdownNow();
         daemons.values().forEach(OwnDaemon::abort);
-        if (!Threads.shutdownAndWait(thread, CLOSE_WAIT_MS)) {
+        if (!Threads.shutdownAndWait(submitExecutor, CLOSE_WAIT_MS)) {
             LOG.warn("Shutting down while a node is still processing a peer pool's block");
         }
     }

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
  */
 interface OwnNodes {
     /** Submits a block that another pool has found. */
-    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then);
+    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> callback);
 
     /** Fetches a full block. The callback gets an empty array if it is not available. */
-    void fetch(Hash256 hash, Consumer<byte[]> then);
+    void fetch(Hash256 hash, Consumer<byte[]> callback);
 
     /** Fetches a block's 80-byte header. The callback gets an empty array if it is not available. */
-    void header(Hash256 hash, Consumer<byte[]> then);
+    void header(Hash256 hash, Consumer<byte[]> callback);
 
     /**
      * Looks up the current state of a block on the daemons.
@@ -25,24 +25,24 @@ interface OwnNodes {
      * @param parent the block's parent, or {@link Hash256#ZERO} if unknown; a daemon that has rejected the parent
      *     counts as rejecting the block too
      */
-    void look(Hash256 block, Hash256 parent, Consumer<Holding> then);
+    void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> callback);
 
     /** Queries the work of our chain above one of its blocks, in expected hashes, on the daemon that has the least. */
-    void workAbove(Hash256 block, Consumer<BigInteger> then);
+    void workAbove(Hash256 block, Consumer<BigInteger> callback);
 
     /**
      * The state of one block on this pool's daemons.
      *
-     * @param standing the state on the daemon that has the least of the block, ignoring daemons that reject it
-     * @param near whether at least one daemon has the full block
+     * @param state the state on the daemon that has the least of the block, ignoring daemons that reject it
+     * @param availableLocally whether at least one daemon has the full block
      */
-    record Holding(Standing standing, boolean near) {}
+    record BlockStatus(BlockState state, boolean availableLocally) {}
 
     /**
      * What the daemons have of a block: nothing, its header, the full block, or the block as part of the best chain.
      * Two further values mean that they are unreachable or have rejected it.
      */
-    enum Standing {
+    enum BlockState {
         /** No daemon was reachable. */
         SILENT,
         /** The daemons rejected the block or an ancestor, and their tip has not changed since. */
@@ -57,16 +57,16 @@ interface OwnNodes {
     }
 
     /** The result of submitting a block. */
-    sealed interface Answer {
+    sealed interface SubmitResponse {
         /**
          * The daemons have evaluated the submitted block; holds the most favorable result that any of them returned.
          */
-        record Judged(SubmitResult result) implements Answer {}
+        record Evaluated(SubmitResult result) implements SubmitResponse {}
 
         /** The daemons lack the block's parent. */
-        record ParentMissing() implements Answer {}
+        record ParentMissing() implements SubmitResponse {}
 
         /** No daemon was reachable. */
-        record Silence(String reason) implements Answer {}
+        record Unreachable(String reason) implements SubmitResponse {}
     }
 }

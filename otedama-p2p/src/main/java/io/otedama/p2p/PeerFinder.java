@@ -26,37 +26,41 @@ import org.slf4j.LoggerFactory;
 final class PeerFinder {
     private static final Logger LOG = LoggerFactory.getLogger(PeerFinder.class);
     private static final long TICK_MS = 1_000;
-    private static final long SAVE_MS = 600_000;
-    private static final long LONGEST_PAUSE_MS = 60_000;
+    private static final long SAVE_INTERVAL_MS = 600_000;
+    private static final long MAX_RETRY_DELAY_MS = 60_000;
 
     /** The delay before the first lookup of a peer with a configured address, which may be about to connect anyway. */
-    private static final long PATIENCE_MS = 15_000;
+    private static final long FIRST_LOOKUP_DELAY_MS = 15_000;
 
     /** The time of the next DHT lookup for a peer pool, and the current retry delay. */
-    private record Turn(long atMs, long pauseMs) {}
+    private record NextLookup(long atMs, long retryDelayMs) {}
 
     private final Links links;
-    private final WorkQueue work;
-    private final ProtocolContext world;
+    private final WorkQueue workQueue;
+    private final ProtocolContext context;
     private final Supplier<List<Member>> members;
     private final Dht dht;
-    private final @Nullable AddressBook book;
+    private final @Nullable AddressBook addressBook;
     private Set<PeerKey> linked = Set.of();
-    private final Map<PeerKey, Turn> missing = new HashMap<>();
-    private long savedMs;
+    private final Map<PeerKey, NextLookup> pendingLookups = new HashMap<>();
+    private long lastSavedMs;
 
-    private PeerFinder(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
+    private PeerFinder(Links links, WorkQueue workQueue, TlsIdentity identity, Supplier<List<Member>> members) {
         this.links = links;
-        this.work = work;
-        this.world = links.context(work);
+        this.workQueue = workQueue;
+        this.context = links.context(workQueue);
         this.members = members;
-        this.book = identity.file()
+        this.addressBook = identity.file()
                 .map(file -> new AddressBook(file.resolveSibling(AddressBook.FILE)))
                 .orElse(null);
-        this.savedMs = world.nowMs();
-        var listens = links.address();
+        this.lastSavedMs = context.nowMs();
+        var listenAddress = links.address();
         this.dht = new Dht(
-                identity, world, System::currentTimeMillis, listens == null ? 0 : listens.getPort(), links.keys());
+                identity,
+                context,
+                System::currentTimeMillis,
+                listenAddress == null ? 0 : listenAddress.getPort(),
+                links.keys());
     }
 
     /**
@@ -64,42 +68,46 @@ final class PeerFinder {
      *
      * @param links the links, which must already be started
      */
-    static PeerFinder start(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
-        PeerFinder finder = new PeerFinder(links, work, identity, members);
-        links.strangers()
+    static PeerFinder start(Links links, WorkQueue workQueue, TlsIdentity identity, Supplier<List<Member>> members) {
+        PeerFinder finder = new PeerFinder(links, workQueue, identity, members);
+        links.dhtLinks()
                 .listen((from, message) ->
-                        work.offer(finder, message.sizeBytes(), () -> finder.dht.onMessage(from, message)));
-        work.execute(() -> {
-            finder.dht.start(finder.book == null ? List.of() : finder.book.load());
+                        workQueue.offer(finder, message.sizeBytes(), () -> finder.dht.onMessage(from, message)));
+        workQueue.execute(() -> {
+            finder.dht.start(finder.addressBook == null ? List.of() : finder.addressBook.load());
             finder.tick();
         });
         return finder;
     }
 
     private void tick() {
-        world.after(TICK_MS, this::tick); // Scheduled first, so that an exception below does not stop the ticks.
-        Set<PeerKey> open = links.open().stream().map(Link::member).collect(Collectors.toSet());
+        context.scheduleAfter(
+                TICK_MS, this::tick); // Scheduled first, so that an exception below does not stop the ticks.
+        Set<PeerKey> open = links.openLinks().stream().map(Link::peerKey).collect(Collectors.toSet());
         open.stream().filter(key -> !linked.contains(key)).forEach(key -> dht.onOpen(new Contact(key, "", 0)));
         linked.stream().filter(key -> !open.contains(key)).forEach(dht::onClosed);
         linked = open;
-        members.get().stream().filter(member -> !open.contains(member.key())).forEach(this::look);
-        missing.keySet().removeAll(open);
-        if (world.nowMs() - savedMs > SAVE_MS) {
+        members.get().stream().filter(member -> !open.contains(member.key())).forEach(this::lookUpIfDue);
+        pendingLookups.keySet().removeAll(open);
+        if (context.nowMs() - lastSavedMs > SAVE_INTERVAL_MS) {
             save();
         }
     }
 
-    private void look(Member member) {
-        long nowMs = world.nowMs();
-        Turn turn = missing.computeIfAbsent(
-                member.key(), key -> new Turn(nowMs + (member.host() == null ? TICK_MS : PATIENCE_MS), TICK_MS));
-        if (turn.atMs() > nowMs) {
+    private void lookUpIfDue(Member member) {
+        long nowMs = context.nowMs();
+        NextLookup nextLookup = pendingLookups.computeIfAbsent(
+                member.key(),
+                key -> new NextLookup(nowMs + (member.host() == null ? TICK_MS : FIRST_LOOKUP_DELAY_MS), TICK_MS));
+        if (nextLookup.atMs() > nowMs) {
             return;
         }
-        long pauseMs = Math.min(2 * turn.pauseMs(), LONGEST_PAUSE_MS);
-        missing.put(member.key(), new Turn(nowMs + pauseMs + world.random().nextLong(pauseMs), pauseMs));
-        dht.find(member.key(), finding -> {
-            Contact found = finding.contact();
+        long retryDelayMs = Math.min(2 * nextLookup.retryDelayMs(), MAX_RETRY_DELAY_MS);
+        pendingLookups.put(
+                member.key(),
+                new NextLookup(nowMs + retryDelayMs + context.random().nextLong(retryDelayMs), retryDelayMs));
+        dht.find(member.key(), result -> {
+            Contact found = result.contact();
             if (found != null && found.port() != 0) {
                 LOG.info("Found peer pool {} at {}:{}", member.key().shortText(), found.host(), found.port());
             }
@@ -107,14 +115,14 @@ final class PeerFinder {
     }
 
     private void save() {
-        savedMs = world.nowMs();
-        if (book != null) {
-            book.save(dht.known());
+        lastSavedMs = context.nowMs();
+        if (addressBook != null) {
+            addressBook.save(dht.recordsToSave());
         }
     }
 
     /** Saves the known addresses for the next start. Thread-safe; call before the work queue is closed. */
     void close() {
-        work.execute(this::save);
+        workQueue.execute(this::save);
     }
 }

@@ -27,38 +27,38 @@ final class ProofCheck {
     private static final int MAX_EASING_BITS = 2;
 
     private final PowHasher hasher;
-    private final PowHasher names;
-    private final boolean test;
-    private final boolean decides;
+    private final PowHasher blockHasher;
+    private final boolean testNetwork;
+    private final boolean isConclusive;
     private final OptionalInt chainId;
     private final byte[] hash = new byte[32];
-    private @Nullable Target now;
+    private @Nullable Target nextTarget;
 
     ProofCheck(Network network) {
         ProofOfWork algorithm = ProofOfWorks.of(network);
         this.hasher = algorithm.newHasher();
-        this.names = algorithm.blockNames().newHasher();
-        this.test = network.test();
+        this.blockHasher = algorithm.blockNames().newHasher();
+        this.testNetwork = network.test();
         this.chainId = network.rules().chainId();
-        this.decides = chainId.isEmpty() && network.rules().algorithms().size() == 1;
+        this.isConclusive = chainId.isEmpty() && network.rules().algorithms().size() == 1;
     }
 
     /** Sets the target that the pool's own daemon requires for the next block. */
     void onTarget(Target target) {
-        now = target;
+        nextTarget = target;
     }
 
     /**
      * Returns whether a header without valid proof of work is certainly invalid. That is not so on chains where the
      * work may be in another chain's header or use another algorithm, because only the daemons can verify it there.
      */
-    boolean decides() {
-        return decides;
+    boolean isConclusive() {
+        return isConclusive;
     }
 
     /** Returns the hash of the block that starts with this header. */
-    Hash256 nameOf(byte[] header) {
-        names.hash(header, 0, hash, 0);
+    Hash256 blockHash(byte[] header) {
+        blockHasher.hash(header, 0, hash, 0);
         return Hash256.ofInternal(hash);
     }
 
@@ -67,7 +67,7 @@ final class ProofCheck {
      *
      * @param header the header, followed by its AuxPoW if it has one
      */
-    boolean isProven(byte[] header) {
+    boolean hasValidProofOfWork(byte[] header) {
         Target target;
         try {
             target = BlockHeader.parse(header, 0).target();
@@ -75,17 +75,17 @@ final class ProofCheck {
             return false;
         }
         if (header.length > BlockHeader.BYTES) {
-            return isSolvedElsewhere(header, target);
+            return hasValidAuxPow(header, target);
         }
         hasher.hash(header, 0, hash, 0);
         return target.isMetBy(hash, 0);
     }
 
-    private boolean isSolvedElsewhere(byte[] header, Target target) {
+    private boolean hasValidAuxPow(byte[] header, Target target) {
         byte[] proof = Arrays.copyOfRange(header, BlockHeader.BYTES, header.length);
         return chainId.isPresent()
                 && Calls.falseIfInvalid(
-                        () -> AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
+                        () -> AuxPowRules.fault(proof, blockHash(header), chainId.getAsInt(), target, hasher)
                                 .isEmpty());
     }
 
@@ -98,9 +98,9 @@ final class ProofCheck {
      * Returns whether this much work is enough to be worth processing. Always true on test networks, where the
      * difficulty can drop to the minimum from one block to the next.
      */
-    boolean counts(BigInteger work) {
-        return test
-                || now == null
-                || work.shiftLeft(MAX_EASING_BITS).compareTo(Work.of(now).toBigInteger()) >= 0;
+    boolean isEnoughWork(BigInteger work) {
+        return testNetwork
+                || nextTarget == null
+                || work.shiftLeft(MAX_EASING_BITS).compareTo(Work.of(nextTarget).toBigInteger()) >= 0;
     }
 }

@@ -33,123 +33,133 @@ final class TipProofs {
      */
     private static final int BURST = 2 * GossipMessage.MAX_HEADERS;
 
-    private final FetchContext with;
-    private final ProofCheck work;
-    private final HeaderTrail trail = new HeaderTrail();
-    private final Map<Link, Talk> talks = new LinkedHashMap<>();
+    private final FetchContext context;
+    private final ProofCheck proofCheck;
+    private final RecentHeaders recentHeaders = new RecentHeaders();
+    private final Map<Link, PeerSession> sessions = new LinkedHashMap<>();
 
     /** The verification rate limit of each peer, which survives reconnections. */
-    private final Map<PeerKey, TokenBucket> budgets = new HashMap<>();
+    private final Map<PeerKey, TokenBucket> rateLimits = new HashMap<>();
 
     private @Nullable Tip tip;
 
     /**
      * A verified block on a peer pool's branch.
      *
-     * @param work total work from the fork point up to it
+     * @param proofCheck total work from the fork point up to it
      */
-    private record Headway(Hash256 block, BigInteger work) {}
+    private record VerifiedBlock(Hash256 block, BigInteger proofCheck) {}
 
     /** The state of the header exchange with one peer pool. */
-    private static final class Talk {
-        private final TreeMap<Integer, Headway> branch = new TreeMap<>();
-        private @Nullable Tip shown;
-        private boolean deepened;
+    private static final class PeerSession {
+        private final TreeMap<Integer, VerifiedBlock> branch = new TreeMap<>();
+        private @Nullable Tip lastSentTip;
+        private boolean historyRequested;
     }
 
-    TipProofs(FetchContext with) {
-        this.with = with;
-        this.work = with.proof();
+    TipProofs(FetchContext context) {
+        this.context = context;
+        this.proofCheck = context.proof();
     }
 
     void onOpen(Link link) {
-        talks.put(link, new Talk());
-        showAll();
+        sessions.put(link, new PeerSession());
+        sendProofs();
     }
 
     void onClosed(Link link) {
-        talks.remove(link);
+        sessions.remove(link);
     }
 
-    void onOwnTip(Tip now) {
-        Tip before = tip;
-        tip = now;
-        if (!now.equals(before)) {
-            trail.onTip(before, now);
+    void onOwnTip(Tip newTip) {
+        Tip previousTip = tip;
+        tip = newTip;
+        if (!newTip.equals(previousTip)) {
+            recentHeaders.onTip(previousTip, newTip);
         }
     }
 
     void tick() {
-        trail.tick();
+        recentHeaders.tick();
     }
 
     /** Handles a peer's tip announcement. A peer that is far behind is sent headers starting from its own height. */
-    void onTip(Link from, Tip theirs) {
-        Talk talk = talks.get(from);
-        Tip ours = tip;
-        if (talk != null && ours != null && !talk.deepened && theirs.height() < ours.height() - HeaderTrail.USUAL) {
-            talk.deepened = true;
-            talk.shown = null;
-            trail.need(theirs.height() - OVERLAP);
+    void onTip(Link from, Tip peerTip) {
+        PeerSession session = sessions.get(from);
+        Tip ourTip = tip;
+        if (session != null
+                && ourTip != null
+                && !session.historyRequested
+                && peerTip.height() < ourTip.height() - RecentHeaders.DEFAULT_DEPTH) {
+            session.historyRequested = true;
+            session.lastSentTip = null;
+            recentHeaders.extendTo(peerTip.height() - OVERLAP);
         }
     }
 
-    private void showAll() {
-        Tip now = tip;
-        if (now == null || !trail.has(now.height(), now.hash())) {
+    private void sendProofs() {
+        Tip currentTip = tip;
+        if (currentTip == null || !recentHeaders.has(currentTip.height(), currentTip.hash())) {
             return;
         }
-        with.tips().onOwnChain(trail.blocks);
-        talks.forEach((link, talk) -> {
-            if (!now.equals(talk.shown)) {
-                int from = talk.shown == null ? 0 : Math.min(talk.shown.height(), now.height()) - OVERLAP;
-                link.send(new TipProof(now.height(), trail.from(from)));
-                talk.shown = now;
+        context.tips().onOwnChain(recentHeaders.blocks);
+        sessions.forEach((link, session) -> {
+            if (!currentTip.equals(session.lastSentTip)) {
+                int from = session.lastSentTip == null
+                        ? 0
+                        : Math.min(session.lastSentTip.height(), currentTip.height()) - OVERLAP;
+                link.send(new TipProof(currentTip.height(), recentHeaders.headersFrom(from)));
+                session.lastSentTip = currentTip;
             }
         });
     }
 
     void onProof(Link from, TipProof proof) {
-        Talk talk = talks.get(from);
-        if (talk == null || proof.headers().length == 0) {
+        PeerSession session = sessions.get(from);
+        if (session == null || proof.headers().length == 0) {
             return;
         }
         int height = proof.height() - proof.headers().length / BlockHeader.BYTES;
         Hash256 previous = BlockHeader.parse(proof.headers(), 0).previousBlock();
-        BigInteger sum = workUpTo(talk, height, previous);
-        TreeMap<Integer, Headway> blocks = new TreeMap<>();
-        for (int at = 0; at < proof.headers().length; at += BlockHeader.BYTES) {
-            byte[] raw = Arrays.copyOfRange(proof.headers(), at, at + BlockHeader.BYTES);
+        BigInteger totalWork = workUpTo(session, height, previous);
+        TreeMap<Integer, VerifiedBlock> blocks = new TreeMap<>();
+        for (int offset = 0; offset < proof.headers().length; offset += BlockHeader.BYTES) {
+            byte[] raw = Arrays.copyOfRange(proof.headers(), offset, offset + BlockHeader.BYTES);
             BlockHeader header = BlockHeader.parse(raw, 0);
-            Hash256 hash = work.nameOf(raw);
+            Hash256 hash = proofCheck.blockHash(raw);
             height++;
             if (!header.previousBlock().equals(previous)) {
-                sum = null; // Older versions leave a gap after a long outage, so only the headers after the gap count.
+                totalWork =
+                        null; // Older versions leave a gap after a long outage, so only the headers after the gap
+                              // count.
                 blocks.clear();
             }
-            BigInteger known = workUpTo(talk, height, hash);
-            if (known == null) {
-                if (!mayCheck(from.member())) {
+            BigInteger knownWork = workUpTo(session, height, hash);
+            if (knownWork == null) {
+                if (!tryAcquireCheck(from.peerKey())) {
                     return;
                 }
-                if (work.decides() && !work.isProven(raw)) {
+                if (proofCheck.isConclusive() && !proofCheck.hasValidProofOfWork(raw)) {
                     from.close("it sent a header without valid proof of work");
                     return;
                 }
-                with.shown().add(hash, header);
+                context.knownHeaders().add(hash, header);
             }
-            sum = known != null || sum == null ? known : work.decides() ? sum.add(ProofCheck.work(header)) : sum;
-            blocks.put(height, new Headway(hash, sum == null ? BigInteger.ZERO : sum));
+            totalWork = knownWork != null || totalWork == null
+                    ? knownWork
+                    : proofCheck.isConclusive() ? totalWork.add(ProofCheck.work(header)) : totalWork;
+            blocks.put(height, new VerifiedBlock(hash, totalWork == null ? BigInteger.ZERO : totalWork));
             previous = hash;
         }
-        if (sum != null) {
-            learn(from, talk, blocks);
+        if (totalWork != null) {
+            recordBranch(from, session, blocks);
         }
     }
 
-    private boolean mayCheck(PeerKey member) {
-        long nowNs = with.nowNs();
-        return budgets.computeIfAbsent(member, key -> new TokenBucket(BURST, 1, nowNs))
+    private boolean tryAcquireCheck(PeerKey peer) {
+        long nowNs = context.nowNs();
+        return rateLimits
+                .computeIfAbsent(peer, key -> new TokenBucket(BURST, 1, nowNs))
                 .tryTake(1, nowNs);
     }
 
@@ -157,33 +167,34 @@ final class TipProofs {
      * Returns the work from our chain up to a block of the peer's branch, or null if the block is not known to connect
      * to our chain.
      */
-    private @Nullable BigInteger workUpTo(Talk talk, int height, Hash256 block) {
-        if (trail.has(height, block)) {
+    private @Nullable BigInteger workUpTo(PeerSession session, int height, Hash256 block) {
+        if (recentHeaders.has(height, block)) {
             return BigInteger.ZERO;
         }
-        Headway known = talk.branch.get(height);
-        return known != null && known.block().equals(block) ? known.work() : null;
+        VerifiedBlock verified = session.branch.get(height);
+        return verified != null && verified.block().equals(block) ? verified.proofCheck() : null;
     }
 
-    private void learn(Link from, Talk talk, NavigableMap<Integer, Headway> blocks) {
+    private void recordBranch(Link from, PeerSession session, NavigableMap<Integer, VerifiedBlock> blocks) {
         int height = blocks.lastKey();
-        Headway last = blocks.lastEntry().getValue();
-        talk.branch.tailMap(height, false).clear();
-        talk.branch.putAll(blocks);
-        talk.branch.headMap(height - GossipMessage.MAX_HEADERS).clear();
+        VerifiedBlock last = blocks.lastEntry().getValue();
+        session.branch.tailMap(height, false).clear();
+        session.branch.putAll(blocks);
+        session.branch.headMap(height - GossipMessage.MAX_HEADERS).clear();
         TreeMap<Integer, Hash256> hashes = new TreeMap<>();
-        blocks.forEach((at, headway) -> hashes.put(at, headway.block()));
-        boolean proven = trail.has(height, last.block()) || (work.decides() && work.counts(last.work()));
-        with.tips().onShown(from.member(), hashes, proven);
+        blocks.forEach((blockHeight, verified) -> hashes.put(blockHeight, verified.block()));
+        boolean proven = recentHeaders.has(height, last.block())
+                || (proofCheck.isConclusive() && proofCheck.isEnoughWork(last.proofCheck()));
+        context.tips().onPeerBlocks(from.peerKey(), hashes, proven);
     }
 
     /**
      * The recent headers of our daemons' chain, as far back from the tip as peers need. They are sent once they are
      * contiguous.
      */
-    private final class HeaderTrail {
+    private final class RecentHeaders {
         /** The number of headers kept up to the tip, unless a peer needs more. */
-        static final int USUAL = 32;
+        static final int DEFAULT_DEPTH = 32;
 
         /**
          * The maximum number of failed header requests per tip. Requests are retried because the daemon may be busy.
@@ -193,21 +204,22 @@ final class TipProofs {
         private final TreeMap<Integer, byte[]> headers = new TreeMap<>();
         private final TreeMap<Integer, Hash256> blocks = new TreeMap<>();
 
-        private int needed = Integer.MAX_VALUE;
-        private boolean asks;
+        private int lowestNeeded = Integer.MAX_VALUE;
+        private boolean requestPending;
         private int failures;
         private boolean failed;
 
-        void onTip(@Nullable Tip before, Tip now) {
-            if (before != null) {
-                needed = Math.min(needed, before.height()); // Peers already have the headers up to the previous tip.
+        void onTip(@Nullable Tip previousTip, Tip newTip) {
+            if (previousTip != null) {
+                lowestNeeded = Math.min(
+                        lowestNeeded, previousTip.height()); // Peers already have the headers up to the previous tip.
             }
             failures = 0;
-            keep(lowest(now, 0), now.height());
+            retainRange(lowest(newTip, 0), newTip.height());
             fill();
         }
 
-        private void keep(int lowest, int highest) {
+        private void retainRange(int lowest, int highest) {
             headers.headMap(lowest).clear();
             blocks.headMap(lowest).clear();
             headers.tailMap(highest, false).clear();
@@ -223,24 +235,24 @@ final class TipProofs {
         }
 
         /** Extends the headers down to this height, for a peer that knows no later block. */
-        void need(int height) {
-            if (height < needed) {
-                needed = height;
+        void extendTo(int height) {
+            if (height < lowestNeeded) {
+                lowestNeeded = height;
                 fill();
             }
         }
 
-        private static int lowest(Tip tip, int wish) {
-            return Math.max(0, Math.max(tip.height() - GossipMessage.MAX_HEADERS + 1, wish));
+        private static int lowest(Tip tip, int desired) {
+            return Math.max(0, Math.max(tip.height() - GossipMessage.MAX_HEADERS + 1, desired));
         }
 
         private void fill() {
             Tip from = tip;
-            if (asks || from == null) {
+            if (requestPending || from == null) {
                 return;
             }
             Hash256 expected = from.hash();
-            int end = lowest(from, Math.min(needed, from.height() - USUAL + 1));
+            int end = lowest(from, Math.min(lowestNeeded, from.height() - DEFAULT_DEPTH + 1));
             int height = from.height();
             byte[] header = headers.get(height);
             while (header != null && has(height, expected)) {
@@ -248,18 +260,18 @@ final class TipProofs {
                 header = headers.get(--height);
             }
             if (height >= end) {
-                ask(height, expected);
+                requestHeader(height, expected);
             } else {
                 // Drops headers below a gap or from another branch, since they do not connect to the tip.
-                keep(height + 1, from.height());
-                showAll();
+                retainRange(height + 1, from.height());
+                sendProofs();
             }
         }
 
-        private void ask(int height, Hash256 hash) {
-            asks = true;
-            with.header(hash, header -> {
-                asks = false;
+        private void requestHeader(int height, Hash256 hash) {
+            requestPending = true;
+            context.header(hash, header -> {
+                requestPending = false;
                 if (header.length > 0) {
                     headers.put(height, header);
                     blocks.put(height, hash);
@@ -276,7 +288,7 @@ final class TipProofs {
         }
 
         /** Returns the concatenated headers from a height up to the tip. */
-        byte[] from(int height) {
+        byte[] headersFrom(int height) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             headers.tailMap(height, true).values().forEach(out::writeBytes);
             return out.toByteArray();

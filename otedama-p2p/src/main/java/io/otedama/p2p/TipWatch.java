@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Compares this pool's chain with those of its peer pools and alerts the operator. It never changes what is mined.
  * Thread-safe.
  *
- * <p>It reports three conditions. If a peer stays {@value #BEHIND_BLOCKS} blocks ahead for {@value #LASTS_MIN}
+ * <p>It reports three conditions. If a peer stays {@value #BEHIND_BLOCKS} blocks ahead for {@value #ALERT_AFTER_MINUTES}
  * minutes, this pool's node has stalled or is on another chain. If a peer stays that far behind, the peer's node has
  * stalled. If both pools have built on different blocks at the same height, the chain has split.
  */
@@ -31,7 +31,7 @@ final class TipWatch {
      */
     static final int BEHIND_BLOCKS = 3;
 
-    static final int LASTS_MIN = 5;
+    static final int ALERT_AFTER_MINUTES = 5;
 
     /** The number of heights for which the block hash is remembered. */
     static final int MAX_HEIGHTS = GossipMessage.MAX_HEADERS;
@@ -40,20 +40,20 @@ final class TipWatch {
     private static final int SETTLED_BLOCKS = 2;
 
     private final LongSupplier clock;
-    private final boolean tells;
+    private final boolean alertsEnabled;
     private final boolean provable;
-    private final Branch own = new Branch();
-    private final Map<PeerKey, Branch> members = new LinkedHashMap<>();
+    private final Branch ownBranch = new Branch();
+    private final Map<PeerKey, Branch> peerBranches = new LinkedHashMap<>();
 
     /**
-     * @param tells whether lasting differences are reported; the current comparison of tips is available either way
+     * @param alertsEnabled whether lasting differences are reported; the current comparison of tips is available either way
      * @param provable whether this chain's headers prove their work; if not, a peer's announcement is trusted without
      *     verification
      */
-    TipWatch(LongSupplier clock, boolean tells, boolean provable) {
+    TipWatch(LongSupplier clock, boolean alertsEnabled, boolean provable) {
         this.provable = provable;
         this.clock = clock;
-        this.tells = tells;
+        this.alertsEnabled = alertsEnabled;
     }
 
     /** The latest chain tips of one pool. */
@@ -66,7 +66,7 @@ final class TipWatch {
          * The height of the first block that differs from our chain, for forks that are too old to be in
          * {@link #blocks}.
          */
-        private @Nullable Integer fork;
+        private @Nullable Integer forkHeight;
 
         private void add(Tip tip) {
             blocks.tailMap(tip.height(), true).clear();
@@ -75,9 +75,9 @@ final class TipWatch {
         }
 
         /** Adds ancestors of the tip. */
-        private void addBelow(SortedMap<Integer, Hash256> more) {
+        private void addAncestors(SortedMap<Integer, Hash256> ancestors) {
             if (!blocks.isEmpty()) {
-                blocks.putAll(more.headMap(height()));
+                blocks.putAll(ancestors.headMap(height()));
                 blocks.headMap(height() - MAX_HEIGHTS, true).clear();
             }
         }
@@ -92,29 +92,29 @@ final class TipWatch {
     }
 
     synchronized void onOwnTip(Tip tip) {
-        own.add(tip);
-        members.values().forEach(this::compare);
+        ownBranch.add(tip);
+        peerBranches.values().forEach(this::compare);
     }
 
     /** Records the blocks below the tip of our daemons' chain. */
     synchronized void onOwnChain(SortedMap<Integer, Hash256> blocks) {
-        own.addBelow(blocks);
-        members.values().forEach(this::compare);
+        ownBranch.addAncestors(blocks);
+        peerBranches.values().forEach(this::compare);
     }
 
     /**
      * Records blocks of a peer's chain.
      *
-     * @param worked whether their proof of work has been verified
+     * @param verified whether their proof of work has been verified
      */
-    synchronized void onShown(PeerKey member, SortedMap<Integer, Hash256> blocks, boolean worked) {
-        Branch branch = members.get(member);
+    synchronized void onPeerBlocks(PeerKey peer, SortedMap<Integer, Hash256> blocks, boolean verified) {
+        Branch branch = peerBranches.get(peer);
         if (branch != null) {
-            if (worked) {
+            if (verified) {
                 branch.proven.clear();
                 branch.proven.putAll(blocks);
             }
-            branch.addBelow(blocks);
+            branch.addAncestors(blocks);
             compare(branch);
         }
     }
@@ -123,11 +123,11 @@ final class TipWatch {
      * Records where a peer's chain forks from ours.
      *
      * @param newestFirst the peer's branch, ending with the oldest block that our chain lacks
-     * @param apart whether our chain has different blocks at those heights
-     * @param worked whether their proof of work has been verified
+     * @param diverged whether our chain has different blocks at those heights
+     * @param verified whether their proof of work has been verified
      */
-    synchronized void onBranch(PeerKey member, List<Hash256> newestFirst, boolean apart, boolean worked) {
-        Branch branch = members.get(member);
+    synchronized void onBranch(PeerKey peer, List<Hash256> newestFirst, boolean diverged, boolean verified) {
+        Branch branch = peerBranches.get(peer);
         if (branch == null || !Objects.equals(newestFirst.get(0), branch.blocks.get(branch.height()))) {
             return; // The peer's tip has changed since.
         }
@@ -135,29 +135,30 @@ final class TipWatch {
         for (int i = 0; i < Math.min(newestFirst.size(), MAX_HEIGHTS); i++) {
             blocks.put(branch.height() - i, newestFirst.get(i));
         }
-        branch.fork = apart ? branch.height() - newestFirst.size() + 1 : null;
-        onShown(member, blocks, worked);
+        branch.forkHeight = diverged ? branch.height() - newestFirst.size() + 1 : null;
+        onPeerBlocks(peer, blocks, verified);
     }
 
-    synchronized void onTip(PeerKey member, Tip tip) {
-        Branch branch = members.computeIfAbsent(member, key -> new Branch());
+    synchronized void onTip(PeerKey peer, Tip tip) {
+        Branch branch = peerBranches.computeIfAbsent(peer, key -> new Branch());
         branch.add(tip);
         compare(branch);
     }
 
     /** Forgets a disconnected peer's chain. */
-    synchronized void onClosed(PeerKey member) {
-        members.remove(member);
+    synchronized void onClosed(PeerKey peer) {
+        peerBranches.remove(peer);
     }
 
     private void compare(Branch branch) {
         Hash256 newest = branch.blocks.get(branch.height());
-        if (newest != null && Objects.equals(newest, own.blocks.get(branch.height()))) {
+        if (newest != null && Objects.equals(newest, ownBranch.blocks.get(branch.height()))) {
             branch.proven.put(branch.height(), newest); // Our own node has verified this block.
-            branch.fork = null;
+            branch.forkHeight = null;
         }
         branch.proven.tailMap(branch.height(), false).clear();
-        boolean differs = Math.abs(branch.height() - own.height()) >= BEHIND_BLOCKS || split(branch) != null;
+        boolean differs =
+                Math.abs(branch.height() - ownBranch.height()) >= BEHIND_BLOCKS || splitHeight(branch) != null;
         if (!differs) {
             branch.differsSinceNs = null;
         } else if (branch.differsSinceNs == null) {
@@ -169,52 +170,52 @@ final class TipWatch {
      * Returns the lowest height from which the two chains differ, or null if there is no settled split. A common block
      * implies that all earlier blocks are common too, whatever transient forks either pool has seen.
      */
-    private @Nullable Integer split(Branch branch) {
-        int common = Math.min(branch.height(), own.height());
+    private @Nullable Integer splitHeight(Branch branch) {
+        int common = Math.min(branch.height(), ownBranch.height());
         Integer lowest = null;
         for (Map.Entry<Integer, Hash256> block :
                 branch.blocks.headMap(common, true).descendingMap().entrySet()) {
-            Hash256 ours = own.blocks.get(block.getKey());
+            Hash256 ours = ownBranch.blocks.get(block.getKey());
             if (ours != null && ours.equals(block.getValue())) {
                 break;
             }
             lowest = ours == null ? lowest : block.getKey();
         }
-        lowest = branch.fork != null ? branch.fork : lowest;
+        lowest = branch.forkHeight != null ? branch.forkHeight : lowest;
         return lowest != null && lowest <= common - SETTLED_BLOCKS ? lowest : null;
     }
 
     /** Returns the peer's newest verified block. */
-    synchronized Optional<Tip> proven(PeerKey member) {
-        return Optional.ofNullable(members.get(member))
+    synchronized Optional<Tip> provenTip(PeerKey peer) {
+        return Optional.ofNullable(peerBranches.get(peer))
                 .map(branch -> branch.proven.lastEntry())
                 .map(last -> new Tip(last.getKey(), last.getValue()));
     }
 
     /** Describes how the peer's tip currently compares with ours. A difference here is often transient. */
-    synchronized String standing(PeerKey member) {
-        Branch branch = members.get(member);
+    synchronized String describeTip(PeerKey peer) {
+        Branch branch = peerBranches.get(peer);
         if (branch == null || branch.height() < 0) {
             return "it has not announced its tip yet";
         }
-        if (own.height() < 0) {
+        if (ownBranch.height() < 0) {
             return "this pool has no block yet";
         }
-        int ahead = branch.height() - own.height();
-        Integer split = split(branch);
-        String word = "it claims to be at block " + branch.height() + ", without proof";
+        int ahead = branch.height() - ownBranch.height();
+        Integer split = splitHeight(branch);
+        String claim = "it claims to be at block " + branch.height() + ", without proof";
         if (split != null) {
             return "the chain has split at or before block " + split + ": "
-                    + (branch.proven.isEmpty() ? word : "it is at block " + branch.height());
+                    + (branch.proven.isEmpty() ? claim : "it is at block " + branch.height());
         }
         if (branch.proven.isEmpty()) {
-            return word;
+            return claim;
         }
         if (ahead != 0) {
             int blocks = Math.abs(ahead);
             return blocks + (blocks == 1 ? " block " : " blocks ") + (ahead > 0 ? "ahead" : "behind");
         }
-        return branch.blocks.lastEntry().equals(own.blocks.lastEntry())
+        return branch.blocks.lastEntry().equals(ownBranch.blocks.lastEntry())
                 ? "same block"
                 : "another block of the same height";
     }
@@ -223,37 +224,37 @@ final class TipWatch {
      * Raises an alarm for each peer whose chain has differed for a prolonged time. On chains whose headers prove their
      * work, an unproven claim raises no alarm.
      */
-    void alarm(RelayHost pool) {
+    void raiseAlarms(RelayHost pool) {
         Map<PeerKey, String> alarms = new LinkedHashMap<>();
         synchronized (this) {
-            members.forEach((member, branch) -> {
+            peerBranches.forEach((peer, branch) -> {
                 if (branch.isProven() || !provable) {
-                    difference(member).ifPresent(text -> alarms.put(member, text));
+                    lastingDifference(peer).ifPresent(text -> alarms.put(peer, text));
                 }
             });
         }
-        alarms.forEach((member, text) -> pool.alarm("pool " + member.shortText(), text));
+        alarms.forEach((peer, text) -> pool.alarm("pool " + peer.shortText(), text));
     }
 
     /** Returns a one-sentence warning for the operator if the peer's chain has differed for a prolonged time. */
-    synchronized Optional<String> difference(PeerKey member) {
-        Branch branch = members.get(member);
-        if (!tells
+    synchronized Optional<String> lastingDifference(PeerKey peer) {
+        Branch branch = peerBranches.get(peer);
+        if (!alertsEnabled
                 || branch == null
                 || branch.differsSinceNs == null
-                || clock.getAsLong() - branch.differsSinceNs < TimeUnit.MINUTES.toNanos(LASTS_MIN)) {
+                || clock.getAsLong() - branch.differsSinceNs < TimeUnit.MINUTES.toNanos(ALERT_AFTER_MINUTES)) {
             return Optional.empty();
         }
-        Integer split = split(branch);
-        String heights = "pool " + member.shortText()
+        Integer split = splitHeight(branch);
+        String heights = "pool " + peer.shortText()
                 + (branch.isProven() ? " builds" : " claims, without proof, that it builds") + " on block "
-                + branch.height() + ", this pool on " + (own.height() < 0 ? "none yet" : own.height());
+                + branch.height() + ", this pool on " + (ownBranch.height() < 0 ? "none yet" : ownBranch.height());
         if (split != null) {
             return Optional.of("the chain has split at or before block " + split + ": " + heights
                     + "; compare getchaintips of both nodes");
         }
         return Optional.of(
-                branch.height() > own.height()
+                branch.height() > ownBranch.height()
                         ? heights + "; check that this pool's node has peers and accepts blocks"
                         : heights + "; its node may have stalled");
     }

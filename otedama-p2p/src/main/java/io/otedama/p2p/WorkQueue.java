@@ -23,7 +23,7 @@ final class WorkQueue implements Executor, AutoCloseable {
      * Each peer is guaranteed the limits divided by this number, whatever the others send, so that a flooding peer
      * cannot starve them.
      */
-    private static final int PARTS = FederationBuilder.MAX_MEMBERS;
+    private static final int FAIR_SHARES = FederationBuilder.MAX_MEMBERS;
 
     private static final long CLOSE_WAIT_MS = 3_000;
 
@@ -31,49 +31,49 @@ final class WorkQueue implements Executor, AutoCloseable {
      * Queue capacity reserved for the pool's own tasks. Its blocks and templates arrive one at a time, so this is
      * ample.
      */
-    private static final int OWN_ROOM = 4_096;
+    private static final int RESERVED_CAPACITY = 4_096;
 
     /** The capacity of the priority queue for found blocks. */
-    private static final int URGENT = 256;
+    private static final int URGENT_CAPACITY = 256;
 
-    private final int bound;
-    private final ThreadPoolExecutor thread;
-    private final LinkedBlockingQueue<Runnable> urgent = new LinkedBlockingQueue<>(URGENT);
-    private final Load all = new Load();
+    private final int maxTasks;
+    private final ThreadPoolExecutor executor;
+    private final LinkedBlockingQueue<Runnable> urgent = new LinkedBlockingQueue<>(URGENT_CAPACITY);
+    private final Backlog total = new Backlog();
 
     /** The backlog of each sender that has queued tasks. */
-    private final Map<Object, Load> each = new HashMap<>();
+    private final Map<Object, Backlog> backlogBySender = new HashMap<>();
 
     /** The size of the current backlog. */
-    private static final class Load {
+    private static final class Backlog {
         private int tasks;
         private long bytes;
 
-        private void add(int more, long moreBytes) {
-            tasks += more;
-            bytes += moreBytes;
+        private void add(int taskDelta, long byteDelta) {
+            tasks += taskDelta;
+            bytes += byteDelta;
         }
     }
 
     /** @param bound the number of queued tasks at which peers' messages are rejected */
-    WorkQueue(int bound) {
-        this.bound = bound;
-        this.thread = Threads.pool("otedama-federation", 1, 2 * bound + OWN_ROOM);
+    WorkQueue(int maxTasks) {
+        this.maxTasks = maxTasks;
+        this.executor = Threads.pool("otedama-federation", 1, 2 * maxTasks + RESERVED_CAPACITY);
     }
 
     /** Queues one of the pool's own tasks. Does nothing after {@link #close}. */
     @Override
     public void execute(Runnable task) {
-        var unused = Threads.offer(thread, () -> {
+        var unused = Threads.offer(executor, () -> {
             for (Runnable first = urgent.poll(); first != null; first = urgent.poll()) {
-                run(first);
+                runLogged(first);
             }
-            run(task);
+            runLogged(task);
         });
     }
 
     /** Runs a task and logs anything that it throws, so that later tasks still run. */
-    static void run(Runnable task) {
+    static void runLogged(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
@@ -89,43 +89,43 @@ final class WorkQueue implements Executor, AutoCloseable {
     /**
      * Queues a task for a peer's message.
      *
-     * @param from the sender
+     * @param sender the sender
      * @param bytes the memory that the message occupies
      * @return false if the queue is full and this sender has used up its guaranteed share
      */
-    boolean offer(Object from, int bytes, Runnable task) {
-        if (!take(from, bytes)) {
+    boolean offer(Object sender, int bytes, Runnable task) {
+        if (!reserve(sender, bytes)) {
             return false;
         }
         execute(() -> {
             try {
                 task.run();
             } finally {
-                give(from, bytes);
+                release(sender, bytes);
             }
         });
         return true;
     }
 
-    private synchronized boolean take(Object from, int bytes) {
-        Load own = each.computeIfAbsent(from, key -> new Load());
-        boolean tooMany = all.tasks >= bound && own.tasks >= Math.max(1, bound / PARTS);
-        boolean tooLarge = all.bytes >= MAX_BYTES && own.bytes >= MAX_BYTES / PARTS;
+    private synchronized boolean reserve(Object sender, int bytes) {
+        Backlog senderBacklog = backlogBySender.computeIfAbsent(sender, key -> new Backlog());
+        boolean tooMany = total.tasks >= maxTasks && senderBacklog.tasks >= Math.max(1, maxTasks / FAIR_SHARES);
+        boolean tooLarge = total.bytes >= MAX_BYTES && senderBacklog.bytes >= MAX_BYTES / FAIR_SHARES;
         if (tooMany || tooLarge) {
             return false;
         }
-        own.add(1, bytes);
-        all.add(1, bytes);
+        senderBacklog.add(1, bytes);
+        total.add(1, bytes);
         return true;
     }
 
-    private synchronized void give(Object from, int bytes) {
-        all.add(-1, -bytes);
-        Load own = each.get(from);
-        if (own != null) {
-            own.add(-1, -bytes);
-            if (own.tasks == 0) {
-                each.remove(from);
+    private synchronized void release(Object sender, int bytes) {
+        total.add(-1, -bytes);
+        Backlog senderBacklog = backlogBySender.get(sender);
+        if (senderBacklog != null) {
+            senderBacklog.add(-1, -bytes);
+            if (senderBacklog.tasks == 0) {
+                backlogBySender.remove(sender);
             }
         }
     }
@@ -133,6 +133,6 @@ final class WorkQueue implements Executor, AutoCloseable {
     /** Stops the thread, after waiting briefly for the queued tasks to finish. */
     @Override
     public void close() {
-        Threads.shutdownOrInterrupt(thread, CLOSE_WAIT_MS);
+        Threads.shutdownOrInterrupt(executor, CLOSE_WAIT_MS);
     }
 }

@@ -57,7 +57,7 @@ class BlockExchangeTest {
         }
 
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return key;
         }
 
@@ -79,7 +79,7 @@ class BlockExchangeTest {
     }
 
     BlockExchangeTest() {
-        exchange.spreadBy((block, from) -> {
+        exchange.setForwarder((block, from) -> {
             if (from != null) {
                 third.send(block);
             }
@@ -121,7 +121,7 @@ class BlockExchangeTest {
         do {
             header = new BlockHeader(4, previous, MerkleTree.root(leaves), 5, EASY_BITS, nonce++);
         } while (!header.target().isMetBy(header.hash()));
-        with.shown().add(header.hash(), header); // Peers send the header of each new tip in the same way.
+        with.knownHeaders().add(header.hash(), header); // Peers send the header of each new tip in the same way.
         return new FoundBlock(height, header.hash(), header.toBytes(), coinbase, false, transactions, new byte[0]);
     }
 
@@ -139,11 +139,11 @@ class BlockExchangeTest {
         CompactBlock compact = CompactBlock.of(block);
         assertThat(block.sizeBytes()).isGreaterThan(2_000_000);
         assertThat(wireBytes(compact)).isLessThan(30_000);
-        exchange.onCompact(sender, compact);
+        exchange.onCompactBlock(sender, compact);
         assertThat(chain.get(block.hash())).isEqualTo(block.toBytes());
         assertThat(sender.last(Verdict.class).result()).isEqualTo(SubmitResult.ACCEPTED);
         assertThat(third.last(CompactBlock.class).header()).isEqualTo(block.header());
-        exchange.onCompact(third, compact);
+        exchange.onCompactBlock(third, compact);
         assertThat(submitted).hasSize(1);
     }
 
@@ -152,9 +152,9 @@ class BlockExchangeTest {
         List<TemplateTransaction> transactions = transactions(10, 100);
         template(transactions.subList(0, 8));
         FoundBlock block = block(1, Hash256.ZERO, transactions);
-        exchange.onCompact(sender, CompactBlock.of(block));
+        exchange.onCompactBlock(sender, CompactBlock.of(block));
         AskForTransactions question = sender.last(AskForTransactions.class);
-        assertThat(question.places()).containsExactly(8, 9);
+        assertThat(question.indexes()).containsExactly(8, 9);
         exchange.onTransactions(
                 sender,
                 new Transactions(
@@ -170,18 +170,18 @@ class BlockExchangeTest {
         List<TemplateTransaction> transactions = transactions(3, 100);
         template(List.of());
         FoundBlock first = block(1, Hash256.ZERO, transactions);
-        exchange.onCompact(sender, CompactBlock.of(first));
+        exchange.onCompactBlock(sender, CompactBlock.of(first));
         exchange.onTransactions(sender, new Transactions(first.hash(), List.of()));
         assertThat(sender.last(AskForBlock.class).hash()).isEqualTo(first.hash());
         exchange.onMessage(sender, new WholeBlock(first.hash(), first.toBytes()));
         assertThat(chain).containsKey(first.hash());
 
         FoundBlock second = block(1, Hash256.ZERO, transactions);
-        exchange.onCompact(sender, CompactBlock.of(second));
+        exchange.onCompactBlock(sender, CompactBlock.of(second));
         nowNs += TimeUnit.SECONDS.toNanos(5);
         exchange.tick();
         sender.last(AskForTransactions.class); // On a slow link the transactions may still be in transit.
-        nowNs += BlockExchange.PATIENCE_NS;
+        nowNs += BlockExchange.REBUILD_TIMEOUT_NS;
         exchange.tick();
         assertThat(sender.last(AskForBlock.class).hash()).isEqualTo(second.hash());
     }
@@ -190,23 +190,23 @@ class BlockExchangeTest {
     void aBlockWhoseLinkBreaksOnTheWayIsTakenWhenItIsOfferedAgain() {
         template(List.of());
         FoundBlock block = block(1, Hash256.ZERO, transactions(3, 100));
-        exchange.onCompact(sender, CompactBlock.of(block));
+        exchange.onCompactBlock(sender, CompactBlock.of(block));
         exchange.onClosed(sender);
         ScriptedLink again = new ScriptedLink("01");
         exchange.onOpen(again);
-        exchange.onCompact(again, CompactBlock.of(block));
+        exchange.onCompactBlock(again, CompactBlock.of(block));
         again.last(AskForTransactions.class);
         exchange.onTransactions(again, new Transactions(block.hash(), List.of()));
         again.last(AskForBlock.class);
         exchange.onClosed(again);
         exchange.onOpen(sender);
-        exchange.onCompact(sender, CompactBlock.of(block));
+        exchange.onCompactBlock(sender, CompactBlock.of(block));
         assertThat(sender.sent).filteredOn(AskForTransactions.class::isInstance).hasSize(2);
     }
 
     @Test
     void whoDoesNotHaveTheTransactionsSaysSoAtOnce() {
-        exchange.onAskForTransactions(sender, new AskForTransactions(Hash256.ZERO, new int[] {0}));
+        exchange.onTransactionsRequest(sender, new AskForTransactions(Hash256.ZERO, new int[] {0}));
         assertThat(sender.last(Transactions.class).transactions()).isEmpty();
     }
 
@@ -218,7 +218,7 @@ class BlockExchangeTest {
         do {
             header[BlockHeader.NONCE_OFFSET]++;
         } while (BlockHeader.parse(header, 0).target().isMetBy(Sha256d.of(header)));
-        exchange.onCompact(sender, new CompactBlock(1, header, false, block.coinbase(), new byte[0], new byte[0]));
+        exchange.onCompactBlock(sender, new CompactBlock(1, header, false, block.coinbase(), new byte[0], new byte[0]));
         assertThat(sender.closed).contains("proof of work");
         assertThat(submitted).isEmpty();
     }
@@ -228,7 +228,7 @@ class BlockExchangeTest {
         template(List.of());
         nodes.verdict = new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-cb-amount");
         FoundBlock block = block(1, Hash256.ZERO, List.of());
-        exchange.onCompact(sender, CompactBlock.of(block));
+        exchange.onCompactBlock(sender, CompactBlock.of(block));
         assertThat(sender.last(Verdict.class).result().reason()).isEqualTo("bad-cb-amount");
         assertThat(third.sent).noneMatch(CompactBlock.class::isInstance);
     }
@@ -364,16 +364,16 @@ class BlockExchangeTest {
         AskForTransactions first = new AskForTransactions(block.hash(), new int[] {0});
         exchange.onFound(block);
         for (int i = 0; i < BlockExchange.BURST_BLOCKS; i++) {
-            exchange.onAskForBlock(sender, new AskForBlock(block.hash()));
+            exchange.onBlockRequest(sender, new AskForBlock(block.hash()));
             assertThat(sender.last(WholeBlock.class).rawBlock()).isEqualTo(block.toBytes());
         }
-        exchange.onAskForBlock(sender, new AskForBlock(block.hash()));
+        exchange.onBlockRequest(sender, new AskForBlock(block.hash()));
         assertThat(sender.last(WholeBlock.class).rawBlock()).isEmpty();
         exchange.onClosed(sender);
         exchange.onOpen(sender); // Reconnecting does not reset the budget.
-        exchange.onAskForTransactions(sender, first);
+        exchange.onTransactionsRequest(sender, first);
         assertThat(sender.last(Transactions.class).transactions()).isEmpty();
-        exchange.onAskForTransactions(third, first);
+        exchange.onTransactionsRequest(third, first);
         assertThat(third.last(Transactions.class).transactions()).hasSize(1);
     }
 

@@ -60,7 +60,7 @@ class CatchupTest {
         }
 
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return key;
         }
 
@@ -76,7 +76,7 @@ class CatchupTest {
             if (message instanceof HeaderMessage m) {
                 to.exchange.onHeaders(back, m);
             } else if (message instanceof AskForBlock m) {
-                to.exchange.onAskForBlock(back, m);
+                to.exchange.onBlockRequest(back, m);
             } else if (message instanceof WholeBlock m) {
                 to.exchange.onMessage(back, m);
             }
@@ -165,11 +165,11 @@ class CatchupTest {
         mineBlocks();
         int known = BLOCKS - 10;
         chain.subList(0, known).forEach(block -> behind.blocks.put(block, ahead.blocks.get(block)));
-        List<Catchup.End> ends = new ArrayList<>();
+        List<Catchup.Outcome> ends = new ArrayList<>();
         Hash256 last = chain.get(BLOCKS - 1);
         Catchup catchup = new Catchup(
                 toAhead, last, false, behind.nodes.context(Network.BITCOIN_REGTEST, mail::add, () -> nowNs), ends::add);
-        catchup.begin();
+        catchup.start();
         ByteBuffer headers = ByteBuffer.allocate(12 * BlockHeader.BYTES);
         for (int i = BLOCKS - 1; headers.hasRemaining(); i--) {
             headers.put(ahead.blocks.get(chain.get(i)), 0, BlockHeader.BYTES);
@@ -178,11 +178,11 @@ class CatchupTest {
         for (int i = known; i < BLOCKS; i++) {
             runMail();
             WholeBlock block = new WholeBlock(chain.get(i), ahead.blocks.get(chain.get(i)));
-            catchup.onWhole(block);
-            catchup.onWhole(block);
+            catchup.onBlock(block);
+            catchup.onBlock(block);
         }
         runMail();
-        assertThat(ends).containsExactly(Catchup.End.DONE);
-        assertThat(catchup.arrived).isEmpty();
+        assertThat(ends).containsExactly(Catchup.Outcome.DONE);
+        assertThat(catchup.received).isEmpty();
     }
 }

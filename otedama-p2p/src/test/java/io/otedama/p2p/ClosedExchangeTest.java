@@ -33,7 +33,7 @@ class ClosedExchangeTest {
 
     private final Link member = new Link() {
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return new PeerKey("01".repeat(32));
         }
 
@@ -51,7 +51,7 @@ class ClosedExchangeTest {
     /** Nodes that have every block. */
     private final ScriptedNodes nodes = new ScriptedNodes() {
         @Override
-        public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
+        public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> then) {
             throw new AssertionError("a member's block");
         }
 
@@ -74,9 +74,9 @@ class ClosedExchangeTest {
 
     @Test
     void questionsAreAnsweredWithNothing() {
-        exchange.onAskForBlock(member, new AskForBlock(BLOCK));
+        exchange.onBlockRequest(member, new AskForBlock(BLOCK));
         exchange.onHeaders(member, new AskForHeaders(BLOCK));
-        exchange.onAskForTransactions(member, new AskForTransactions(BLOCK, new int[] {0}));
+        exchange.onTransactionsRequest(member, new AskForTransactions(BLOCK, new int[] {0}));
         assertThat(sent).hasSize(3);
         assertThat(((WholeBlock) sent.get(0)).rawBlock()).isEmpty();
         assertThat(((Headers) sent.get(1)).headers()).isEmpty();
@@ -86,19 +86,19 @@ class ClosedExchangeTest {
     @Test
     void aMembersBlockIsNotWantedAgain() {
         List<CompactBlock> passedOver = new ArrayList<>();
-        exchange.spreadBy(new BlockExchange.Spreading() {
+        exchange.setForwarder(new BlockExchange.Forwarder() {
             @Override
-            public void spread(CompactBlock block, @Nullable PeerKey from) {
+            public void forward(CompactBlock block, @Nullable PeerKey from) {
                 throw new AssertionError("a member's block");
             }
 
             @Override
-            public void passOver(CompactBlock block) {
+            public void ignore(CompactBlock block) {
                 passedOver.add(block);
             }
         });
         CompactBlock block = new CompactBlock(8, new byte[80], false, new byte[0], new byte[0], new byte[0]);
-        exchange.onCompact(member, block);
+        exchange.onCompactBlock(member, block);
         assertThat(passedOver).containsExactly(block);
         assertThat(sent).isEmpty();
     }

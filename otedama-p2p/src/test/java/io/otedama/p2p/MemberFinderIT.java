@@ -35,7 +35,7 @@ class MemberFinderIT {
     /** The peer discovery parts of a federation, without block relay. */
     private final class Pool implements LinkListener {
         private final TlsIdentity identity;
-        private final WorkQueue work = new WorkQueue(Federation.MAX_WAITING);
+        private final WorkQueue work = new WorkQueue(Federation.MAX_QUEUED);
         private final Links links;
 
         private Pool(TlsIdentity identity, List<Member> members) {
@@ -56,7 +56,7 @@ class MemberFinderIT {
         /** Simulates a partition by closing the link before any message is sent. */
         @Override
         public void onOpen(Link link) {
-            if (side.applyAsInt(link.member()) != side.applyAsInt(identity.key())) {
+            if (side.applyAsInt(link.peerKey()) != side.applyAsInt(identity.key())) {
                 link.close("a partition");
             }
         }
@@ -96,7 +96,7 @@ class MemberFinderIT {
     private void allAreLinked() {
         await().atMost(GENEROUS)
                 .untilAsserted(() -> assertThat(pools)
-                        .extracting(pool -> pool.links.open().size())
+                        .extracting(pool -> pool.links.openLinks().size())
                         .containsOnly(pools.size() - 1));
     }
 
@@ -122,10 +122,10 @@ class MemberFinderIT {
         allAreLinked();
 
         side = key -> all.stream().map(TlsIdentity::key).toList().indexOf(key) % 2;
-        pools.forEach(pool -> pool.links.open().forEach(pool::onOpen));
+        pools.forEach(pool -> pool.links.openLinks().forEach(pool::onOpen));
         await().atMost(GENEROUS)
                 .untilAsserted(() -> assertThat(pools)
-                        .extracting(pool -> pool.links.open().size())
+                        .extracting(pool -> pool.links.openLinks().size())
                         .containsOnly(POOLS / 2 - 1));
         side = key -> 0;
         allAreLinked();
@@ -142,8 +142,8 @@ class MemberFinderIT {
         Pool b = new Pool(all.get(1), List.of(somewhere(all.get(0)), c.at()));
         Pool d = new Pool(all.get(3), List.of(somewhere(all.get(0)), c.at()));
         Pool a = new Pool(all.get(0), List.of(b.at(), somewhere(all.get(3))));
-        await().atMost(GENEROUS).until(() -> a.links.to(d.identity.key()) != null);
-        assertThat(a.links.to(c.identity.key())).isNull();
-        assertThat(c.links.open()).extracting(Link::member).doesNotContain(a.identity.key());
+        await().atMost(GENEROUS).until(() -> a.links.linkTo(d.identity.key()) != null);
+        assertThat(a.links.linkTo(c.identity.key())).isNull();
+        assertThat(c.links.openLinks()).extracting(Link::peerKey).doesNotContain(a.identity.key());
     }
 }

@@ -11,7 +11,7 @@ import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.service.OfferBook;
 import io.otedama.p2p.service.OwnOffer;
-import io.otedama.p2p.wire.GossipMessage.News;
+import io.otedama.p2p.wire.GossipMessage.GossipRecord;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
@@ -44,11 +44,11 @@ class MemberMessagesTest {
         }
 
         @Override
-        public void after(long delayMs, Runnable task) {}
+        public void scheduleAfter(long delayMs, Runnable task) {}
 
         @Override
         public void send(Contact to, LinkMessage message) {
-            if (message instanceof News news) {
+            if (message instanceof GossipRecord news) {
                 offered.add(ServiceOffer.of(news.record().body()));
             }
         }
@@ -56,7 +56,7 @@ class MemberMessagesTest {
 
     private final Link link = new Link() {
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return other;
         }
 
@@ -105,7 +105,7 @@ class MemberMessagesTest {
         assertThat(offered).hasSize(1);
         long ahead = offered.get(0).number() + 3_000_000; // This number came from a clock that was ahead.
         ServiceOffer early = new ServiceOffer(ahead, ahead, scope, true, 0, 0, "solo", List.of(DOOR));
-        submission.onMessage(link, new News(identity.sign(SignedRecord.SERVICE, early.toBody())));
+        submission.onMessage(link, new GossipRecord(identity.sign(SignedRecord.SERVICE, early.toBody())));
         submission.tick();
         assertThat(offered).hasSize(2);
         assertThat(offered.get(1).number()).isGreaterThan(ahead);

@@ -104,12 +104,12 @@ class MergedExchangeTest {
         }
 
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return new PeerKey("ab".repeat(32));
         }
 
         @Override
-        public boolean readsMerged() {
+        public boolean supportsMerged() {
             return readsMerged;
         }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
-import io.otedama.p2p.OwnNodes.Answer;
+import io.otedama.p2p.OwnNodes.SubmitResponse;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
@@ -94,10 +94,11 @@ class OwnDaemonsTest {
     void aDaemonThatHangsKeepsNoBlockFromTheOthers() throws Exception {
         HalfHanging node = new HalfHanging();
         try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
             for (int block = 0; block < 20; block++) {
                 submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-                assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Judged(SubmitResult.ACCEPTED));
+                assertThat(answers.poll(60, TimeUnit.SECONDS))
+                        .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
             }
             assertThat(well.submitted).hasSize(20);
         } finally {
@@ -119,9 +120,9 @@ class OwnDaemonsTest {
             }
         };
         try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Silence("gone"));
+            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.Unreachable("gone"));
         }
     }
 
@@ -148,11 +149,12 @@ class OwnDaemonsTest {
             }
         };
         try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
 
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
 
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Judged(SubmitResult.ACCEPTED));
+            assertThat(answers.poll(60, TimeUnit.SECONDS))
+                    .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
         }
     }
 
@@ -177,9 +179,9 @@ class OwnDaemonsTest {
             }
         };
         try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.ParentMissing());
+            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new SubmitResponse.ParentMissing());
             assertThat(well.submitted).isEmpty();
         }
     }
@@ -188,12 +190,13 @@ class OwnDaemonsTest {
     void blocksThatMembersAskForKeepNoNewOneOut() throws Exception {
         HalfHanging node = new HalfHanging();
         try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-            for (int question = 0; question < 2 * OwnDaemons.MAX_WAITING; question++) {
+            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
+            for (int question = 0; question < 2 * OwnDaemons.MAX_QUEUED; question++) {
                 submission.fetch(Hash256.ZERO, raw -> {});
             }
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
-            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Judged(SubmitResult.ACCEPTED));
+            assertThat(answers.poll(60, TimeUnit.SECONDS))
+                    .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
         }
     }
 
@@ -201,7 +204,7 @@ class OwnDaemonsTest {
     void beyondTheReadsThatWaitAMemberIsToldAtOnceThatThereIsNoBlock() {
         try (OwnDaemons submission = OwnDaemons.of(new HalfHanging())) {
             BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
-            for (int question = 0; question < 1 + OwnDaemons.MAX_FETCHES; question++) {
+            for (int question = 0; question < 1 + OwnDaemons.MAX_QUEUED_READS; question++) {
                 submission.fetch(Hash256.ZERO, answers::add); // The first fetch hangs.
             }
             assertThat(answers).isEmpty();
@@ -221,17 +224,18 @@ class OwnDaemonsTest {
             }
         };
         try (OwnDaemons submission = OwnDaemons.of(node)) {
-            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+            BlockingQueue<SubmitResponse> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // This submission hangs.
-            byte[] large = new byte[(int) (OwnDaemons.MAX_WAITING_BYTES / 8)];
+            byte[] large = new byte[(int) (OwnDaemons.MAX_QUEUED_BYTES / 8)];
             for (int block = 0; block < 20; block++) {
                 submission.submit(large, Hash256.ZERO, Hash256.ZERO, answers::add);
             }
-            assertThat(answers).hasSize(12).allMatch(Answer.Silence.class::isInstance);
+            assertThat(answers).hasSize(12).allMatch(SubmitResponse.Unreachable.class::isInstance);
             answers.clear();
             node.close();
             for (int block = 0; block < 8; block++) {
-                assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Judged(SubmitResult.ACCEPTED));
+                assertThat(answers.poll(60, TimeUnit.SECONDS))
+                        .isEqualTo(new SubmitResponse.Evaluated(SubmitResult.ACCEPTED));
             }
         }
     }

@@ -38,9 +38,9 @@ class ScriptedNodes implements OwnNodes {
     }
 
     @Override
-    public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
+    public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> then) {
         if (!parent.equals(Hash256.ZERO) && !chain.containsKey(parent)) {
-            then.accept(new Answer.ParentMissing());
+            then.accept(new SubmitResponse.ParentMissing());
             return;
         }
         submitted.add(hash);
@@ -49,7 +49,7 @@ class ScriptedNodes implements OwnNodes {
         } else {
             refused.add(hash);
         }
-        then.accept(new Answer.Judged(verdict));
+        then.accept(new SubmitResponse.Evaluated(verdict));
     }
 
     @Override
@@ -63,14 +63,15 @@ class ScriptedNodes implements OwnNodes {
     }
 
     @Override
-    public void look(Hash256 block, Hash256 parent, Consumer<Holding> then) {
+    public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> then) {
         boolean known = chain.containsKey(block);
-        Standing standing = known ? Standing.CHAIN : headers.contains(block) ? Standing.HEADER : Standing.NOTHING;
+        BlockState standing =
+                known ? BlockState.CHAIN : headers.contains(block) ? BlockState.HEADER : BlockState.NOTHING;
         if (refused.contains(block) || refused.contains(parent)) {
             refused.add(block);
-            standing = Standing.REFUSED;
+            standing = BlockState.REFUSED;
         }
-        then.accept(new Holding(standing, known));
+        then.accept(new BlockStatus(standing, known));
     }
 
     @Override

@@ -78,7 +78,7 @@ class SplitChainTest {
         }
 
         @Override
-        public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
+        public void submit(byte[] raw, Hash256 hash, Hash256 parent, Consumer<SubmitResponse> then) {
             super.submit(raw, hash, parent, answer -> {
                 if (chain.containsKey(hash) && work(hash).compareTo(work(tip)) > 0) {
                     tip = hash;
@@ -88,10 +88,10 @@ class SplitChainTest {
         }
 
         @Override
-        public void look(Hash256 block, Hash256 parent, Consumer<Holding> then) {
-            super.look(block, parent, holding -> {
-                boolean aside = holding.standing() == Standing.CHAIN && !best().contains(block);
-                then.accept(aside ? new Holding(Standing.BLOCK, true) : holding);
+        public void lookUp(Hash256 block, Hash256 parent, Consumer<BlockStatus> then) {
+            super.lookUp(block, parent, holding -> {
+                boolean aside = holding.state() == BlockState.CHAIN && !best().contains(block);
+                then.accept(aside ? new BlockStatus(BlockState.BLOCK, true) : holding);
             });
         }
 
@@ -144,13 +144,14 @@ class SplitChainTest {
                         Arrays.copyOf(header.toBytes(), 200),
                         header.hash(),
                         header.previousBlock(),
-                        answer -> assertThat(answer).isEqualTo(new OwnNodes.Answer.Judged(SubmitResult.ACCEPTED)));
+                        answer -> assertThat(answer)
+                                .isEqualTo(new OwnNodes.SubmitResponse.Evaluated(SubmitResult.ACCEPTED)));
             }
         }
 
         private void hear(Link back, LinkMessage message) {
             if (message instanceof Tip m) {
-                watch.onTip(back.member(), m);
+                watch.onTip(back.peerKey(), m);
                 proofs.onTip(back, m);
                 exchange.onMessage(back, m);
             } else if (message instanceof TipProof m) {
@@ -158,7 +159,7 @@ class SplitChainTest {
             } else if (message instanceof HeaderMessage m) {
                 exchange.onHeaders(back, m);
             } else if (message instanceof AskForBlock m) {
-                exchange.onAskForBlock(back, m);
+                exchange.onBlockRequest(back, m);
             } else if (message instanceof WholeBlock m) {
                 exchange.onMessage(back, m);
             }
@@ -178,7 +179,7 @@ class SplitChainTest {
         }
 
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return key;
         }
 
@@ -245,7 +246,7 @@ class SplitChainTest {
         assertThat(left.wire.closed + right.wire.closed).isEmpty();
         assertThat(left.nodes.tip).isEqualTo(best);
         assertThat(right.nodes.tip).isEqualTo(best);
-        assertThat(right.watch.standing(left.wire.member())).isEqualTo("same block");
+        assertThat(right.watch.describeTip(left.wire.peerKey())).isEqualTo("same block");
         assertThat(left.wire.sent)
                 .as("of the branch with less work no block is worth its way")
                 .filteredOn(AskForBlock.class::isInstance)
@@ -265,8 +266,8 @@ class SplitChainTest {
         link();
         pass(200, EASY_BITS, HARD_BITS);
         String split = "the chain has split at or before block 22: ";
-        assertThat(left.watch.standing(right.wire.member())).startsWith(split);
-        assertThat(right.watch.standing(left.wire.member())).startsWith(split);
+        assertThat(left.watch.describeTip(right.wire.peerKey())).startsWith(split);
+        assertThat(right.watch.describeTip(left.wire.peerKey())).startsWith(split);
         assertThat(right.wire.sent)
                 .as("what a node has refused is not fetched")
                 .filteredOn(AskForBlock.class::isInstance)

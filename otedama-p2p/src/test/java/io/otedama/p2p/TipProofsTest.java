@@ -38,7 +38,7 @@ class TipProofsTest {
     private TipProofs proofs = proofs(Network.BITCOIN_REGTEST);
     private final Link link = new Link() {
         @Override
-        public PeerKey member() {
+        public PeerKey peerKey() {
             return OTHER;
         }
 
@@ -104,8 +104,8 @@ class TipProofsTest {
     }
 
     private void alarm() {
-        nowNs += TimeUnit.MINUTES.toNanos(TipWatch.LASTS_MIN);
-        watch.alarm(new RelayHost() {
+        nowNs += TimeUnit.MINUTES.toNanos(TipWatch.ALERT_AFTER_MINUTES);
+        watch.raiseAlarms(new RelayHost() {
             @Override
             public boolean takesMiners() {
                 return true;
@@ -157,19 +157,20 @@ class TipProofsTest {
         proofs.onOpen(link);
         List<BlockHeader> longer = grow(chain, 5, 1, true);
         theirs(longer);
-        assertThat(watch.proven(OTHER)).isEmpty();
-        assertThat(watch.standing(OTHER)).isEqualTo("it claims to be at block 54, without proof");
+        assertThat(watch.provenTip(OTHER)).isEmpty();
+        assertThat(watch.describeTip(OTHER)).isEqualTo("it claims to be at block 54, without proof");
         alarm();
-        assertThat(watch.difference(OTHER).orElseThrow()).contains("claims, without proof, that it builds on block 54");
+        assertThat(watch.lastingDifference(OTHER).orElseThrow())
+                .contains("claims, without proof, that it builds on block 54");
         proofs.onProof(link, proof(longer, 52)); // This proof starts from block 51, which this pool does not have.
-        assertThat(watch.proven(OTHER)).isEmpty();
+        assertThat(watch.provenTip(OTHER)).isEmpty();
         alarm();
         assertThat(alarms).isEmpty();
 
         proofs.onProof(link, proof(longer, 50));
-        assertThat(watch.proven(OTHER).map(Tip::height)).contains(54);
-        assertThat(watch.proven(OTHER).map(Tip::hash)).contains(tip(longer).hash());
-        assertThat(watch.standing(OTHER)).isEqualTo("5 blocks ahead");
+        assertThat(watch.provenTip(OTHER).map(Tip::height)).contains(54);
+        assertThat(watch.provenTip(OTHER).map(Tip::hash)).contains(tip(longer).hash());
+        assertThat(watch.describeTip(OTHER)).isEqualTo("5 blocks ahead");
         alarm();
         assertThat(alarms).singleElement().asString().startsWith("pool 0a0a0a0a: pool 0a0a0a0a builds on block 54");
         assertThat(closed).isEmpty();
@@ -196,7 +197,7 @@ class TipProofsTest {
         theirs(idle);
         proofs.onProof(link, proof(idle, 5));
         assertThat(closed).contains("without valid proof of work");
-        assertThat(watch.proven(OTHER)).isEmpty();
+        assertThat(watch.provenTip(OTHER)).isEmpty();
     }
 
     /** The proof of work may use another algorithm, or be in the header of a parent chain. */
@@ -224,12 +225,12 @@ class TipProofsTest {
         List.of(longer.get(8), longer.get(9), longer.get(13), longer.get(14))
                 .forEach(header -> gap.writeBytes(header.toBytes()));
         proofs.onProof(link, new TipProof(14, gap.toByteArray()));
-        assertThat(watch.proven(OTHER)).isEmpty();
+        assertThat(watch.provenTip(OTHER)).isEmpty();
         gap.reset();
         gap.writeBytes(longer.get(2).toBytes());
         gap.writeBytes(proof(longer, 9).headers());
         proofs.onProof(link, new TipProof(14, gap.toByteArray()));
-        assertThat(watch.proven(OTHER).map(Tip::height)).contains(14);
+        assertThat(watch.provenTip(OTHER).map(Tip::height)).contains(14);
         assertThat(closed).isEmpty();
     }
 
@@ -271,7 +272,7 @@ class TipProofsTest {
         List<BlockHeader> chain = grow(List.of(), 50, 1, true);
         ours(chain);
         theirs(chain.subList(0, 30));
-        assertThat(watch.proven(OTHER).map(Tip::height)).contains(29);
+        assertThat(watch.provenTip(OTHER).map(Tip::height)).contains(29);
         alarm();
         assertThat(alarms).singleElement().asString().contains("its node may have stalled");
     }

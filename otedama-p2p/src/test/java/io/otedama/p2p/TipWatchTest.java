@@ -30,15 +30,15 @@ class TipWatchTest {
         watch.onOwnTip(tip(100, 0));
         watch.onTip(OTHER, tip(102, 0));
         pass(60);
-        assertThat(watch.difference(OTHER)).isEmpty(); // Two blocks in quick succession are common.
+        assertThat(watch.lastingDifference(OTHER)).isEmpty(); // Two blocks in quick succession are common.
         watch.onTip(OTHER, tip(103, 0));
-        assertThat(watch.difference(OTHER)).isEmpty();
-        pass(TipWatch.LASTS_MIN);
-        assertThat(watch.difference(OTHER).orElseThrow())
+        assertThat(watch.lastingDifference(OTHER)).isEmpty();
+        pass(TipWatch.ALERT_AFTER_MINUTES);
+        assertThat(watch.lastingDifference(OTHER).orElseThrow())
                 .contains("builds on block 103, this pool on 100")
                 .contains("has peers");
         watch.onOwnTip(tip(103, 0));
-        assertThat(watch.difference(OTHER)).isEmpty();
+        assertThat(watch.lastingDifference(OTHER)).isEmpty();
     }
 
     @Test
@@ -46,15 +46,16 @@ class TipWatchTest {
         TipWatch off = new TipWatch(() -> nowNs, false, true);
         off.onOwnTip(tip(100, 0));
         off.onTip(OTHER, tip(110, 0));
-        pass(TipWatch.LASTS_MIN);
-        assertThat(off.difference(OTHER)).isEmpty();
+        pass(TipWatch.ALERT_AFTER_MINUTES);
+        assertThat(off.lastingDifference(OTHER)).isEmpty();
     }
 
     @Test
     void aPoolWithoutWorkIsOnNoBlock() {
         watch.onTip(OTHER, tip(103, 0));
-        pass(TipWatch.LASTS_MIN);
-        assertThat(watch.difference(OTHER).orElseThrow()).contains("on block 103, this pool on none yet; check that");
+        pass(TipWatch.ALERT_AFTER_MINUTES);
+        assertThat(watch.lastingDifference(OTHER).orElseThrow())
+                .contains("on block 103, this pool on none yet; check that");
     }
 
     @Test
@@ -66,7 +67,7 @@ class TipWatchTest {
             watch.onOwnTip(tip(height, 0));
             watch.onTip(OTHER, tip(height, 0));
             pass(60);
-            assertThat(watch.difference(OTHER)).isEmpty();
+            assertThat(watch.lastingDifference(OTHER)).isEmpty();
         }
     }
 
@@ -77,16 +78,16 @@ class TipWatchTest {
             watch.onTip(OTHER, tip(height, height < 5 ? 0 : 1));
         }
         pass(60);
-        assertThat(watch.difference(OTHER)).isEmpty();
+        assertThat(watch.lastingDifference(OTHER)).isEmpty();
         for (int height = 6; height <= 7; height++) {
             watch.onOwnTip(tip(height, 0));
             watch.onTip(OTHER, tip(height, 1));
         }
-        pass(TipWatch.LASTS_MIN);
-        assertThat(watch.difference(OTHER).orElseThrow()).contains("split at or before block 5");
+        pass(TipWatch.ALERT_AFTER_MINUTES);
+        assertThat(watch.lastingDifference(OTHER).orElseThrow()).contains("split at or before block 5");
         watch.onOwnTip(tip(5, 1)); // Our node has switched to the peer's branch.
         watch.onOwnTip(tip(6, 1));
         watch.onOwnTip(tip(7, 1));
-        assertThat(watch.difference(OTHER)).isEmpty();
+        assertThat(watch.lastingDifference(OTHER)).isEmpty();
     }
 }

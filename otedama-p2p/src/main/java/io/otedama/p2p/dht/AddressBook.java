@@ -42,7 +42,7 @@ public final class AddressBook {
         try {
             if (Files.isRegularFile(file) && Files.size(file) <= MAX_FILE_BYTES) {
                 String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                text.lines().limit(MAX_RECORDS).forEach(line -> read(line, records));
+                text.lines().limit(MAX_RECORDS).forEach(line -> parseLine(line, records));
             }
         } catch (IOException e) {
             LOG.warn(
@@ -53,10 +53,10 @@ public final class AddressBook {
         return records;
     }
 
-    private static void read(String line, List<SignedRecord> records) {
+    private static void parseLine(String line, List<SignedRecord> records) {
         try {
             SignedRecord record = SignedRecord.read(Unpooled.wrappedBuffer(Hex.decode(line.trim())));
-            if (record.isSigned()) {
+            if (record.hasValidSignature()) {
                 records.add(record);
             }
         } catch (IllegalArgumentException | CorruptedFrameException e) {

@@ -19,10 +19,10 @@ enum AddressReach {
     /** Cannot be a pool's address: multicast, link-local, translated and reserved addresses. */
     NONE;
 
-    private static final List<AddressRange> SITE =
+    private static final List<AddressRange> PRIVATE_RANGES =
             ranges("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7");
-    private static final List<AddressRange> MACHINE = ranges("127.0.0.0/8", "::1/128");
-    private static final List<AddressRange> NOWHERE = ranges(
+    private static final List<AddressRange> LOOPBACK_RANGES = ranges("127.0.0.0/8", "::1/128");
+    private static final List<AddressRange> UNUSABLE_RANGES = ranges(
             "0.0.0.0/8",
             "169.254.0.0/16",
             "192.0.0.0/24",
@@ -39,15 +39,15 @@ enum AddressReach {
         return Stream.of(texts).map(AddressRange::parse).toList();
     }
 
-    static AddressReach of(InetAddress of) {
-        byte[] address = of.getAddress();
-        if (isIn(MACHINE, address)) {
+    static AddressReach of(InetAddress inetAddress) {
+        byte[] address = inetAddress.getAddress();
+        if (isIn(LOOPBACK_RANGES, address)) {
             return LOOPBACK;
         }
-        if (isIn(SITE, address)) {
+        if (isIn(PRIVATE_RANGES, address)) {
             return PRIVATE;
         }
-        return isIn(NOWHERE, address) ? NONE : PUBLIC;
+        return isIn(UNUSABLE_RANGES, address) ? NONE : PUBLIC;
     }
 
     private static boolean isIn(List<AddressRange> ranges, byte[] address) {
@@ -57,7 +57,7 @@ enum AddressReach {
     /**
      * Returns whether a pool in this scope may connect to an address of the given scope that another pool has supplied.
      */
-    boolean mayDial(AddressReach there) {
-        return there == PUBLIC || (there == this && there != NONE);
+    boolean mayDial(AddressReach target) {
+        return target == PUBLIC || (target == this && target != NONE);
     }
 }

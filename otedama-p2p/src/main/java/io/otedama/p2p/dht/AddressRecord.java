@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record AddressRecord(
         Contact contact, NodeId id, AddressReach reach, long subnet, long number, long expiresMs, SignedRecord proof) {
     /** The time from signing a record to its expiry. */
-    static final long LIFE_MS = 24 * 3_600_000L;
+    static final long TTL_MS = 24 * 3_600_000L;
 
     static SignedRecord sign(Signer signer, long number, long expiresMs, String host, int port) {
         byte[] text = host.getBytes(StandardCharsets.US_ASCII);
@@ -46,7 +46,7 @@ record AddressRecord(
 
     /** Parses a signed record. Returns null if it is of another kind or has no valid address. */
     static @Nullable AddressRecord of(SignedRecord record) {
-        return record.kind() == SignedRecord.ADDRESS ? record.meaning(AddressRecord::read) : null;
+        return record.kind() == SignedRecord.ADDRESS ? record.parsedBody(AddressRecord::read) : null;
     }
 
     private static @Nullable AddressRecord read(SignedRecord record) {
@@ -85,7 +85,7 @@ record AddressRecord(
      * Returns whether the record has neither expired nor an expiry implausibly far in the future. The limit allows for
      * hours of clock skew.
      */
-    boolean isCurrent(long calendarMs) {
-        return expiresMs > calendarMs && expiresMs <= calendarMs + 2 * LIFE_MS;
+    boolean isCurrent(long nowEpochMs) {
+        return expiresMs > nowEpochMs && expiresMs <= nowEpochMs + 2 * TTL_MS;
     }
 }

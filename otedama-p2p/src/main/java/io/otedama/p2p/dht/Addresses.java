@@ -33,34 +33,34 @@ final class Addresses {
      */
     private static final int MAX_NEAREST = 128;
 
-    private final LongSupplier calendar;
+    private final LongSupplier wallClock;
     private final LongSupplier clock;
     private final PeerKey self;
-    private final NodeId place;
-    final OwnAddress own;
+    private final NodeId selfId;
+    final OwnAddress ownAddress;
     final RoutingTable table;
     private final Set<PeerKey> members;
 
     /** The records that this pool serves to others: those of its peer pools, and of the pools closest to it. */
-    private final Map<NodeId, AddressRecord> ofMembers = new HashMap<>();
+    private final Map<NodeId, AddressRecord> peerRecords = new HashMap<>();
 
-    private final TreeMap<NodeId, AddressRecord> ofNearest;
-    private final TokenBucket records;
+    private final TreeMap<NodeId, AddressRecord> nearestRecords;
+    private final TokenBucket verificationLimit;
 
     /**
-     * @param calendar the wall clock, in epoch milliseconds
+     * @param wallClock the wall clock, in epoch milliseconds
      * @param clock a monotonic clock, in milliseconds
      */
-    Addresses(Signer signer, LongSupplier calendar, LongSupplier clock, int port, Set<PeerKey> members) {
-        this.calendar = calendar;
+    Addresses(Signer signer, LongSupplier wallClock, LongSupplier clock, int port, Set<PeerKey> members) {
+        this.wallClock = wallClock;
         this.clock = clock;
         this.self = signer.key();
-        this.place = NodeId.of(self);
-        this.own = new OwnAddress(signer, calendar, port);
-        this.table = new RoutingTable(place);
+        this.selfId = NodeId.of(self);
+        this.ownAddress = new OwnAddress(signer, wallClock, port);
+        this.table = new RoutingTable(selfId);
         this.members = members;
-        this.ofNearest = new TreeMap<>(place.byDistance());
-        this.records = new TokenBucket(RECORD_BURST, RECORDS_PER_SECOND, nowNs());
+        this.nearestRecords = new TreeMap<>(selfId.byDistance());
+        this.verificationLimit = new TokenBucket(RECORD_BURST, RECORDS_PER_SECOND, nowNs());
     }
 
     private long nowNs() {
@@ -68,11 +68,11 @@ final class Addresses {
     }
 
     /** Restores the records saved before a restart. Expired records are still tried, but never served to others. */
-    void remember(Collection<SignedRecord> remembered) {
-        for (SignedRecord signed : remembered) {
+    void restore(Collection<SignedRecord> saved) {
+        for (SignedRecord signed : saved) {
             AddressRecord record = AddressRecord.of(signed);
-            if (record != null && !record.key().equals(self) && signed.isSigned()) {
-                table.remember(record);
+            if (record != null && !record.key().equals(self) && signed.hasValidSignature()) {
+                table.restore(record);
                 store(record);
             }
         }
@@ -80,9 +80,9 @@ final class Addresses {
 
     /** Returns the pools to query first in a lookup. */
     List<AddressRecord> nearest(NodeId target) {
-        List<AddressRecord> nearest = table.nearest(target, RoutingTable.BUCKET_POOLS);
+        List<AddressRecord> nearest = table.nearest(target, RoutingTable.BUCKET_SIZE);
         if (nearest.size() < Lookup.PATHS) {
-            nearest = table.nearestEver(target, RoutingTable.BUCKET_POOLS);
+            nearest = table.nearestIncludingUnresponsive(target, RoutingTable.BUCKET_SIZE);
         }
         AddressRecord exact = stored(target);
         if (exact != null) {
@@ -98,9 +98,12 @@ final class Addresses {
      * @return the record if it should be pinged, because the routing table has room for it; otherwise null
      */
     @Nullable
-    AddressRecord heard(PeerKey from, SignedRecord said) {
-        AddressRecord record = from.text().equals(said.key()) ? usable(said) : null;
-        if (record == null || !isNews(record) || !records.tryTake(1, nowNs()) || !said.isSigned()) {
+    AddressRecord onRequesterRecord(PeerKey from, SignedRecord signed) {
+        AddressRecord record = from.text().equals(signed.key()) ? parseIfUsable(signed) : null;
+        if (record == null
+                || !isNewer(record)
+                || !verificationLimit.tryTake(1, nowNs())
+                || !signed.hasValidSignature()) {
             return null;
         }
         store(record);
@@ -108,9 +111,9 @@ final class Addresses {
         return table.find(record.key()) == null && table.hasRoom(record.id()) ? record : null;
     }
 
-    private boolean isNews(AddressRecord record) {
-        AddressRecord before = stored(record.id());
-        return before == null || before.number() < record.number();
+    private boolean isNewer(AddressRecord record) {
+        AddressRecord previous = stored(record.id());
+        return previous == null || previous.number() < record.number();
     }
 
     /**
@@ -119,36 +122,36 @@ final class Addresses {
      * @return a routing table entry that should be pinged to see whether it is still alive, or null
      */
     @Nullable
-    AddressRecord answered(AddressRecord record) {
-        AddressRecord known = table.find(record.key());
-        if ((known == null || !known.proof().equals(record.proof()))
-                && !record.proof().isSigned()) {
+    AddressRecord onResponderRecord(AddressRecord record) {
+        AddressRecord existing = table.find(record.key());
+        if ((existing == null || !existing.proof().equals(record.proof()))
+                && !record.proof().hasValidSignature()) {
             return null;
         }
         store(record);
-        return table.answered(record, clock.getAsLong());
+        return table.onResponse(record, clock.getAsLong());
     }
 
     /**
      * Returns the records for a response: this pool's own, then the requested one, then those closest to the target.
      */
-    List<SignedRecord> answer(NodeId target, PeerKey asker) {
-        Map<PeerKey, SignedRecord> answer = new LinkedHashMap<>();
-        SignedRecord mine = own.record();
-        if (mine != null) {
-            answer.put(self, mine);
+    List<SignedRecord> responseRecords(NodeId target, PeerKey requester) {
+        Map<PeerKey, SignedRecord> response = new LinkedHashMap<>();
+        SignedRecord ownRecord = ownAddress.record();
+        if (ownRecord != null) {
+            response.put(self, ownRecord);
         }
         AddressRecord exact = stored(target);
-        if (exact != null && exact.isCurrent(calendar.getAsLong())) {
-            answer.put(exact.key(), exact.proof());
+        if (exact != null && exact.isCurrent(wallClock.getAsLong())) {
+            response.put(exact.key(), exact.proof());
         }
-        for (AddressRecord near : table.nearest(target, RoutingTable.BUCKET_POOLS)) {
-            if (answer.size() < LookupMessage.MAX_RECORDS && near.isCurrent(calendar.getAsLong())) {
-                answer.putIfAbsent(near.key(), near.proof());
+        for (AddressRecord near : table.nearest(target, RoutingTable.BUCKET_SIZE)) {
+            if (response.size() < LookupMessage.MAX_RECORDS && near.isCurrent(wallClock.getAsLong())) {
+                response.putIfAbsent(near.key(), near.proof());
             }
         }
-        answer.remove(asker);
-        return List.copyOf(answer.values());
+        response.remove(requester);
+        return List.copyOf(response.values());
     }
 
     /**
@@ -156,16 +159,16 @@ final class Addresses {
      * has expired, is this pool's own, or has an address that this pool must not connect to.
      */
     @Nullable
-    AddressRecord usable(SignedRecord signed) {
+    AddressRecord parseIfUsable(SignedRecord signed) {
         AddressRecord record = AddressRecord.of(signed);
         if (record == null
-                || !record.isCurrent(calendar.getAsLong())
-                || !own.reach().mayDial(record.reach())) {
+                || !record.isCurrent(wallClock.getAsLong())
+                || !ownAddress.reach().mayDial(record.reach())) {
             return null;
         }
         if (record.key().equals(self)) {
-            if (signed.isSigned()) {
-                own.atLeast(record.number());
+            if (signed.hasValidSignature()) {
+                ownAddress.advanceNumberTo(record.number());
             }
             return null;
         }
@@ -173,41 +176,41 @@ final class Addresses {
     }
 
     /** Returns the records to save for a restart: those of peer pools and of responsive pools. */
-    List<SignedRecord> known() {
-        Map<PeerKey, SignedRecord> known = new LinkedHashMap<>();
-        ofMembers.values().forEach(record -> known.put(record.key(), record.proof()));
-        table.nearest(place, AddressBook.MAX_RECORDS).forEach(record -> known.put(record.key(), record.proof()));
-        return List.copyOf(known.values());
+    List<SignedRecord> recordsToSave() {
+        Map<PeerKey, SignedRecord> toSave = new LinkedHashMap<>();
+        peerRecords.values().forEach(record -> toSave.put(record.key(), record.proof()));
+        table.nearest(selfId, AddressBook.MAX_RECORDS).forEach(record -> toSave.put(record.key(), record.proof()));
+        return List.copyOf(toSave.values());
     }
 
     void expire() {
-        long nowMs = calendar.getAsLong();
-        ofNearest.values().removeIf(record -> !record.isCurrent(nowMs));
+        long nowMs = wallClock.getAsLong();
+        nearestRecords.values().removeIf(record -> !record.isCurrent(nowMs));
     }
 
     /** Returns the total number of records held. */
     int size() {
-        return table.size() + ofMembers.size() + ofNearest.size();
+        return table.size() + peerRecords.size() + nearestRecords.size();
     }
 
     /** Stores a record to serve to others, replacing any older one. */
     private void store(AddressRecord record) {
-        if (!isNews(record)) {
+        if (!isNewer(record)) {
             return;
         }
         if (members.contains(record.key())) {
-            ofMembers.put(record.id(), record);
+            peerRecords.put(record.id(), record);
             return;
         }
-        ofMembers.remove(record.id()); // The pool may have been removed from the member list.
-        ofNearest.put(record.id(), record);
-        if (ofNearest.size() > MAX_NEAREST) {
-            ofNearest.pollLastEntry();
+        peerRecords.remove(record.id()); // The pool may have been removed from the member list.
+        nearestRecords.put(record.id(), record);
+        if (nearestRecords.size() > MAX_NEAREST) {
+            nearestRecords.pollLastEntry();
         }
     }
 
     /** Returns the record of the pool with exactly this ID, or null. */
     private @Nullable AddressRecord stored(NodeId id) {
-        return ofMembers.getOrDefault(id, ofNearest.get(id));
+        return peerRecords.getOrDefault(id, nearestRecords.get(id));
     }
 }

@@ -27,88 +27,89 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dht {
     /** The response timeout, including the time to open a connection. */
-    static final long ANSWER_MS = 5_000;
+    static final long RESPONSE_TIMEOUT_MS = 5_000;
 
     /** The interval at which a request is resent until it times out. */
-    static final long REPEAT_MS = 1_500;
+    static final long RESEND_INTERVAL_MS = 1_500;
 
     /** The interval between announcements of this pool's address. */
-    static final long ANNOUNCE_MS = 3_600_000;
+    static final long ANNOUNCE_INTERVAL_MS = 3_600_000;
 
     /** The interval between lookups that refresh the routing table, one bucket each. */
-    static final long REFRESH_MS = 900_000;
+    static final long REFRESH_INTERVAL_MS = 900_000;
 
     /** The maximum number of concurrent lookups. Further ones complete immediately without a result. */
     static final int MAX_SEARCHES = 128;
 
     private static final long FIRST_RETRY_MS = 10_000;
-    private static final long SETTLE_MS = 500;
+    private static final long ANNOUNCE_DELAY_MS = 500;
 
     /**
      * The result of a lookup.
      *
      * @param contact the address at which the pool responded, or null if it was not found
      * @param hops length of the chain of requests, including the one to the pool itself
-     * @param questions total number of requests sent
+     * @param requests total number of requests sent
      */
-    public record LookupResult(@Nullable Contact contact, int hops, int questions) {}
+    public record LookupResult(@Nullable Contact contact, int hops, int requests) {}
 
-    private record Search(Lookup lookup, @Nullable PeerKey wanted, Consumer<LookupResult> then) {}
+    private record Search(Lookup lookup, @Nullable PeerKey wantedKey, Consumer<LookupResult> callback) {}
 
     /**
      * A DHT request that awaits its response. One that belongs to no lookup only checks that the other pool is alive.
      *
-     * @param last whether this is the last attempt; otherwise it is sent once more after a time-out
+     * @param lastAttempt whether this is the last attempt; otherwise it is sent once more after a time-out
      */
-    private record Question(
-            Contact to, @Nullable Search search, @Nullable Candidate candidate, boolean last) {}
+    private record Request(
+            Contact to, @Nullable Search search, @Nullable Candidate candidate, boolean lastAttempt) {}
 
-    private final ProtocolContext world;
-    private final NodeId place;
+    private final ProtocolContext context;
+    private final NodeId selfId;
     private final Addresses addresses;
-    private final Map<PeerKey, Contact> members = new LinkedHashMap<>();
-    private final Map<Long, Question> questions = new HashMap<>();
+    private final Map<PeerKey, Contact> peers = new LinkedHashMap<>();
+    private final Map<Long, Request> requests = new HashMap<>();
 
     /** The lookups in progress. */
     private final Set<Search> searches = new HashSet<>();
 
-    private int refreshed;
-    private boolean announcing;
+    private int refreshedBucket;
+    private boolean announceScheduled;
     private long announcedMs = Long.MIN_VALUE;
 
     /**
-     * @param calendar the wall clock in epoch milliseconds, used for record expiry
+     * @param wallClock the wall clock in epoch milliseconds, used for record expiry
      * @param port the port on which this pool listens, or 0 if it only sends requests and cannot be found
-     * @param known the pools whose addresses are always kept and served to any requester
+     * @param peerKeys the pools whose addresses are always kept and served to any requester
      */
-    public Dht(Signer signer, ProtocolContext world, LongSupplier calendar, int port, Set<PeerKey> known) {
-        this.world = world;
-        this.place = NodeId.of(signer.key());
-        this.addresses = new Addresses(signer, calendar, world::nowMs, port, known);
+    public Dht(Signer signer, ProtocolContext context, LongSupplier wallClock, int port, Set<PeerKey> peerKeys) {
+        this.context = context;
+        this.selfId = NodeId.of(signer.key());
+        this.addresses = new Addresses(signer, wallClock, context::nowMs, port, peerKeys);
     }
 
     /**
      * Starts the periodic announcements and table refreshes.
      *
-     * @param remembered the records that {@link #known} returned before a restart
+     * @param saved the records that {@link #recordsToSave} returned before a restart
      */
-    public void start(Collection<SignedRecord> remembered) {
-        addresses.remember(remembered);
+    public void start(Collection<SignedRecord> saved) {
+        addresses.restore(saved);
         announceSoon();
-        world.after(REFRESH_MS / 2 + world.random().nextLong(REFRESH_MS / 2), this::refresh);
+        context.scheduleAfter(
+                REFRESH_INTERVAL_MS / 2 + context.random().nextLong(REFRESH_INTERVAL_MS / 2), this::refresh);
     }
 
     /** Handles a newly connected peer pool. */
-    public void onOpen(Contact member) {
-        members.put(member.key(), member);
-        check(member); // The response also reveals this pool's public address before it is announced.
+    public void onOpen(Contact peer) {
+        peers.put(peer.key(), peer);
+        ping(peer); // The response also reveals this pool's public address before it is announced.
         announceSoon();
     }
 
     /** Handles a disconnected peer pool. */
-    public void onClosed(PeerKey member) {
-        members.remove(member);
-        if (addresses.own.forget(member)) {
+    public void onClosed(PeerKey peer) {
+        peers.remove(peer);
+        if (addresses.ownAddress.removeVote(peer)) {
             announceSoon();
         }
     }
@@ -117,68 +118,68 @@ public final class Dht {
      * Looks up a pool. It counts as found only when it has responded itself, authenticated by its key, at the address
      * that others supplied.
      */
-    public void find(PeerKey key, Consumer<LookupResult> then) {
-        search(NodeId.of(key), key, then);
+    public void find(PeerKey key, Consumer<LookupResult> callback) {
+        search(NodeId.of(key), key, callback);
     }
 
-    private void search(NodeId target, @Nullable PeerKey wanted, Consumer<LookupResult> then) {
+    private void search(NodeId target, @Nullable PeerKey wantedKey, Consumer<LookupResult> callback) {
         if (searches.size() >= MAX_SEARCHES) {
-            then.accept(new LookupResult(null, 0, 0));
+            callback.accept(new LookupResult(null, 0, 0));
             return;
         }
-        Search search = new Search(new Lookup(target), wanted, then);
+        Search search = new Search(new Lookup(target), wantedKey, callback);
         searches.add(search);
-        go(search, search.lookup.begin(List.copyOf(members.values()), addresses.nearest(target)));
+        advance(search, search.lookup.start(List.copyOf(peers.values()), addresses.nearest(target)));
     }
 
-    private void go(Search search, List<Candidate> next) {
+    private void advance(Search search, List<Candidate> next) {
         for (Candidate candidate : next) {
-            boolean last = !candidate.contact.key().equals(search.wanted);
-            ask(search.lookup.target, new Question(candidate.contact, search, candidate, last));
+            boolean lastAttempt = !candidate.contact.key().equals(search.wantedKey);
+            sendRequest(search.lookup.target, new Request(candidate.contact, search, candidate, lastAttempt));
         }
-        if (next.isEmpty() && search.lookup.isOver()) {
-            end(search, new LookupResult(null, 0, search.lookup.questions()));
+        if (next.isEmpty() && search.lookup.isFinished()) {
+            complete(search, new LookupResult(null, 0, search.lookup.requestCount()));
         }
     }
 
-    private void end(Search search, LookupResult finding) {
+    private void complete(Search search, LookupResult result) {
         searches.remove(search);
-        search.then.accept(finding);
+        search.callback.accept(result);
     }
 
-    private void ask(NodeId target, Question question) {
-        long id = world.random().nextLong();
-        questions.put(id, question);
-        world.after(ANSWER_MS, () -> onSilence(id));
-        say(id, target, question.to());
+    private void sendRequest(NodeId target, Request request) {
+        long id = context.random().nextLong();
+        requests.put(id, request);
+        context.scheduleAfter(RESPONSE_TIMEOUT_MS, () -> onTimeout(id));
+        transmit(id, target, request.to());
     }
 
-    private void say(long id, NodeId target, Contact to) {
-        if (questions.containsKey(id)) {
-            world.send(to, new Find(id, target.toHash(), addresses.own.record()));
-            world.after(REPEAT_MS, () -> say(id, target, to));
+    private void transmit(long id, NodeId target, Contact to) {
+        if (requests.containsKey(id)) {
+            context.send(to, new Find(id, target.toHash(), addresses.ownAddress.record()));
+            context.scheduleAfter(RESEND_INTERVAL_MS, () -> transmit(id, target, to));
         }
     }
 
     /** Checks whether a pool is alive. */
-    private void check(Contact pool) {
-        ask(place, new Question(pool, null, null, true));
+    private void ping(Contact pool) {
+        sendRequest(selfId, new Request(pool, null, null, true));
     }
 
-    private void onSilence(long id) {
-        Question question = questions.remove(id);
-        if (question == null) {
+    private void onTimeout(long id) {
+        Request request = requests.remove(id);
+        if (request == null) {
             return;
         }
-        addresses.table.silent(question.to().key(), world.nowMs());
-        Search search = question.search();
-        if (search == null || question.candidate() == null || !searches.contains(search)) {
+        addresses.table.onTimeout(request.to().key(), context.nowMs());
+        Search search = request.search();
+        if (search == null || request.candidate() == null || !searches.contains(search)) {
             return;
         }
-        if (question.last()) {
-            go(search, search.lookup.silent(question.candidate()));
+        if (request.lastAttempt()) {
+            advance(search, search.lookup.onTimeout(request.candidate()));
         } else {
-            ask(search.lookup.target, new Question(question.to(), search, question.candidate(), true));
+            sendRequest(search.lookup.target, new Request(request.to(), search, request.candidate(), true));
         }
     }
 
@@ -192,55 +193,57 @@ public final class Dht {
     }
 
     private void onFind(Contact from, Find find) {
-        List<SignedRecord> answer = addresses.answer(NodeId.of(find.target()), from.key());
-        world.send(from, new Found(find.id(), from.host(), answer));
-        AddressRecord fresh = find.own() == null ? null : addresses.heard(from.key(), find.own());
-        if (fresh != null) {
-            check(fresh.contact());
+        List<SignedRecord> records = addresses.responseRecords(NodeId.of(find.target()), from.key());
+        context.send(from, new Found(find.id(), from.host(), records));
+        AddressRecord newcomer =
+                find.senderRecord() == null ? null : addresses.onRequesterRecord(from.key(), find.senderRecord());
+        if (newcomer != null) {
+            ping(newcomer.contact());
         }
     }
 
     private void onFound(Contact from, Found found) {
-        Question question = questions.get(found.id());
-        if (question == null || !question.to().key().equals(from.key())) {
+        Request request = requests.get(found.id());
+        if (request == null || !request.to().key().equals(from.key())) {
             return;
         }
-        questions.remove(found.id());
-        if (addresses.own.seen(from.key(), members.containsKey(from.key()), found.seen())) {
+        requests.remove(found.id());
+        if (addresses.ownAddress.addVote(from.key(), peers.containsKey(from.key()), found.observedHost())) {
             announceSoon();
         }
-        List<AddressRecord> named = new ArrayList<>();
+        List<AddressRecord> returned = new ArrayList<>();
         for (SignedRecord signed : found.records()) {
-            AddressRecord record = addresses.usable(signed);
+            AddressRecord record = addresses.parseIfUsable(signed);
             if (record != null && record.key().equals(from.key())) {
-                onAnswerOf(record);
+                onResponderRecord(record);
             } else if (record != null) {
-                named.add(record);
+                returned.add(record);
             }
         }
-        Search search = question.search();
-        if (search == null || question.candidate() == null || !searches.contains(search)) {
+        Search search = request.search();
+        if (search == null || request.candidate() == null || !searches.contains(search)) {
             return;
         }
-        if (from.key().equals(search.wanted)) {
-            end(search, new LookupResult(question.to(), question.candidate().hop, search.lookup.questions()));
+        if (from.key().equals(search.wantedKey)) {
+            complete(search, new LookupResult(request.to(), request.candidate().hop, search.lookup.requestCount()));
         } else {
-            go(search, search.lookup.answered(question.candidate(), named));
+            advance(search, search.lookup.onResponse(request.candidate(), returned));
         }
     }
 
-    private void onAnswerOf(AddressRecord record) {
-        AddressRecord doubtful = addresses.answered(record);
-        if (doubtful != null && !addresses.table.isFresh(doubtful.key(), world.nowMs() - REFRESH_MS)) {
-            check(doubtful.contact());
+    private void onResponderRecord(AddressRecord record) {
+        AddressRecord evictionCandidate = addresses.onResponderRecord(record);
+        if (evictionCandidate != null
+                && !addresses.table.isFresh(evictionCandidate.key(), context.nowMs() - REFRESH_INTERVAL_MS)) {
+            ping(evictionCandidate.contact());
         }
     }
 
     /** Schedules an announcement after a short delay, because peers often connect at about the same time. */
     private void announceSoon() {
-        if (!announcing) {
-            announcing = true;
-            world.after(SETTLE_MS, () -> announce(FIRST_RETRY_MS));
+        if (!announceScheduled) {
+            announceScheduled = true;
+            context.scheduleAfter(ANNOUNCE_DELAY_MS, () -> announce(FIRST_RETRY_MS));
         }
     }
 
@@ -248,15 +251,15 @@ public final class Dht {
      * Announces this pool by looking up its own ID. Every request carries its address, which the closest pools store.
      */
     private void announce(long retryMs) {
-        announcing = false;
-        long started = world.nowMs();
+        announceScheduled = false;
+        long started = context.nowMs();
         announcedMs = started;
-        search(place, null, finding -> {
-            boolean alone = addresses.table.nearest(place, 1).isEmpty() && members.isEmpty();
-            long pauseMs = alone ? retryMs : ANNOUNCE_MS;
-            world.after(pauseMs, () -> {
-                if (announcedMs == started && !announcing) {
-                    announce(Math.min(2 * retryMs, ANNOUNCE_MS));
+        search(selfId, null, result -> {
+            boolean alone = addresses.table.nearest(selfId, 1).isEmpty() && peers.isEmpty();
+            long pauseMs = alone ? retryMs : ANNOUNCE_INTERVAL_MS;
+            context.scheduleAfter(pauseMs, () -> {
+                if (announcedMs == started && !announceScheduled) {
+                    announce(Math.min(2 * retryMs, ANNOUNCE_INTERVAL_MS));
                 }
             });
         });
@@ -264,18 +267,18 @@ public final class Dht {
 
     private void refresh() {
         addresses.expire();
-        refreshed = (refreshed + 1) % (addresses.table.depth() + 1);
-        search(place.neighbour(refreshed, world.random()), null, finding -> {});
-        world.after(REFRESH_MS, this::refresh);
+        refreshedBucket = (refreshedBucket + 1) % (addresses.table.depth() + 1);
+        search(selfId.randomWithSharedBits(refreshedBucket, context.random()), null, result -> {});
+        context.scheduleAfter(REFRESH_INTERVAL_MS, this::refresh);
     }
 
     /** Returns the records to save for a restart: those of peer pools and of responsive pools. */
-    public List<SignedRecord> known() {
-        return addresses.known();
+    public List<SignedRecord> recordsToSave() {
+        return addresses.recordsToSave();
     }
 
     /** Returns the total number of stored records, routing table entries and pending requests. */
     int size() {
-        return addresses.size() + questions.size();
+        return addresses.size() + requests.size();
     }
 }

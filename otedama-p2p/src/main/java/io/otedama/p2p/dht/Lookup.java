@@ -22,16 +22,16 @@ final class Lookup {
     static final int PATHS = 3;
 
     /** The number of pools that must respond on each path. All paths together cover slightly more than one bucket. */
-    static final int PATH_POOLS = 8;
+    static final int RESPONSES_PER_PATH = 8;
 
     /** The maximum number of requests in flight on each path. */
-    static final int PATH_QUESTIONS = 2;
+    static final int MAX_IN_FLIGHT_PER_PATH = 2;
 
     /** The maximum number of requests per lookup, whatever the responses contain. */
-    static final int MAX_QUESTIONS = 128;
+    static final int MAX_REQUESTS = 128;
 
     /** The maximum number of candidates on each path. */
-    private static final int MAX_WAITING = 64;
+    private static final int MAX_CANDIDATES = 64;
 
     /** A pool that the lookup may query. */
     static final class Candidate {
@@ -43,8 +43,8 @@ final class Lookup {
         final int hop;
 
         private final Path path;
-        private boolean asked;
-        private boolean answered;
+        private boolean queried;
+        private boolean responded;
 
         private Candidate(Contact contact, @Nullable AddressRecord record, int hop, Path path) {
             this.contact = contact;
@@ -57,23 +57,23 @@ final class Lookup {
 
     private static final class Path {
         private final List<Candidate> candidates = new ArrayList<>();
-        private int underWay;
+        private int inFlight;
         private boolean used;
     }
 
     final NodeId target;
     private final Comparator<Candidate> order;
     private final List<Path> paths = Stream.generate(Path::new).limit(PATHS).toList();
-    private final Set<Contact> taken = new HashSet<>();
-    private int questions;
+    private final Set<Contact> claimed = new HashSet<>();
+    private int requestCount;
 
     Lookup(NodeId target) {
         this.target = target;
         this.order = Comparator.comparing(candidate -> candidate.id, target.byDistance());
     }
 
-    int questions() {
-        return questions;
+    int requestCount() {
+        return requestCount;
     }
 
     /**
@@ -82,43 +82,43 @@ final class Lookup {
      *
      * @return the pools to query now
      */
-    List<Candidate> begin(List<Contact> members, List<AddressRecord> nearest) {
-        List<Candidate> now = new ArrayList<>();
+    List<Candidate> start(List<Contact> members, List<AddressRecord> nearest) {
+        List<Candidate> toQuery = new ArrayList<>();
         int next = 0;
         for (Contact member : members) {
             Candidate candidate = new Candidate(member, null, 1, paths.get(next++ % PATHS));
             candidate.path.candidates.add(candidate);
-            taken.add(member);
-            now.add(ask(candidate));
+            claimed.add(member);
+            toQuery.add(markQueried(candidate));
         }
         paths.forEach(path -> path.candidates.sort(order));
         for (AddressRecord record : nearest) {
             add(record, 1, paths.get(next++ % PATHS));
         }
-        now.addAll(next());
-        return now;
+        toQuery.addAll(next());
+        return toQuery;
     }
 
-    private Candidate ask(Candidate candidate) {
-        candidate.asked = true;
-        candidate.path.underWay++;
+    private Candidate markQueried(Candidate candidate) {
+        candidate.queried = true;
+        candidate.path.inFlight++;
         candidate.path.used = true;
-        questions++;
+        requestCount++;
         return candidate;
     }
 
     private void add(AddressRecord record, int hop, Path path) {
-        if (taken.contains(record.contact())) {
+        if (claimed.contains(record.contact())) {
             return;
         }
-        Candidate fresh = new Candidate(record.contact(), record, hop, path);
-        int place = Collections.binarySearch(path.candidates, fresh, order);
-        if (place >= 0 && path.candidates.get(place).contact.equals(fresh.contact)) {
+        Candidate candidate = new Candidate(record.contact(), record, hop, path);
+        int index = Collections.binarySearch(path.candidates, candidate, order);
+        if (index >= 0 && path.candidates.get(index).contact.equals(candidate.contact)) {
             return;
         }
-        place = place < 0 ? -place - 1 : place;
-        path.candidates.add(place, fresh);
-        if (path.candidates.size() > MAX_WAITING) {
+        index = index < 0 ? -index - 1 : index;
+        path.candidates.add(index, candidate);
+        if (path.candidates.size() > MAX_CANDIDATES) {
             path.candidates.remove(path.candidates.size() - 1);
         }
     }
@@ -127,48 +127,48 @@ final class Lookup {
      * Handles a response and the pools that it returned, which are also shared with paths that have not queried anyone
      * yet. Returns the pools to query now.
      */
-    List<Candidate> answered(Candidate by, List<AddressRecord> named) {
-        by.answered = true;
-        by.path.underWay--;
-        List<Path> open = new ArrayList<>(List.of(by.path));
-        paths.stream().filter(path -> !path.used).forEach(open::add);
+    List<Candidate> onResponse(Candidate responder, List<AddressRecord> returned) {
+        responder.responded = true;
+        responder.path.inFlight--;
+        List<Path> receivingPaths = new ArrayList<>(List.of(responder.path));
+        paths.stream().filter(path -> !path.used).forEach(receivingPaths::add);
         int next = 0;
-        for (AddressRecord record : named) {
-            add(record, by.hop + 1, open.get(next++ % open.size()));
+        for (AddressRecord record : returned) {
+            add(record, responder.hop + 1, receivingPaths.get(next++ % receivingPaths.size()));
         }
         return next();
     }
 
     /** Handles a timeout and returns the pools to query now. */
-    List<Candidate> silent(Candidate by) {
-        by.path.underWay--;
-        by.path.candidates.remove(by);
+    List<Candidate> onTimeout(Candidate candidate) {
+        candidate.path.inFlight--;
+        candidate.path.candidates.remove(candidate);
         return next();
     }
 
     /** Returns the pools to query now; empty while responses are pending or when the lookup is finished. */
     private List<Candidate> next() {
-        List<Candidate> now = new ArrayList<>();
+        List<Candidate> toQuery = new ArrayList<>();
         for (Path path : paths) {
             for (Candidate next = next(path); next != null; next = next(path)) {
-                now.add(ask(next));
+                toQuery.add(markQueried(next));
             }
         }
-        return now;
+        return toQuery;
     }
 
     private @Nullable Candidate next(Path path) {
-        int answers = 0;
-        for (int i = 0; i < path.candidates.size() && answers < PATH_POOLS; i++) {
+        int responses = 0;
+        for (int i = 0; i < path.candidates.size() && responses < RESPONSES_PER_PATH; i++) {
             Candidate candidate = path.candidates.get(i);
-            if (candidate.answered) {
-                answers++;
-            } else if (!candidate.asked) {
-                if (path.underWay >= PATH_QUESTIONS || questions >= MAX_QUESTIONS) {
+            if (candidate.responded) {
+                responses++;
+            } else if (!candidate.queried) {
+                if (path.inFlight >= MAX_IN_FLIGHT_PER_PATH || requestCount >= MAX_REQUESTS) {
                     return null;
                 }
-                if (taken.add(candidate.contact)
-                        && (candidate.record == null || candidate.record.proof().isSigned())) {
+                if (claimed.add(candidate.contact)
+                        && (candidate.record == null || candidate.record.proof().hasValidSignature())) {
                     return candidate;
                 }
                 path.candidates.remove(i--); // Another path has already queried this pool, or its record is forged.
@@ -177,7 +177,7 @@ final class Lookup {
         return null;
     }
 
-    boolean isOver() {
-        return paths.stream().allMatch(path -> path.underWay == 0);
+    boolean isFinished() {
+        return paths.stream().allMatch(path -> path.inFlight == 0);
     }
 }

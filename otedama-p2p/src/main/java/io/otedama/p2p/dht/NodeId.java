@@ -64,10 +64,11 @@ record NodeId(long a, long b, long c, long d) {
      *
      * @param bits the prefix length, less than 64; no federation is large enough to need more
      */
-    NodeId neighbour(int bits, RandomGenerator random) {
-        long keep = bits == 0 ? 0 : -1L << (Long.SIZE - bits);
-        long differs = 1L << (Long.SIZE - 1 - bits);
-        long rest = random.nextLong() & ~keep & ~differs;
-        return new NodeId((a & keep) | (~a & differs) | rest, random.nextLong(), random.nextLong(), random.nextLong());
+    NodeId randomWithSharedBits(int bits, RandomGenerator random) {
+        long prefixMask = bits == 0 ? 0 : -1L << (Long.SIZE - bits);
+        long flippedBit = 1L << (Long.SIZE - 1 - bits);
+        long rest = random.nextLong() & ~prefixMask & ~flippedBit;
+        return new NodeId(
+                (a & prefixMask) | (~a & flippedBit) | rest, random.nextLong(), random.nextLong(), random.nextLong());
     }
 }

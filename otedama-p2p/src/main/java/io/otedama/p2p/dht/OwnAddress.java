@@ -19,13 +19,13 @@ final class OwnAddress {
     /** The number of most recent responders whose reports are counted. */
     static final int MAX_VOTES = 9;
 
-    private static final long RENEW_MS = AddressRecord.LIFE_MS / 4;
+    private static final long RENEW_INTERVAL_MS = AddressRecord.TTL_MS / 4;
 
     private final Signer signer;
-    private final LongSupplier calendar;
+    private final LongSupplier wallClock;
     private final int port;
     private final Map<PeerKey, InetAddress> votes = RecentMap.byAge(MAX_VOTES);
-    private boolean byMembers;
+    private boolean peerVotesOnly;
     private @Nullable InetAddress host;
     private AddressReach reach = AddressReach.PUBLIC;
     private long number;
@@ -33,9 +33,9 @@ final class OwnAddress {
     private @Nullable SignedRecord record;
 
     /** @param port the port on which this pool listens, or 0 if it cannot be found */
-    OwnAddress(Signer signer, LongSupplier calendar, int port) {
+    OwnAddress(Signer signer, LongSupplier wallClock, int port) {
         this.signer = signer;
-        this.calendar = calendar;
+        this.wallClock = wallClock;
         this.port = port;
     }
 
@@ -45,18 +45,18 @@ final class OwnAddress {
      *
      * @return whether this pool's address has changed as a result
      */
-    boolean seen(PeerKey by, boolean isMember, String from) {
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(from);
-        if (address == null || (byMembers && !isMember)) {
+    boolean addVote(PeerKey voter, boolean isPeer, String observedHost) {
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(observedHost);
+        if (address == null || (peerVotesOnly && !isPeer)) {
             return false;
         }
-        if (isMember && !byMembers) {
-            byMembers = true;
+        if (isPeer && !peerVotesOnly) {
+            peerVotesOnly = true;
             votes.clear();
         }
-        votes.remove(by);
-        votes.put(by, address);
-        return decide();
+        votes.remove(voter);
+        votes.put(voter, address);
+        return updateAddress();
     }
 
     /**
@@ -65,17 +65,17 @@ final class OwnAddress {
      *
      * @return whether this pool's address has changed as a result
      */
-    boolean forget(PeerKey member) {
-        return votes.remove(member) != null && !votes.isEmpty() && decide();
+    boolean removeVote(PeerKey peer) {
+        return votes.remove(peer) != null && !votes.isEmpty() && updateAddress();
     }
 
-    private boolean decide() {
-        InetAddress most = winner();
-        if (most.equals(host)) {
+    private boolean updateAddress() {
+        InetAddress elected = winner();
+        if (elected.equals(host)) {
             return false;
         }
-        host = most;
-        reach = AddressReach.of(most);
+        host = elected;
+        reach = AddressReach.of(elected);
         record = null;
         return true;
     }
@@ -102,9 +102,9 @@ final class OwnAddress {
      * Ensures that the next record has a higher number than one that another pool still holds, even if the clock was
      * set back.
      */
-    void atLeast(long known) {
-        if (known > number) {
-            number = known;
+    void advanceNumberTo(long existingNumber) {
+        if (existingNumber > number) {
+            number = existingNumber;
             record = null;
         }
     }
@@ -112,14 +112,14 @@ final class OwnAddress {
     /** Returns this pool's signed address record, or null if its address is unknown or it does not listen. */
     @Nullable
     SignedRecord record() {
-        long nowMs = calendar.getAsLong();
+        long nowMs = wallClock.getAsLong();
         if (port == 0 || host == null || reach == AddressReach.NONE) {
             return null;
         }
-        if (record == null || Math.abs(nowMs - signedMs) > RENEW_MS) {
+        if (record == null || Math.abs(nowMs - signedMs) > RENEW_INTERVAL_MS) {
             number = Math.max(number + 1, nowMs);
             signedMs = nowMs;
-            record = AddressRecord.sign(signer, number, nowMs + AddressRecord.LIFE_MS, host.getHostAddress(), port);
+            record = AddressRecord.sign(signer, number, nowMs + AddressRecord.TTL_MS, host.getHostAddress(), port);
         }
         return record;
     }

@@ -20,31 +20,31 @@ final class RoutingTable {
     static final int BUCKETS = 64;
 
     /** The maximum number of pools in a bucket (Kademlia's k). */
-    static final int BUCKET_POOLS = 20;
+    static final int BUCKET_SIZE = 20;
 
     /** The size of a full bucket's replacement cache. */
-    static final int BUCKET_SPARES = 8;
+    static final int MAX_REPLACEMENTS = 8;
 
     /**
      * The maximum number of pools from one subnet in a bucket, so that an attacker who controls a subnet cannot fill
      * it.
      */
-    static final int BUCKET_SUBNET = 2;
+    static final int MAX_PER_SUBNET_IN_BUCKET = 2;
 
     /** The maximum number of pools from one subnet in the whole table. */
-    static final int TABLE_SUBNET = 10;
+    static final int MAX_PER_SUBNET_IN_TABLE = 10;
 
     /** The number of unanswered requests after which a pool counts as unresponsive. */
-    private static final int SILENT = 2;
+    private static final int UNRESPONSIVE_AFTER = 2;
 
     private static final class Entry {
         private AddressRecord record;
-        private long heardMs;
+        private long lastSeenMs;
         private int unanswered;
 
-        private Entry(AddressRecord record, long heardMs, int unanswered) {
+        private Entry(AddressRecord record, long lastSeenMs, int unanswered) {
             this.record = record;
-            this.heardMs = heardMs;
+            this.lastSeenMs = lastSeenMs;
             this.unanswered = unanswered;
         }
     }
@@ -52,19 +52,19 @@ final class RoutingTable {
     /** A k-bucket, least recently seen first. */
     private static final class Bucket {
         private final List<Entry> entries = new ArrayList<>();
-        private final List<AddressRecord> spares = new ArrayList<>();
+        private final List<AddressRecord> replacements = new ArrayList<>();
     }
 
-    private final NodeId own;
+    private final NodeId selfId;
     private final List<Bucket> buckets =
             Stream.generate(Bucket::new).limit(BUCKETS).toList();
 
-    RoutingTable(NodeId own) {
-        this.own = own;
+    RoutingTable(NodeId selfId) {
+        this.selfId = selfId;
     }
 
     private Bucket bucket(NodeId id) {
-        return buckets.get(Math.min(own.sharedBits(id), BUCKETS - 1));
+        return buckets.get(Math.min(selfId.sharedBits(id), BUCKETS - 1));
     }
 
     private static @Nullable Entry find(Bucket bucket, PeerKey key) {
@@ -89,22 +89,22 @@ final class RoutingTable {
      * @return the least recently seen entry, which should be pinged, if there is no room for the pool; otherwise null
      */
     @Nullable
-    AddressRecord answered(AddressRecord record, long nowMs) {
+    AddressRecord onResponse(AddressRecord record, long nowMs) {
         Bucket bucket = bucket(record.id());
-        Entry known = find(bucket, record.key());
-        if (known != null) {
-            bucket.entries.remove(known);
-            AddressRecord newest = known.record.number() > record.number() ? known.record : record;
+        Entry existing = find(bucket, record.key());
+        if (existing != null) {
+            bucket.entries.remove(existing);
+            AddressRecord newest = existing.record.number() > record.number() ? existing.record : record;
             bucket.entries.add(new Entry(newest, nowMs, 0));
             return null;
         }
-        if (place(bucket, record, nowMs, 0)) {
+        if (tryInsert(bucket, record, nowMs, 0)) {
             return null;
         }
-        bucket.spares.removeIf(spare -> spare.key().equals(record.key()));
-        bucket.spares.add(record);
-        if (bucket.spares.size() > BUCKET_SPARES) {
-            bucket.spares.remove(0);
+        bucket.replacements.removeIf(replacement -> replacement.key().equals(record.key()));
+        bucket.replacements.add(record);
+        if (bucket.replacements.size() > MAX_REPLACEMENTS) {
+            bucket.replacements.remove(0);
         }
         return bucket.entries.isEmpty() ? null : bucket.entries.get(0).record;
     }
@@ -113,10 +113,10 @@ final class RoutingTable {
      * Adds a pool that responded before a restart. It counts as unresponsive, so it is queried only if no better pool
      * is known.
      */
-    void remember(AddressRecord record) {
+    void restore(AddressRecord record) {
         Bucket bucket = bucket(record.id());
         if (find(bucket, record.key()) == null) {
-            place(bucket, record, 0, SILENT);
+            tryInsert(bucket, record, 0, UNRESPONSIVE_AFTER);
         }
     }
 
@@ -128,21 +128,21 @@ final class RoutingTable {
         }
     }
 
-    private boolean place(Bucket bucket, AddressRecord record, long nowMs, int unanswered) {
-        Entry silent = null;
-        if (bucket.entries.size() >= BUCKET_POOLS) {
-            silent = bucket.entries.stream()
-                    .filter(entry -> entry.unanswered >= SILENT)
+    private boolean tryInsert(Bucket bucket, AddressRecord record, long nowMs, int unanswered) {
+        Entry unresponsive = null;
+        if (bucket.entries.size() >= BUCKET_SIZE) {
+            unresponsive = bucket.entries.stream()
+                    .filter(entry -> entry.unanswered >= UNRESPONSIVE_AFTER)
                     .findFirst()
                     .orElse(null);
-            if (silent == null || unanswered > 0) {
+            if (unresponsive == null || unanswered > 0) {
                 return false;
             }
         }
-        if (isCrowded(bucket, record)) {
+        if (isSubnetFull(bucket, record)) {
             return false;
         }
-        bucket.entries.remove(silent);
+        bucket.entries.remove(unresponsive);
         bucket.entries.add(new Entry(record, nowMs, unanswered));
         return true;
     }
@@ -151,13 +151,13 @@ final class RoutingTable {
      * Returns whether the record's subnet has reached its quota. Private networks have no quota, because all their
      * pools share a subnet.
      */
-    private boolean isCrowded(Bucket bucket, AddressRecord record) {
+    private boolean isSubnetFull(Bucket bucket, AddressRecord record) {
         if (record.reach() != AddressReach.PUBLIC) {
             return false;
         }
         long subnet = record.subnet();
-        int all = buckets.stream().mapToInt(each -> count(each, subnet)).sum();
-        return all >= TABLE_SUBNET || count(bucket, subnet) >= BUCKET_SUBNET;
+        int inTable = buckets.stream().mapToInt(each -> count(each, subnet)).sum();
+        return inTable >= MAX_PER_SUBNET_IN_TABLE || count(bucket, subnet) >= MAX_PER_SUBNET_IN_BUCKET;
     }
 
     private static int count(Bucket bucket, long subnet) {
@@ -172,47 +172,47 @@ final class RoutingTable {
      * Records an unanswered request. An unresponsive pool keeps its entry until there is a replacement, because the
      * fault may be local.
      */
-    void silent(PeerKey key, long nowMs) {
+    void onTimeout(PeerKey key, long nowMs) {
         Bucket bucket = bucket(NodeId.of(key));
         Entry entry = find(bucket, key);
         if (entry == null) {
-            bucket.spares.removeIf(spare -> spare.key().equals(key));
+            bucket.replacements.removeIf(replacement -> replacement.key().equals(key));
             return;
         }
         entry.unanswered++;
-        if (entry.unanswered >= SILENT && !bucket.spares.isEmpty()) {
-            place(bucket, bucket.spares.remove(bucket.spares.size() - 1), nowMs, 0);
+        if (entry.unanswered >= UNRESPONSIVE_AFTER && !bucket.replacements.isEmpty()) {
+            tryInsert(bucket, bucket.replacements.remove(bucket.replacements.size() - 1), nowMs, 0);
         }
     }
 
     /** Returns whether the pool has responded since the given time and has not missed a request since. */
     boolean isFresh(PeerKey key, long sinceMs) {
         Entry entry = find(bucket(NodeId.of(key)), key);
-        return entry != null && entry.unanswered == 0 && entry.heardMs >= sinceMs;
+        return entry != null && entry.unanswered == 0 && entry.lastSeenMs >= sinceMs;
     }
 
     /** Returns whether the bucket for this ID has a free slot. */
     boolean hasRoom(NodeId id) {
-        return bucket(id).entries.size() < BUCKET_POOLS;
+        return bucket(id).entries.size() < BUCKET_SIZE;
     }
 
     /** Returns the responsive pools, closest to the target first. */
-    List<AddressRecord> nearest(NodeId target, int most) {
-        return nearest(target, most, SILENT);
+    List<AddressRecord> nearest(NodeId target, int limit) {
+        return nearest(target, limit, UNRESPONSIVE_AFTER);
     }
 
     /** Like {@link #nearest(NodeId, int)}, but includes unresponsive pools, for use when there are too few others. */
-    List<AddressRecord> nearestEver(NodeId target, int most) {
-        return nearest(target, most, Integer.MAX_VALUE);
+    List<AddressRecord> nearestIncludingUnresponsive(NodeId target, int limit) {
+        return nearest(target, limit, Integer.MAX_VALUE);
     }
 
-    private List<AddressRecord> nearest(NodeId target, int most, int unanswered) {
+    private List<AddressRecord> nearest(NodeId target, int limit, int unanswered) {
         return buckets.stream()
                 .flatMap(bucket -> bucket.entries.stream())
                 .filter(entry -> entry.unanswered < unanswered)
                 .map(entry -> entry.record)
                 .sorted(Comparator.comparing(AddressRecord::id, target.byDistance()))
-                .limit(most)
+                .limit(limit)
                 .toList();
     }
 
@@ -228,7 +228,7 @@ final class RoutingTable {
     /** Returns the total number of entries and replacements. */
     int size() {
         return buckets.stream()
-                .mapToInt(bucket -> bucket.entries.size() + bucket.spares.size())
+                .mapToInt(bucket -> bucket.entries.size() + bucket.replacements.size())
                 .sum();
     }
 }

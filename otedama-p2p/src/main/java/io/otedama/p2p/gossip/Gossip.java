@@ -41,13 +41,13 @@ public final class Gossip {
     static final int PUSHES = 6;
 
     /** The maximum number of neighbours. */
-    static final int MAX_CONTACTS = 256;
+    static final int MAX_NEIGHBOURS = 256;
 
     /** The number of item hashes remembered for deduplication. */
     static final int MAX_SEEN = 4_096;
 
     /** The maximum number of pending fetches that one pool can start by being the first to announce an item. */
-    static final int MAX_SEARCHES_EACH = 64;
+    static final int MAX_FETCHES_PER_NEIGHBOUR = 64;
 
     /** The maximum number of cached items. */
     static final int MAX_ITEMS = 256;
@@ -55,36 +55,36 @@ public final class Gossip {
     /** The maximum total size of the cached items. The newest is always kept. */
     static final long MAX_BYTES = 16L * 1024 * 1024;
 
-    static final long KEPT_MS = 120_000;
+    static final long ITEM_TTL_MS = 120_000;
 
     /**
      * How often an item is sent to a pool that requests it repeatedly. More than once, because messages can be lost.
      */
-    private static final int MAX_GIVEN = 3;
+    private static final int MAX_SENDS_PER_NEIGHBOUR = 3;
 
     /** The maximum number of announcers remembered per item, which are queried one after another. */
     private static final int MAX_ANNOUNCERS = 8;
 
     private static final long GRACE_MS = 300;
-    private static final long PATIENCE_MS = 2_000;
+    private static final long REQUEST_TIMEOUT_MS = 2_000;
     private static final long ROUND_MS = 1_000;
     private static final int ROUNDS = 5;
-    private static final int ANNOUNCED_TO = 3;
+    private static final int ANNOUNCE_FANOUT = 3;
 
-    private final ProtocolContext world;
+    private final ProtocolContext context;
     private final Map<PeerKey, Neighbour> neighbours = new LinkedHashMap<>();
     private final Set<Hash256> seen = RecentMap.set(MAX_SEEN);
-    private final Map<Hash256, Item> kept = RecentMap.byAge(MAX_ITEMS);
-    private final Map<Hash256, Search> searches = new HashMap<>();
+    private final Map<Hash256, Item> cache = RecentMap.byAge(MAX_ITEMS);
+    private final Map<Hash256, PendingFetch> pendingFetches = new HashMap<>();
     private long round;
 
-    public Gossip(ProtocolContext world) {
-        this.world = world;
+    public Gossip(ProtocolContext context) {
+        this.context = context;
     }
 
     private static final class Neighbour {
         private final Contact contact;
-        private int searches;
+        private int pendingFetches;
         private int failures;
 
         private Neighbour(Contact contact) {
@@ -96,30 +96,30 @@ public final class Gossip {
      * An item kept for peers that request it.
      *
      * @param lastRound the last round in which it is announced again
-     * @param given how often it was sent to each peer
+     * @param sendCounts how often it was sent to each peer
      */
-    private record Item(LinkMessage content, long sinceMs, long lastRound, Map<PeerKey, Integer> given) {}
+    private record Item(LinkMessage content, long cachedAtMs, long lastRound, Map<PeerKey, Integer> sendCounts) {}
 
     /** An item that peers have announced but not yet delivered. */
-    private static final class Search {
+    private static final class PendingFetch {
         /** The pool whose announcement started this fetch, and against whose limit it counts. */
-        private final PeerKey first;
+        private final PeerKey initiator;
 
         /** The announcers that have not been queried yet. */
         private final Set<PeerKey> announcers = new LinkedHashSet<>();
 
-        private Search(PeerKey first) {
-            this.first = first;
-            announcers.add(first);
+        private PendingFetch(PeerKey initiator) {
+            this.initiator = initiator;
+            announcers.add(initiator);
         }
     }
 
     /** Adds a connected pool as a neighbour, and announces the cached items to it. */
     public void join(Contact pool) {
-        if (neighbours.size() < MAX_CONTACTS) {
+        if (neighbours.size() < MAX_NEIGHBOURS) {
             neighbours.put(pool.key(), new Neighbour(pool));
-            if (!kept.isEmpty()) {
-                world.send(pool, new Have(List.copyOf(kept.keySet())));
+            if (!cache.isEmpty()) {
+                context.send(pool, new Have(List.copyOf(cache.keySet())));
             }
         }
     }
@@ -134,17 +134,17 @@ public final class Gossip {
      * @return false if it has been processed before
      */
     public boolean receive(PeerKey from, Hash256 id) {
-        Neighbour giver = neighbours.get(from);
-        if (giver != null) {
-            giver.failures = 0;
+        Neighbour sender = neighbours.get(from);
+        if (sender != null) {
+            sender.failures = 0;
         }
-        end(id);
+        finishFetch(id);
         return !seen.contains(id);
     }
 
     /** Marks an item as processed without forwarding it. */
     public void drop(Hash256 id) {
-        end(id);
+        finishFetch(id);
         seen.add(id);
     }
 
@@ -158,11 +158,11 @@ public final class Gossip {
         if (seen.contains(id)) {
             return;
         }
-        keep(id, content);
-        List<Neighbour> others = shuffledBut(from);
+        cacheItem(id, content);
+        List<Neighbour> others = shuffledExcept(from);
         int pushes = others.size() <= PUSHED_TO_ALL ? others.size() : PUSHES;
         for (int i = 0; i < others.size(); i++) {
-            world.send(others.get(i).contact, i < pushes ? content : new Have(List.of(id)));
+            context.send(others.get(i).contact, i < pushes ? content : new Have(List.of(id)));
         }
     }
 
@@ -170,41 +170,43 @@ public final class Gossip {
      * Like {@link #spread}, for an item that has already been sent to all neighbours. It is only cached for those that
      * it did not reach.
      */
-    public void sent(Hash256 id, LinkMessage content) {
+    public void markSent(Hash256 id, LinkMessage content) {
         if (!seen.contains(id)) {
-            keep(id, content);
+            cacheItem(id, content);
         }
     }
 
-    private void keep(Hash256 id, LinkMessage content) {
+    private void cacheItem(Hash256 id, LinkMessage content) {
         drop(id);
-        if (kept.isEmpty()) {
-            world.after(ROUND_MS, this::round);
+        if (cache.isEmpty()) {
+            context.scheduleAfter(ROUND_MS, this::runRound);
         }
-        kept.put(id, new Item(content, world.nowMs(), round + ROUNDS, new HashMap<>()));
-        RecentMap.trimBytes(kept.values(), item -> item.content().sizeBytes(), MAX_BYTES);
+        cache.put(id, new Item(content, context.nowMs(), round + ROUNDS, new HashMap<>()));
+        RecentMap.trimBytes(cache.values(), item -> item.content().sizeBytes(), MAX_BYTES);
     }
 
-    private List<Neighbour> shuffledBut(@Nullable PeerKey left) {
+    private List<Neighbour> shuffledExcept(@Nullable PeerKey excluded) {
         List<Neighbour> others = new ArrayList<>(neighbours.values());
-        others.removeIf(other -> other.contact.key().equals(left));
-        Collections.shuffle(others, new Random(world.random().nextLong()));
+        others.removeIf(other -> other.contact.key().equals(excluded));
+        Collections.shuffle(others, new Random(context.random().nextLong()));
         return others;
     }
 
     /** Evicts expired items and announces recent ones again. Reschedules itself while any item is cached. */
-    private void round() {
+    private void runRound() {
         round++;
-        kept.values().removeIf(item -> world.nowMs() - item.sinceMs() >= KEPT_MS);
-        List<Hash256> again = kept.entrySet().stream()
+        cache.values().removeIf(item -> context.nowMs() - item.cachedAtMs() >= ITEM_TTL_MS);
+        List<Hash256> recent = cache.entrySet().stream()
                 .filter(entry -> round <= entry.getValue().lastRound())
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!again.isEmpty()) {
-            shuffledBut(null).stream().limit(ANNOUNCED_TO).forEach(other -> world.send(other.contact, new Have(again)));
+        if (!recent.isEmpty()) {
+            shuffledExcept(null).stream()
+                    .limit(ANNOUNCE_FANOUT)
+                    .forEach(other -> context.send(other.contact, new Have(recent)));
         }
-        if (!kept.isEmpty()) {
-            world.after(ROUND_MS, this::round);
+        if (!cache.isEmpty()) {
+            context.scheduleAfter(ROUND_MS, this::runRound);
         }
     }
 
@@ -226,35 +228,35 @@ public final class Gossip {
         if (seen.contains(id)) {
             return;
         }
-        Search search = searches.get(id);
-        if (search != null && search.announcers.size() < MAX_ANNOUNCERS) {
-            search.announcers.add(key);
-        } else if (search == null && from.searches < MAX_SEARCHES_EACH) {
-            Search begun = new Search(key);
-            from.searches++;
-            searches.put(id, begun);
-            world.after(GRACE_MS, () -> ask(id, begun));
+        PendingFetch fetch = pendingFetches.get(id);
+        if (fetch != null && fetch.announcers.size() < MAX_ANNOUNCERS) {
+            fetch.announcers.add(key);
+        } else if (fetch == null && from.pendingFetches < MAX_FETCHES_PER_NEIGHBOUR) {
+            PendingFetch newFetch = new PendingFetch(key);
+            from.pendingFetches++;
+            pendingFetches.put(id, newFetch);
+            context.scheduleAfter(GRACE_MS, () -> requestFromNext(id, newFetch));
         }
     }
 
-    private void ask(Hash256 id, Search search) {
-        if (searches.get(id) != search) {
+    private void requestFromNext(Hash256 id, PendingFetch fetch) {
+        if (pendingFetches.get(id) != fetch) {
             return;
         }
-        PeerKey next = search.announcers.stream()
+        PeerKey next = fetch.announcers.stream()
                 .min(Comparator.comparingInt(this::failures))
                 .orElse(null);
         if (next == null) {
-            end(id);
+            finishFetch(id);
             return;
         }
-        search.announcers.remove(next);
-        Neighbour giver = neighbours.get(next);
-        if (giver != null) {
-            giver.failures++;
-            world.send(giver.contact, new Want(List.of(id)));
+        fetch.announcers.remove(next);
+        Neighbour sender = neighbours.get(next);
+        if (sender != null) {
+            sender.failures++;
+            context.send(sender.contact, new Want(List.of(id)));
         }
-        world.after(giver == null ? 0 : PATIENCE_MS, () -> ask(id, search));
+        context.scheduleAfter(sender == null ? 0 : REQUEST_TIMEOUT_MS, () -> requestFromNext(id, fetch));
     }
 
     private int failures(PeerKey pool) {
@@ -262,23 +264,24 @@ public final class Gossip {
         return neighbour == null ? Integer.MAX_VALUE : neighbour.failures;
     }
 
-    private void end(Hash256 id) {
-        Search search = searches.remove(id);
-        Neighbour first = search == null ? null : neighbours.get(search.first);
-        if (first != null) {
-            first.searches = Math.max(0, first.searches - 1); // The count may have been reset by a reconnection.
+    private void finishFetch(Hash256 id) {
+        PendingFetch fetch = pendingFetches.remove(id);
+        Neighbour initiator = fetch == null ? null : neighbours.get(fetch.initiator);
+        if (initiator != null) {
+            initiator.pendingFetches =
+                    Math.max(0, initiator.pendingFetches - 1); // The count may have been reset by a reconnection.
         }
     }
 
     private void onWant(Neighbour from, Hash256 id) {
-        Item item = kept.get(id);
-        if (item != null && item.given().merge(from.contact.key(), 1, Integer::sum) <= MAX_GIVEN) {
-            world.send(from.contact, item.content());
+        Item item = cache.get(id);
+        if (item != null && item.sendCounts().merge(from.contact.key(), 1, Integer::sum) <= MAX_SENDS_PER_NEIGHBOUR) {
+            context.send(from.contact, item.content());
         }
     }
 
     /** Returns the total size of all collections, so that tests can check that it is bounded. */
-    int remembered() {
-        return neighbours.size() + seen.size() + kept.size() + searches.size();
+    int stateSize() {
+        return neighbours.size() + seen.size() + cache.size() + pendingFetches.size();
     }
 }

@@ -31,35 +31,35 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DhtLinks {
     /** The maximum number of inbound connections from pools that are not members. */
-    static final int MAX_VISITORS = 32;
+    static final int MAX_INBOUND = 32;
 
     /** The maximum number of such connections from one IPv4 /24 or IPv6 /48. */
-    static final int SUBNET_VISITORS = 8;
+    static final int MAX_INBOUND_PER_SUBNET = 8;
 
     /** The maximum number of concurrent outbound connection attempts. */
-    static final int MAX_CALLS = 32;
+    static final int MAX_DIALS = 32;
 
     /** The rate limit on outbound connection attempts: per second, and burst size. */
-    static final int CALLS_PER_SECOND = 4;
+    static final int DIALS_PER_SECOND = 4;
 
-    static final int CALLS_BURST = 128;
+    static final int DIALS_BURST = 128;
 
     /** The rate limit on requests from all non-members together: per second, and burst size. */
-    static final int QUESTIONS_PER_SECOND = 32;
+    static final int REQUESTS_PER_SECOND = 32;
 
-    static final int QUESTIONS_BURST = 128;
+    static final int REQUESTS_BURST = 128;
 
     /** The maximum frame size, which fits the largest response. */
     static final int MAX_FRAME_BYTES = 32 * 1024;
 
     private final Links links;
-    private final TokenBucket calls = new TokenBucket(CALLS_BURST, CALLS_PER_SECOND, System.nanoTime());
-    private final TokenBucket questions = new TokenBucket(QUESTIONS_BURST, QUESTIONS_PER_SECOND, System.nanoTime());
-    private final Set<DhtLinkHandler> all = new HashSet<>();
-    private final Map<PeerKey, DhtLinkHandler> answering = new HashMap<>();
+    private final TokenBucket dialLimit = new TokenBucket(DIALS_BURST, DIALS_PER_SECOND, System.nanoTime());
+    private final TokenBucket requestLimit = new TokenBucket(REQUESTS_BURST, REQUESTS_PER_SECOND, System.nanoTime());
+    private final Set<DhtLinkHandler> handlers = new HashSet<>();
+    private final Map<PeerKey, DhtLinkHandler> established = new HashMap<>();
 
     /** The latest message for each pool to which a connection is being opened. */
-    private final Map<Contact, LookupMessage> waiting = new LinkedHashMap<>();
+    private final Map<Contact, LookupMessage> pendingMessages = new LinkedHashMap<>();
 
     private volatile @Nullable BiConsumer<Contact, LookupMessage> listener;
 
@@ -70,11 +70,11 @@ public final class DhtLinks {
     /**
      * Starts accepting DHT connections from non-members.
      *
-     * @param messages receives every lookup message, including members', with the sender's authenticated key and source
+     * @param listener receives every lookup message, including members', with the sender's authenticated key and source
      *     address; called on the event loop
      */
-    public void listen(BiConsumer<Contact, LookupMessage> messages) {
-        listener = messages;
+    public void listen(BiConsumer<Contact, LookupMessage> listener) {
+        this.listener = listener;
     }
 
     /** Sends a message, connecting to the pool if necessary. Never blocks; an undeliverable message is dropped. */
@@ -86,54 +86,56 @@ public final class DhtLinks {
         if (deliver(to.key(), message) || to.port() == 0) {
             return;
         }
-        if (waiting.replace(to, message) != null) {
+        if (pendingMessages.replace(to, message) != null) {
             return;
         }
-        boolean busy = waiting.size() >= MAX_CALLS
-                || waiting.keySet().stream()
+        boolean busy = pendingMessages.size() >= MAX_DIALS
+                || pendingMessages.keySet().stream()
                         .anyMatch(other -> other.host().equals(to.host()) && other.port() == to.port());
-        if (busy || !calls.tryTake(1, System.nanoTime())) {
+        if (busy || !dialLimit.tryTake(1, System.nanoTime())) {
             return;
         }
-        waiting.put(to, message);
-        links.call(to).addListener((ChannelFuture call) -> {
-            if (call.isSuccess()) {
-                call.channel().closeFuture().addListener(end -> waiting.remove(to));
+        pendingMessages.put(to, message);
+        links.dialOnce(to).addListener((ChannelFuture dial) -> {
+            if (dial.isSuccess()) {
+                dial.channel().closeFuture().addListener(closed -> pendingMessages.remove(to));
             } else {
-                waiting.remove(to);
+                pendingMessages.remove(to);
             }
         });
     }
 
     private boolean deliver(PeerKey to, LookupMessage message) {
-        Link member = links.to(to);
-        DhtLinkHandler stranger = answering.get(to);
+        Link member = links.linkTo(to);
+        DhtLinkHandler dhtLink = established.get(to);
         if (member != null) {
             member.send(message);
-        } else if (stranger != null) {
-            stranger.send(message);
+        } else if (dhtLink != null) {
+            dhtLink.send(message);
         }
-        return member != null || stranger != null;
+        return member != null || dhtLink != null;
     }
 
     /** Sends any pending message for a pool that has just connected. */
     void onOpen(PeerKey key) {
-        waiting.entrySet().removeIf(call -> call.getKey().key().equals(key) && deliver(key, call.getValue()));
+        pendingMessages
+                .entrySet()
+                .removeIf(pending -> pending.getKey().key().equals(key) && deliver(key, pending.getValue()));
     }
 
     /** Returns whether a connection with a non-member is accepted. */
-    boolean admits(Channel channel, boolean dialled) {
-        if (listener == null || dialled) {
+    boolean admits(Channel channel, boolean outbound) {
+        if (listener == null || outbound) {
             return listener != null;
         }
         long subnet = subnet(channel);
-        List<DhtLinkHandler> visitors =
-                all.stream().filter(link -> !link.dialled).toList();
-        return visitors.size() < MAX_VISITORS
-                && visitors.stream()
+        List<DhtLinkHandler> inbound =
+                handlers.stream().filter(link -> !link.outbound).toList();
+        return inbound.size() < MAX_INBOUND
+                && inbound.stream()
                                 .filter(link -> subnet(link.channel) == subnet)
                                 .count()
-                        < SUBNET_VISITORS;
+                        < MAX_INBOUND_PER_SUBNET;
     }
 
     private static long subnet(Channel channel) {
@@ -141,19 +143,19 @@ public final class DhtLinks {
     }
 
     /** Creates the handler for an authenticated connection with a non-member. */
-    DhtLinkHandler handler(PeerKey key, Channel channel, boolean dialled) {
-        return new DhtLinkHandler(key, channel, dialled);
+    DhtLinkHandler handler(PeerKey key, Channel channel, boolean outbound) {
+        return new DhtLinkHandler(key, channel, outbound);
     }
 
     int size() {
-        return all.size();
+        return handlers.size();
     }
 
     /** Passes a message to the listener, if there is one. */
-    void pass(PeerKey from, Channel channel, LookupMessage message) {
-        BiConsumer<Contact, LookupMessage> hears = listener;
-        if (hears != null && channel.remoteAddress() instanceof InetSocketAddress address) {
-            hears.accept(new Contact(from, address.getAddress().getHostAddress(), 0), message);
+    void dispatch(PeerKey from, Channel channel, LookupMessage message) {
+        BiConsumer<Contact, LookupMessage> current = listener;
+        if (current != null && channel.remoteAddress() instanceof InetSocketAddress address) {
+            current.accept(new Contact(from, address.getAddress().getHostAddress(), 0), message);
         }
     }
 
@@ -161,8 +163,8 @@ public final class DhtLinks {
      * Returns whether a response from this pool is expected, and counts it as received. If two pools have connected to
      * each other, the response can arrive on either connection.
      */
-    private boolean isAwaited(PeerKey from) {
-        return all.stream().anyMatch(link -> link.key.equals(from) && link.takeAnswer());
+    private boolean consumeExpectedResponse(PeerKey from) {
+        return handlers.stream().anyMatch(link -> link.key.equals(from) && link.consumeResponse());
     }
 
     /**
@@ -171,32 +173,32 @@ public final class DhtLinks {
      */
     final class DhtLinkHandler extends SimpleChannelInboundHandler<ByteBuf> {
         /** The maximum lifetime of such a connection. */
-        static final int LIFE_S = 60;
+        static final int MAX_LIFETIME_SECONDS = 60;
 
         /** The write buffer limit for a slow reader, enough for about ten responses. */
-        private static final int MAX_WAITING_BYTES = 64 * 1024;
+        private static final int MAX_BUFFERED_BYTES = 64 * 1024;
 
         private final PeerKey key;
         private final Channel channel;
-        private final boolean dialled;
-        private boolean greeted;
+        private final boolean outbound;
+        private boolean handshakeDone;
         private int unanswered;
 
-        private DhtLinkHandler(PeerKey key, Channel channel, boolean dialled) {
+        private DhtLinkHandler(PeerKey key, Channel channel, boolean outbound) {
             this.key = key;
             this.channel = channel;
-            this.dialled = dialled;
+            this.outbound = outbound;
         }
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            all.add(this);
+            handlers.add(this);
             channel.config()
-                    .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES));
-            if (dialled) {
+                    .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_BUFFERED_BYTES / 2, MAX_BUFFERED_BYTES));
+            if (outbound) {
                 send(links.greeting.visit());
             }
-            var unused = context.executor().schedule(this::close, LIFE_S, TimeUnit.SECONDS);
+            var unused = context.executor().schedule(this::close, MAX_LIFETIME_SECONDS, TimeUnit.SECONDS);
         }
 
         private void close() {
@@ -209,38 +211,38 @@ public final class DhtLinks {
         }
 
         /** Returns whether a response is outstanding on this connection, and counts it as received. */
-        boolean takeAnswer() {
-            boolean awaited = unanswered > 0;
-            unanswered -= awaited ? 1 : 0;
-            return awaited;
+        boolean consumeResponse() {
+            boolean expected = unanswered > 0;
+            unanswered -= expected ? 1 : 0;
+            return expected;
         }
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
             LinkMessage message = channel.isActive() ? MessageCodec.read(frame) : null;
             if (message != null) {
-                hear(message);
+                onMessage(message);
             }
         }
 
-        void hear(LinkMessage message) {
+        void onMessage(LinkMessage message) {
             if (message instanceof Visit visit) {
-                greet(visit);
-            } else if (greeted && message instanceof LookupMessage lookup) {
+                onVisit(visit);
+            } else if (handshakeDone && message instanceof LookupMessage lookup) {
                 onLookup(lookup);
-            } else if (message instanceof Hello hello && !dialled) {
-                String why = "its key " + key + " is not in federation.members";
+            } else if (message instanceof Hello hello && !outbound) {
+                String reason = "its key " + key + " is not in federation.members";
                 links.log.info(
                         "stranger " + key,
-                        "Rejected federation connection from " + channel.remoteAddress() + ": " + why);
-                if (hello.version() >= Greeting.REMARKS) {
-                    send(new Remark(why));
+                        "Rejected federation connection from " + channel.remoteAddress() + ": " + reason);
+                if (hello.version() >= Greeting.REMARKS_VERSION) {
+                    send(new Remark(reason));
                 }
                 close();
             } else if (!(message
                     instanceof
                     Hello)) { // A Hello is tolerated: it comes from a pool that lists this one and learns from our
-                              // Visit that the connection is DHT-only.
+                // Visit that the connection is DHT-only.
                 close();
             }
         }
@@ -250,23 +252,23 @@ public final class DhtLinks {
          * unsolicited response closes the connection.
          */
         private void onLookup(LookupMessage message) {
-            if (message instanceof LookupMessage.Found && !isAwaited(key)) {
+            if (message instanceof LookupMessage.Found && !consumeExpectedResponse(key)) {
                 close();
-            } else if (message instanceof LookupMessage.Found || questions.tryTake(1, System.nanoTime())) {
-                pass(key, channel, message);
+            } else if (message instanceof LookupMessage.Found || requestLimit.tryTake(1, System.nanoTime())) {
+                dispatch(key, channel, message);
             }
         }
 
-        private void greet(Visit visit) {
-            if (greeted || links.greeting.objection(visit) != null) {
+        private void onVisit(Visit visit) {
+            if (handshakeDone || links.greeting.incompatibility(visit) != null) {
                 close();
                 return;
             }
-            greeted = true;
-            if (!dialled) {
+            handshakeDone = true;
+            if (!outbound) {
                 send(links.greeting.visit());
             }
-            answering.put(key, this);
+            established.put(key, this);
             onOpen(key);
         }
 
@@ -279,8 +281,8 @@ public final class DhtLinks {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            all.remove(this);
-            answering.remove(key, this);
+            handlers.remove(this);
+            established.remove(key, this);
         }
 
         @Override

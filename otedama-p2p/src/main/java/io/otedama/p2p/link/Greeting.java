@@ -19,16 +19,16 @@ public record Greeting(Network network, String federation, String software) {
     static final int VERSION = 3;
 
     /** The first protocol version that supports {@link Packed} messages. */
-    static final int PACKED = 2;
+    static final int PACKED_VERSION = 2;
 
     /**
      * The first protocol version that sends the same nonce on all its links, and accepts a {@link Remark} before the
      * link is open.
      */
-    static final int REMARKS = 3;
+    static final int REMARKS_VERSION = 3;
 
     /** The first protocol version that supports merge-mined chains. */
-    static final int MERGED = 3;
+    static final int MERGED_VERSION = 3;
 
     Hello hello(long nonce) {
         return new Hello(VERSION, network.id(), nonce, federation, software);
@@ -39,13 +39,13 @@ public record Greeting(Network network, String federation, String software) {
     }
 
     @Nullable
-    String objection(Visit other) {
-        return objection(new Hello(other.version(), other.genesis(), 0, other.federation(), ""));
+    String incompatibility(Visit other) {
+        return incompatibility(new Hello(other.version(), other.genesis(), 0, other.federation(), ""));
     }
 
     /** Returns why the other pool is incompatible with this one, or null if it is compatible. */
     @Nullable
-    String objection(Hello other) {
+    String incompatibility(Hello other) {
         if (!other.genesis().equals(network.id())) {
             return "it does not mine " + network.name();
         }

@@ -5,7 +5,7 @@ import io.otedama.p2p.wire.LinkMessage;
 /** An open, authenticated connection to a peer pool. Thread-safe. */
 public interface Link {
     /** Returns the peer's key, as authenticated by the TLS handshake. */
-    PeerKey member();
+    PeerKey peerKey();
 
     /** Sends a message without blocking. A peer that does not read its messages is disconnected. */
     void send(LinkMessage message);
@@ -19,7 +19,7 @@ public interface Link {
     }
 
     /** Returns whether the peer supports {@link LinkMessage.Merged}, which must not be sent to older versions. */
-    default boolean readsMerged() {
+    default boolean supportsMerged() {
         return false;
     }
 

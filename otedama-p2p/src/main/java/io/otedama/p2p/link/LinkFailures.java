@@ -10,28 +10,28 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LinkFailures {
     /** How long a warning lasts. The other pool repeats it while the problem persists. */
-    private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long WARNING_TTL_NS = TimeUnit.MINUTES.toNanos(2);
 
-    private final Map<PeerKey, String> latest = new ConcurrentHashMap<>();
+    private final Map<PeerKey, String> lastFailures = new ConcurrentHashMap<>();
     private final Map<PeerKey, Warning> warnings = new ConcurrentHashMap<>();
 
     private record Warning(String text, long sinceNs) {}
 
     LinkFailures() {}
 
-    void note(PeerKey member, String trouble) {
-        latest.put(member, trouble);
+    void recordFailure(PeerKey peer, String reason) {
+        lastFailures.put(peer, reason);
     }
 
     /** Records a problem with a peer that may nevertheless be connected. */
-    void warn(PeerKey member, String text) {
-        warnings.put(member, new Warning(text, System.nanoTime()));
+    void warn(PeerKey peer, String text) {
+        warnings.put(peer, new Warning(text, System.nanoTime()));
     }
 
     /** Returns the current warning about a connected peer, if any. */
-    public Optional<String> warning(PeerKey member) {
-        return Optional.ofNullable(warnings.get(member))
-                .filter(warning -> System.nanoTime() - warning.sinceNs() < WARNING_NS)
+    public Optional<String> warning(PeerKey peer) {
+        return Optional.ofNullable(warnings.get(peer))
+                .filter(warning -> System.nanoTime() - warning.sinceNs() < WARNING_TTL_NS)
                 .map(Warning::text);
     }
 
@@ -42,8 +42,8 @@ public final class LinkFailures {
     }
 
     /** Returns a short description of why the peer is not connected. */
-    public String of(Member member) {
-        return latest.getOrDefault(
-                member.key(), member.host() == null ? "it has not connected yet" : "not reached yet");
+    public String lastFailure(Member peer) {
+        return lastFailures.getOrDefault(
+                peer.key(), peer.host() == null ? "it has not connected yet" : "not reached yet");
     }
 }

@@ -31,45 +31,45 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements Link {
     /** The write buffer limit for a slow peer, enough for two full blocks. */
-    static final int MAX_WAITING_BYTES = 16 * 1024 * 1024;
+    static final int MAX_BUFFERED_BYTES = 16 * 1024 * 1024;
 
     /** How long a rejected pool has to send its greeting, and a replaced link has to respond to a ping. */
-    private static final int REFUSAL_S = 5;
+    private static final int GRACE_SECONDS = 5;
 
-    static final String NO_POOL =
+    static final String NOT_A_POOL =
             "that address is not a pool's federation.listen port: correct the address or the port";
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHandler.class);
 
     private final Links links;
     private final SocketChannel channel;
-    private final @Nullable PeerKey expected;
+    private final @Nullable PeerKey expectedKey;
     private final long pingId = ThreadLocalRandom.current().nextLong();
     private @Nullable PeerKey key; // Null until a member has authenticated; its messages are ignored until then.
 
     private boolean open;
     private boolean replaced;
-    private boolean told;
+    private boolean remarkReceived;
 
     /** The rejection reason, which is sent once the other side has greeted, just before the connection is closed. */
-    private @Nullable String refusal;
+    private @Nullable String rejectionReason;
 
-    private volatile @Nullable Hello hello;
-    private volatile String end = "it rejects the link; its log has the reason";
+    private volatile @Nullable Hello peerHello;
+    private volatile String closeReason = "it rejects the link; its log has the reason";
 
-    /** @param expected the key of the pool that was dialled, or null for an inbound connection */
-    LinkHandler(Links links, SocketChannel channel, @Nullable PeerKey expected) {
+    /** @param expectedKey the key of the pool that was dialled, or null for an inbound connection */
+    LinkHandler(Links links, SocketChannel channel, @Nullable PeerKey expectedKey) {
         this.links = links;
         this.channel = channel;
-        this.expected = expected;
+        this.expectedKey = expectedKey;
     }
 
-    boolean isDialled() {
-        return expected != null;
+    boolean isOutbound() {
+        return expectedKey != null;
     }
 
     @Override
-    public PeerKey member() {
+    public PeerKey peerKey() {
         if (key == null) {
             throw new IllegalStateException("the handshake has not completed");
         }
@@ -80,14 +80,14 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
-                greet();
+                authenticate();
             } else {
                 LOG.debug(
                         "Federation handshake with {} failed: {}",
                         channel.remoteAddress(),
                         String.valueOf(handshake.cause()));
-                end = NO_POOL;
-                part();
+                closeReason = NOT_A_POOL;
+                closeChannel();
             }
         } else if (event instanceof IdleStateEvent idle) {
             if (idle.state() == IdleState.READER_IDLE) {
@@ -98,37 +98,37 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         }
     }
 
-    private void greet() {
-        PeerKey proved;
+    private void authenticate() {
+        PeerKey authenticatedKey;
         try {
-            proved =
+            authenticatedKey =
                     PeerKey.of(channel.pipeline().get(SslHandler.class).engine().getSession());
         } catch (SSLPeerUnverifiedException e) {
             close("it presented no key");
             return;
         }
-        if (expected != null && !expected.equals(proved) && !links.isMember(expected)) {
-            part(); // The DHT supplied a wrong address for this pool.
-        } else if (expected != null && !expected.equals(proved)) {
+        if (expectedKey != null && !expectedKey.equals(authenticatedKey) && !links.isMember(expectedKey)) {
+            closeChannel(); // The DHT supplied a wrong address for this pool.
+        } else if (expectedKey != null && !expectedKey.equals(authenticatedKey)) {
             links.log.warn(
-                    "not " + expected,
-                    channel.remoteAddress() + " has the key " + proved + ", not " + expected
+                    "not " + expectedKey,
+                    channel.remoteAddress() + " has the key " + authenticatedKey + ", not " + expectedKey
                             + ": correct federation.members if the pool has a new key");
-            end = "a different pool is at that address, with the key " + proved;
-            refuse("it has the key " + proved + ", not " + expected + " as in federation.members");
-        } else if (!links.isMember(proved) && links.strangers().admits(channel, isDialled())) {
-            links.onProved(channel);
-            channel.pipeline().replace(this, null, links.strangers().handler(proved, channel, isDialled()));
-        } else if (!links.isMember(proved)) {
-            String why = "its key " + proved + " is not in federation.members";
+            closeReason = "a different pool is at that address, with the key " + authenticatedKey;
+            reject("it has the key " + authenticatedKey + ", not " + expectedKey + " as in federation.members");
+        } else if (!links.isMember(authenticatedKey) && links.dhtLinks().admits(channel, isOutbound())) {
+            links.onAuthenticated(channel);
+            channel.pipeline().replace(this, null, links.dhtLinks().handler(authenticatedKey, channel, isOutbound()));
+        } else if (!links.isMember(authenticatedKey)) {
+            String reason = "its key " + authenticatedKey + " is not in federation.members";
             links.log.info(
-                    "stranger " + proved,
-                    "Rejected federation connection from " + channel.remoteAddress() + ": " + why);
-            refuse(why);
+                    "stranger " + authenticatedKey,
+                    "Rejected federation connection from " + channel.remoteAddress() + ": " + reason);
+            reject(reason);
         } else {
-            key = proved;
-            links.onProved(channel);
-            LinkPipeline.trust(channel.pipeline());
+            key = authenticatedKey;
+            links.onAuthenticated(channel);
+            LinkPipeline.allowLargeFrames(channel.pipeline());
             links.handshakes.trust(channel.remoteAddress().getAddress(), System.nanoTime());
             send(links.greeting.hello(links.nonce));
         }
@@ -138,17 +138,17 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
      * Rejects the connection. The reason is sent only after the other side's greeting, which shows whether its version
      * supports remarks.
      */
-    private void refuse(String reason) {
-        refusal = reason;
-        var unused = channel.eventLoop().schedule(this::part, REFUSAL_S, TimeUnit.SECONDS);
+    private void reject(String reason) {
+        rejectionReason = reason;
+        var unused = channel.eventLoop().schedule(this::closeChannel, GRACE_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-        if (refusal != null && channel.isActive() && MessageCodec.read(frame) instanceof Hello other) {
-            hello = other;
-            remark(refusal);
-            part();
+        if (rejectionReason != null && channel.isActive() && MessageCodec.read(frame) instanceof Hello other) {
+            peerHello = other;
+            sendRemark(rejectionReason);
+            closeChannel();
         }
         if (key == null || !channel.isActive()) {
             return; // Ignores messages that a rejected pool sent before it learned of the rejection.
@@ -156,79 +156,80 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         LinkMessage message = MessageCodec.read(open ? Packed.unpack(frame) : frame);
         if (replaced) {
             if (message instanceof Pong pong && pong.id() == ~pingId) {
-                links.onTwins(this);
+                links.onDuplicateKey(this);
             }
         } else if (message instanceof Remark remark) {
-            hear(remark);
+            onRemark(remark);
         } else if (message instanceof Hello other && !open) {
-            greeted(other);
-        } else if (message instanceof Visit && !open && links.strangers().admits(channel, false)) {
-            DhtLinks.DhtLinkHandler visitor = links.strangers().handler(key, channel, false);
+            onHello(other);
+        } else if (message instanceof Visit && !open && links.dhtLinks().admits(channel, false)) {
+            DhtLinks.DhtLinkHandler dhtHandler = links.dhtLinks().handler(key, channel, false);
             // This pool lists the other as a member, but not vice versa.
-            channel.pipeline().replace(this, null, visitor);
-            visitor.hear(message);
+            channel.pipeline().replace(this, null, dhtHandler);
+            dhtHandler.onMessage(message);
         } else if (!open) {
             close("it sent no greeting");
         } else if (message instanceof Ping ping) {
             send(new Pong(ping.id()));
         } else if (message instanceof LookupMessage lookup) {
-            links.strangers().pass(key, channel, lookup);
+            links.dhtLinks().dispatch(key, channel, lookup);
         } else if (message != null && !(message instanceof Pong)) {
             links.listener.onMessage(this, message);
         }
     }
 
-    private void greeted(Hello other) {
-        hello = other;
-        String objection = links.greeting.objection(other);
-        if (objection != null) {
-            close(objection);
-        } else if (links.takeIn(this)) {
+    private void onHello(Hello other) {
+        peerHello = other;
+        String incompatibility = links.greeting.incompatibility(other);
+        if (incompatibility != null) {
+            close(incompatibility);
+        } else if (links.register(this)) {
             open = true;
-            end = "the connection was closed";
-            LOG.info("Linked with peer pool {} ({})", member().shortText(), RepeatLog.clean(other.software()));
+            closeReason = "the connection was closed";
+            LOG.info("Linked with peer pool {} ({})", peerKey().shortText(), RepeatLog.clean(other.software()));
             links.listener.onOpen(this);
-            links.strangers().onOpen(member());
+            links.dhtLinks().onOpen(peerKey());
         } else {
-            part(); // The existing link between the two pools is kept.
+            closeChannel(); // The existing link between the two pools is kept.
         }
     }
 
-    private void hear(Remark remark) {
-        end = (open ? "it reports about this pool: " : "it rejects the link: ") + RepeatLog.clean(remark.text());
-        told = true;
-        links.troubles().warn(member(), end);
-        links.log.warn(key + end, "Peer pool " + member().shortText() + ": " + end);
+    private void onRemark(Remark remark) {
+        closeReason =
+                (open ? "it reports about this pool: " : "it rejects the link: ") + RepeatLog.clean(remark.text());
+        remarkReceived = true;
+        links.failures().warn(peerKey(), closeReason);
+        links.log.warn(key + closeReason, "Peer pool " + peerKey().shortText() + ": " + closeReason);
     }
 
     /** Sends a text for the other pool's operator, if its version supports remarks. */
-    void remark(String text) {
-        if (speaks(Greeting.REMARKS)) {
+    void sendRemark(String text) {
+        if (supportsVersion(Greeting.REMARKS_VERSION)) {
             send(new Remark(text));
         }
     }
 
     /** Returns whether the peer supports the given protocol version; false until it has greeted. */
-    private boolean speaks(int version) {
-        Hello other = hello;
+    private boolean supportsVersion(int version) {
+        Hello other = peerHello;
         return other != null && other.version() >= version;
     }
 
     /**
      * Returns the nonce that identifies the peer's process across all its links, or 0 if its version does not send one.
      */
-    long process() {
-        Hello other = hello;
-        return other != null && speaks(Greeting.REMARKS) ? other.nonce() : 0;
+    long processNonce() {
+        Hello other = peerHello;
+        return other != null && supportsVersion(Greeting.REMARKS_VERSION) ? other.nonce() : 0;
     }
 
     /** Closes this link in favor of a duplicate. Call on the event loop. */
-    void giveWay() {
-        end = "a duplicate link to this pool is used instead";
-        part();
+    void closeAsDuplicate() {
+        closeReason = "a duplicate link to this pool is used instead";
+        closeChannel();
     }
 
-    private void part() {
+    private void closeChannel() {
         var unused = channel.close();
     }
 
@@ -236,10 +237,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
      * Pings and then closes this link, which a link from another process with the same key has replaced. A response
      * means that two running pools share the key. Call on the event loop.
      */
-    void giveWayUnlessItAnswers() {
+    void probeAndClose() {
         replaced = true;
         send(new Ping(~pingId));
-        var unused = channel.eventLoop().schedule(this::giveWay, REFUSAL_S, TimeUnit.SECONDS);
+        var unused = channel.eventLoop().schedule(this::closeAsDuplicate, GRACE_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -247,15 +248,15 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (open) {
             open = false;
             links.remove(this);
-            if (links.to(member()) == null) { // Otherwise a duplicate link has replaced this one.
-                links.troubles().note(member(), end);
-                LOG.info("Link with peer pool {} closed", member().shortText());
+            if (links.linkTo(peerKey()) == null) { // Otherwise a duplicate link has replaced this one.
+                links.failures().recordFailure(peerKey(), closeReason);
+                LOG.info("Link with peer pool {} closed", peerKey().shortText());
             }
             links.listener.onClosed(this);
-        } else if (expected != null && links.isMember(expected)) {
-            links.troubles().note(expected, end);
-        } else if (key != null && told) {
-            links.troubles().note(key, end);
+        } else if (expectedKey != null && links.isMember(expectedKey)) {
+            links.failures().recordFailure(expectedKey, closeReason);
+        } else if (key != null && remarkReceived) {
+            links.failures().recordFailure(key, closeReason);
         }
     }
 
@@ -275,24 +276,24 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
 
     @Override
     public void sendPacked(LinkMessage message) {
-        send(speaks(Greeting.PACKED) ? Packed.of(message) : message);
+        send(supportsVersion(Greeting.PACKED_VERSION) ? Packed.of(message) : message);
     }
 
     @Override
-    public boolean readsMerged() {
-        return speaks(Greeting.MERGED);
+    public boolean supportsMerged() {
+        return supportsVersion(Greeting.MERGED_VERSION);
     }
 
     @Override
     public void close(String reason) {
         if (channel.isActive()) {
-            end = reason;
-            Object who = key == null ? channel.remoteAddress() : key.shortText();
-            links.log.info((key == null ? "" : key) + reason, "Disconnecting peer pool " + who + ": " + reason);
+            closeReason = reason;
+            Object peerName = key == null ? channel.remoteAddress() : key.shortText();
+            links.log.info((key == null ? "" : key) + reason, "Disconnecting peer pool " + peerName + ": " + reason);
             if (channel.isWritable()) {
-                remark(reason);
+                sendRemark(reason);
             }
-            part();
+            closeChannel();
         }
     }
 }

@@ -24,67 +24,68 @@ import org.jspecify.annotations.Nullable;
 /** Sets up the Netty pipeline of a peer connection: TLS, length-prefixed frames and the message codec. */
 final class LinkPipeline extends ChannelInitializer<SocketChannel> {
     /** The read timeout, after which a peer is considered dead. */
-    static final int SILENT_AFTER_S = 35;
+    static final int READ_TIMEOUT_SECONDS = 35;
 
     private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
-    private static final int PING_AFTER_S = 10;
+    private static final int PING_INTERVAL_SECONDS = 10;
 
-    private static final MessageSizeEstimator.Handle BYTES = DefaultMessageSizeEstimator.DEFAULT.newHandle();
+    private static final MessageSizeEstimator.Handle DEFAULT_ESTIMATOR =
+            DefaultMessageSizeEstimator.DEFAULT.newHandle();
 
     /**
      * Counts messages against the write buffer limit as soon as they are sent, not only after the event loop has
      * encoded them.
      */
-    private static final MessageSizeEstimator SIZES =
-            () -> sent -> sent instanceof LinkMessage message ? message.sizeBytes() : BYTES.size(sent);
+    private static final MessageSizeEstimator SIZE_ESTIMATOR =
+            () -> sent -> sent instanceof LinkMessage message ? message.sizeBytes() : DEFAULT_ESTIMATOR.size(sent);
 
     private final Links links;
-    private final @Nullable PeerKey dialled;
+    private final @Nullable PeerKey expectedKey;
 
-    /** @param dialled the key of the pool that was dialled, or null for an inbound connection */
-    LinkPipeline(Links links, @Nullable PeerKey dialled) {
+    /** @param expectedKey the key of the pool that was dialled, or null for an inbound connection */
+    LinkPipeline(Links links, @Nullable PeerKey expectedKey) {
         this.links = links;
-        this.dialled = dialled;
+        this.expectedKey = expectedKey;
     }
 
     @Override
     protected void initChannel(SocketChannel channel) {
-        if (!links.admits(channel, dialled != null)) {
+        if (!links.admits(channel, expectedKey != null)) {
             var unused = channel.close();
             return;
         }
         channel.config()
-                .setMessageSizeEstimator(SIZES)
+                .setMessageSizeEstimator(SIZE_ESTIMATOR)
                 .setTcpNoDelay(true)
                 .setKeepAlive(true)
                 .setWriteBufferWaterMark(
-                        new WriteBufferWaterMark(LinkHandler.MAX_WAITING_BYTES / 2, LinkHandler.MAX_WAITING_BYTES));
-        SslHandler tls = new SslHandler(links.identity.engine(dialled != null));
+                        new WriteBufferWaterMark(LinkHandler.MAX_BUFFERED_BYTES / 2, LinkHandler.MAX_BUFFERED_BYTES));
+        SslHandler tls = new SslHandler(links.identity.engine(expectedKey != null));
         tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
         channel.pipeline().addLast(tls);
-        addFrames(channel.pipeline());
-        channel.pipeline().addLast(new LinkHandler(links, channel, dialled));
+        addFraming(channel.pipeline());
+        channel.pipeline().addLast(new LinkHandler(links, channel, expectedKey));
     }
 
     /**
      * Adds the framing handlers. Idleness is measured in bytes rather than messages, because on a slow link a block can
      * take longer than the read timeout.
      */
-    static void addFrames(ChannelPipeline pipeline) {
-        pipeline.addLast(new IdleStateHandler(SILENT_AFTER_S, PING_AFTER_S, 0))
+    static void addFraming(ChannelPipeline pipeline) {
+        pipeline.addLast(new IdleStateHandler(READ_TIMEOUT_SECONDS, PING_INTERVAL_SECONDS, 0))
                 .addLast(new FrameDecoder())
                 .addLast(new FrameEncoder())
                 .addLast(new SharedFlush());
     }
 
     /** Raises the frame size limit for an authenticated peer, so that it can send full blocks. */
-    static void trust(ChannelPipeline pipeline) {
-        pipeline.get(FrameDecoder.class).most = MessageCodec.MAX_FRAME_BYTES;
+    static void allowLargeFrames(ChannelPipeline pipeline) {
+        pipeline.get(FrameDecoder.class).maxFrameBytes = MessageCodec.MAX_FRAME_BYTES;
     }
 
     /** Splits the stream into frames, with a small size limit until the peer is known. */
     private static final class FrameDecoder extends LengthFieldBasedFrameDecoder {
-        private int most = DhtLinks.MAX_FRAME_BYTES;
+        private int maxFrameBytes = DhtLinks.MAX_FRAME_BYTES;
 
         private FrameDecoder() {
             super(MessageCodec.MAX_FRAME_BYTES + 4, 0, 4, 0, 4); // Netty's limit includes the length prefix.
@@ -93,8 +94,9 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         @Override
         protected long getUnadjustedFrameLength(ByteBuf in, int offset, int length, ByteOrder order) {
             long frame = super.getUnadjustedFrameLength(in, offset, length, order);
-            if (frame > most) {
-                throw new TooLongFrameException("a message of " + frame + " bytes exceeds the limit of " + most);
+            if (frame > maxFrameBytes) {
+                throw new TooLongFrameException(
+                        "a message of " + frame + " bytes exceeds the limit of " + maxFrameBytes);
             }
             return frame;
         }
@@ -117,7 +119,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
      */
     private static final class SharedFlush extends FlushConsolidationHandler {
         /** The maximum payload of a TLS record. Larger messages gain nothing from batching. */
-        private static final int RECORD_BYTES = 16 * 1024;
+        private static final int TLS_RECORD_BYTES = 16 * 1024;
 
         private SharedFlush() {
             super(Integer.MAX_VALUE, true);
@@ -126,7 +128,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         @Override
         public void write(ChannelHandlerContext context, Object written, ChannelPromise promise) {
             boolean urgent = written instanceof CompactBlock
-                    || (written instanceof LinkMessage message && message.sizeBytes() >= RECORD_BYTES);
+                    || (written instanceof LinkMessage message && message.sizeBytes() >= TLS_RECORD_BYTES);
             var unused = context.write(written, promise);
             if (urgent) {
                 context.flush();

@@ -44,12 +44,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Links implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
-    private static final int MAX_UNKNOWN_CALLERS = 256;
-    private static final long FIRST_PAUSE_MS = 500;
-    private static final long LONGEST_PAUSE_MS = 30_000;
+    private static final int MAX_UNAUTHENTICATED = 256;
+    private static final long MIN_RECONNECT_DELAY_MS = 500;
+    private static final long MAX_RECONNECT_DELAY_MS = 30_000;
 
     /** How long a detected duplicate key is remembered, which must exceed the longest reconnect delay. */
-    private static final long TWINS_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long DUPLICATE_KEY_TTL_NS = TimeUnit.MINUTES.toNanos(2);
 
     // State shared by all connections.
     final TlsIdentity identity;
@@ -64,30 +64,30 @@ public final class Links implements AutoCloseable {
     final long nonce = ThreadLocalRandom.current().nextLong();
 
     private final Map<PeerKey, Member> members = new ConcurrentHashMap<>();
-    private final LinkFailures troubles = new LinkFailures();
+    private final LinkFailures failures = new LinkFailures();
 
     /** The open link to each connected peer. Written on the event loop and read from any thread. */
-    private final Map<PeerKey, LinkHandler> open = new ConcurrentHashMap<>();
+    private final Map<PeerKey, LinkHandler> openLinks = new ConcurrentHashMap<>();
 
     /** When each key was last found to be in use by two pools. */
-    private final Map<PeerKey, Long> twins = new ConcurrentHashMap<>();
+    private final Map<PeerKey, Long> duplicateKeys = new ConcurrentHashMap<>();
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("otedama-federation-link", true), NioIoHandler.newFactory());
     private final ChannelGroup channels = new DefaultChannelGroup(loops.next(), /* stayClosed= */ true);
 
-    private final DhtLinks strangers = new DhtLinks(this);
+    private final DhtLinks dhtLinks = new DhtLinks(this);
 
     /** Inbound connections that have not authenticated yet, oldest first. Confined to the event loop. */
-    private final Set<Channel> unknown = new LinkedHashSet<>();
+    private final Set<Channel> unauthenticated = new LinkedHashSet<>();
 
-    private final Function<Member, InetSocketAddress> lookUp;
+    private final Function<Member, InetSocketAddress> resolver;
 
     /**
      * Resolves host names, at most one per peer at a time. A DNS lookup can take half a minute, so it must not run on
      * the event loop that all links share.
      */
-    private final ThreadPoolExecutor names = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor dnsExecutor = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
             1,
@@ -100,17 +100,17 @@ public final class Links implements AutoCloseable {
     private volatile boolean closed;
 
     public Links(TlsIdentity identity, List<Member> members, Greeting greeting, LinkListener listener) {
-        this(identity, members, greeting, listener, Member::address);
+        this(identity, members, greeting, listener, Member::resolve);
     }
 
-    /** @param lookUp resolves a peer's address; may block */
+    /** @param resolver resolves a peer's address; may block */
     Links(
             TlsIdentity identity,
             List<Member> members,
             Greeting greeting,
             LinkListener listener,
-            Function<Member, InetSocketAddress> lookUp) {
-        this.lookUp = lookUp;
+            Function<Member, InetSocketAddress> resolver) {
+        this.resolver = resolver;
         this.identity = identity;
         members.forEach(member -> this.members.put(member.key(), member));
         this.greeting = greeting;
@@ -154,18 +154,18 @@ public final class Links implements AutoCloseable {
     }
 
     /** Returns the currently open links. */
-    public List<Link> open() {
-        return List.copyOf(open.values());
+    public List<Link> openLinks() {
+        return List.copyOf(openLinks.values());
     }
 
     /** Returns the link to a peer, or null if it is not connected. */
-    public @Nullable Link to(PeerKey member) {
-        return open.get(member);
+    public @Nullable Link linkTo(PeerKey member) {
+        return openLinks.get(member);
     }
 
     /** Returns the reasons why peers are not connected. */
-    public LinkFailures troubles() {
-        return troubles;
+    public LinkFailures failures() {
+        return failures;
     }
 
     /** Runs a task on the event loop after a delay. The task must not block. */
@@ -178,9 +178,9 @@ public final class Links implements AutoCloseable {
     /**
      * Returns a protocol context that uses the system clock and these links.
      *
-     * @param work the executor of the protocol's thread
+     * @param executor the executor of the protocol's thread
      */
-    public ProtocolContext context(Executor work) {
+    public ProtocolContext context(Executor executor) {
         RandomGenerator random = new SecureRandom();
         return new ProtocolContext() {
             @Override
@@ -194,31 +194,31 @@ public final class Links implements AutoCloseable {
             }
 
             @Override
-            public void after(long delayMs, Runnable task) {
-                schedule(() -> work.execute(task), delayMs);
+            public void scheduleAfter(long delayMs, Runnable task) {
+                schedule(() -> executor.execute(task), delayMs);
             }
 
             @Override
             public void send(Contact to, LinkMessage message) {
-                Link link = open.get(to.key());
+                Link link = openLinks.get(to.key());
                 if (link != null) {
                     link.send(message);
                 } else if (message instanceof LookupMessage lookup) {
-                    strangers.send(to, lookup);
+                    dhtLinks.send(to, lookup);
                 }
             }
         };
     }
 
     /** Replaces the member list, disconnecting removed peers and dialling new ones. */
-    public void members(List<Member> now) {
-        List<Member> added = now.stream()
+    public void setMembers(List<Member> newMembers) {
+        List<Member> added = newMembers.stream()
                 .filter(member -> !member.equals(members.get(member.key())))
                 .toList();
-        members.keySet().retainAll(now.stream().map(Member::key).toList());
+        members.keySet().retainAll(newMembers.stream().map(Member::key).toList());
         added.forEach(member -> members.put(member.key(), member));
-        open().stream()
-                .filter(link -> !isMember(link.member()))
+        openLinks().stream()
+                .filter(link -> !isMember(link.peerKey()))
                 .forEach(link -> link.close("it was removed from the member list"));
         added.stream().filter(member -> member.host() != null).forEach(member -> dial(member, 0));
     }
@@ -228,46 +228,46 @@ public final class Links implements AutoCloseable {
         return Collections.unmodifiableSet(members.keySet());
     }
 
-    private void dial(Member member, long pauseMs) {
-        long jitterMs = ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1);
-        schedule(() -> dialNow(member, pauseMs), pauseMs / 2 + jitterMs);
+    private void dial(Member member, long delayMs) {
+        long jitterMs = ThreadLocalRandom.current().nextLong(delayMs / 2 + 1);
+        schedule(() -> dialNow(member, delayMs), delayMs / 2 + jitterMs);
     }
 
-    private void dialNow(Member member, long pauseMs) {
-        long next = Math.min(Math.max(pauseMs * 2, FIRST_PAUSE_MS), LONGEST_PAUSE_MS);
+    private void dialNow(Member member, long delayMs) {
+        long nextDelayMs = Math.min(Math.max(delayMs * 2, MIN_RECONNECT_DELAY_MS), MAX_RECONNECT_DELAY_MS);
         if (closed || !member.equals(members.get(member.key()))) {
             return;
         }
-        if (open.get(member.key()) != null) {
-            dial(member, LONGEST_PAUSE_MS / 10);
+        if (openLinks.get(member.key()) != null) {
+            dial(member, MAX_RECONNECT_DELAY_MS / 10);
             return;
         }
-        names.execute(() -> {
-            InetSocketAddress found = lookUp.apply(member);
-            if (found.isUnresolved()) {
-                troubles.note(member.key(), "the host name " + member.host() + " cannot be resolved");
-                dial(member, next);
+        dnsExecutor.execute(() -> {
+            InetSocketAddress resolved = resolver.apply(member);
+            if (resolved.isUnresolved()) {
+                failures.recordFailure(member.key(), "the host name " + member.host() + " cannot be resolved");
+                dial(member, nextDelayMs);
             } else {
-                connect(member, found, next);
+                connect(member, resolved, nextDelayMs);
             }
         });
     }
 
-    private void connect(Member member, InetSocketAddress found, long next) {
+    private void connect(Member member, InetSocketAddress resolved, long nextDelayMs) {
         if (closed) {
             return;
         }
-        connect(member.key(), found).addListener((ChannelFuture attempt) -> {
+        connect(member.key(), resolved).addListener((ChannelFuture attempt) -> {
             if (attempt.isSuccess()) {
                 long sinceNs = System.nanoTime();
-                attempt.channel().closeFuture().addListener(end -> {
-                    boolean lasted =
-                            System.nanoTime() - sinceNs > TimeUnit.SECONDS.toNanos(LinkPipeline.SILENT_AFTER_S);
-                    dial(member, lasted ? FIRST_PAUSE_MS : next);
+                attempt.channel().closeFuture().addListener(closeFuture -> {
+                    boolean wasStable =
+                            System.nanoTime() - sinceNs > TimeUnit.SECONDS.toNanos(LinkPipeline.READ_TIMEOUT_SECONDS);
+                    dial(member, wasStable ? MIN_RECONNECT_DELAY_MS : nextDelayMs);
                 });
             } else {
-                troubles.note(member.key(), LinkFailures.reason(attempt.cause()));
-                dial(member, next);
+                failures.recordFailure(member.key(), LinkFailures.reason(attempt.cause()));
+                dial(member, nextDelayMs);
             }
         });
     }
@@ -284,17 +284,17 @@ public final class Links implements AutoCloseable {
     /**
      * Makes a single connection attempt to any pool. If it turns out to be a member, the connection becomes its link.
      */
-    ChannelFuture call(Contact to) {
+    ChannelFuture dialOnce(Contact to) {
         return connect(to.key(), new InetSocketAddress(to.host(), to.port()));
     }
 
     /** Returns whether a new connection may start its TLS handshake. */
-    boolean admits(SocketChannel channel, boolean dialled) {
-        if (closed || (!dialled && !handshakes.admits(channel.remoteAddress().getAddress(), System.nanoTime()))) {
+    boolean admits(SocketChannel channel, boolean outbound) {
+        if (closed || (!outbound && !handshakes.admits(channel.remoteAddress().getAddress(), System.nanoTime()))) {
             return false;
         }
-        if (!dialled) {
-            addUnknown(channel);
+        if (!outbound) {
+            addUnauthenticated(channel);
         }
         return channels.add(channel);
     }
@@ -303,17 +303,17 @@ public final class Links implements AutoCloseable {
      * Tracks an unauthenticated connection. At the limit, the oldest one is closed, preferring one that does not come
      * from a peer's address.
      */
-    private void addUnknown(Channel caller) {
-        if (unknown.size() >= MAX_UNKNOWN_CALLERS) {
-            Channel oldest = unknown.stream()
+    private void addUnauthenticated(Channel inbound) {
+        if (unauthenticated.size() >= MAX_UNAUTHENTICATED) {
+            Channel oldest = unauthenticated.stream()
                     .filter(channel -> !isFromMember(channel))
                     .findFirst()
-                    .orElseGet(() -> unknown.iterator().next());
-            unknown.remove(oldest);
+                    .orElseGet(() -> unauthenticated.iterator().next());
+            unauthenticated.remove(oldest);
             var unused = oldest.close();
         }
-        unknown.add(caller);
-        caller.closeFuture().addListener(end -> unknown.remove(caller));
+        unauthenticated.add(inbound);
+        inbound.closeFuture().addListener(closeFuture -> unauthenticated.remove(inbound));
     }
 
     private boolean isFromMember(Channel channel) {
@@ -321,8 +321,8 @@ public final class Links implements AutoCloseable {
     }
 
     /** Stops tracking a connection that has authenticated. */
-    void onProved(Channel channel) {
-        unknown.remove(channel);
+    void onAuthenticated(Channel channel) {
+        unauthenticated.remove(channel);
     }
 
     /**
@@ -331,29 +331,31 @@ public final class Links implements AutoCloseable {
      * since the older may be dead without either side knowing. The newer link also wins after a peer's restart. But if
      * the older link still responds, two pools share one key, and the displaced one is rejected when it reconnects.
      */
-    boolean takeIn(LinkHandler link) {
-        PeerKey key = link.member();
-        LinkHandler other = open.get(key);
-        if (other == null) {
-            open.put(key, link);
+    boolean register(LinkHandler link) {
+        PeerKey key = link.peerKey();
+        LinkHandler existing = openLinks.get(key);
+        if (existing == null) {
+            openLinks.put(key, link);
             return true;
         }
-        if (link.process() == 0 || other.process() == 0 || link.process() == other.process()) {
-            boolean preferred = link.isDialled() == identity.key().compareTo(key) < 0;
-            if (other.isDialled() != link.isDialled() && !preferred) {
+        if (link.processNonce() == 0
+                || existing.processNonce() == 0
+                || link.processNonce() == existing.processNonce()) {
+            boolean preferred = link.isOutbound() == identity.key().compareTo(key) < 0;
+            if (existing.isOutbound() != link.isOutbound() && !preferred) {
                 return false;
             }
-            open.put(key, link);
-            other.giveWay();
+            openLinks.put(key, link);
+            existing.closeAsDuplicate();
             return true;
         }
-        Long seenNs = twins.get(key);
-        if (seenNs != null && System.nanoTime() - seenNs < TWINS_NS) {
-            onTwins(link);
+        Long seenNs = duplicateKeys.get(key);
+        if (seenNs != null && System.nanoTime() - seenNs < DUPLICATE_KEY_TTL_NS) {
+            onDuplicateKey(link);
             return false;
         }
-        open.put(key, link);
-        other.giveWayUnlessItAnswers();
+        openLinks.put(key, link);
+        existing.probeAndClose();
         return true;
     }
 
@@ -361,26 +363,26 @@ public final class Links implements AutoCloseable {
      * Handles two running pools that share a key, by warning both of them and this pool's operator and closing the
      * given link.
      */
-    void onTwins(LinkHandler second) {
-        PeerKey key = second.member();
+    void onDuplicateKey(LinkHandler second) {
+        PeerKey key = second.peerKey();
         String text = "two pools use the key " + key + ": give one of them a key of its own";
-        twins.put(key, System.nanoTime());
-        troubles.warn(key, text);
+        duplicateKeys.put(key, System.nanoTime());
+        failures.warn(key, text);
         log.warn("twins " + key, text);
-        LinkHandler first = open.get(key);
+        LinkHandler first = openLinks.get(key);
         if (first != null) {
-            first.remark(text);
+            first.sendRemark(text);
         }
         second.close(text);
     }
 
     void remove(LinkHandler link) {
-        open.remove(link.member(), link);
+        openLinks.remove(link.peerKey(), link);
     }
 
     /** Returns the transport for DHT messages, to and from both members and non-members. */
-    public DhtLinks strangers() {
-        return strangers;
+    public DhtLinks dhtLinks() {
+        return dhtLinks;
     }
 
     boolean isMember(PeerKey key) {
@@ -390,7 +392,7 @@ public final class Links implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        names.shutdown();
+        dnsExecutor.shutdown();
         channels.close().awaitUninterruptibly(CONNECT_TIMEOUT_MS);
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(CONNECT_TIMEOUT_MS);
     }
@@ -414,12 +416,12 @@ public final class Links implements AutoCloseable {
         private static final int MAX_SUBNETS = 1_024;
         private static final int MAX_MEMBERS = 256;
 
-        private final TokenBucket all;
+        private final TokenBucket globalLimit;
         private final Map<Long, TokenBucket> subnets = RecentMap.byUse(MAX_SUBNETS);
         private final Map<InetAddress, TokenBucket> members = RecentMap.byUse(MAX_MEMBERS);
 
         HandshakeBudget(long nowNs) {
-            all = new TokenBucket(BURST, PER_SECOND, nowNs);
+            globalLimit = new TokenBucket(BURST, PER_SECOND, nowNs);
         }
 
         /** Gives an address its own budget, after a peer has authenticated from it. */
@@ -433,15 +435,15 @@ public final class Links implements AutoCloseable {
         }
 
         boolean admits(InetAddress from, long nowNs) {
-            TokenBucket own = members.get(from);
-            if (own != null) {
-                return own.tryTake(1, nowNs);
+            TokenBucket addressLimit = members.get(from);
+            if (addressLimit != null) {
+                return addressLimit.tryTake(1, nowNs);
             }
             return subnets.computeIfAbsent(
                                     Contact.subnet(from),
                                     key -> new TokenBucket(SUBNET_BURST, SUBNET_PER_SECOND, nowNs))
                             .tryTake(1, nowNs)
-                    && all.tryTake(1, nowNs);
+                    && globalLimit.tryTake(1, nowNs);
         }
     }
 }

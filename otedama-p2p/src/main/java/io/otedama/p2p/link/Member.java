@@ -51,7 +51,7 @@ public record Member(PeerKey key, @Nullable String host, int port) {
     }
 
     /** Resolves the host name, which may block. */
-    InetSocketAddress address() {
+    InetSocketAddress resolve() {
         return new InetSocketAddress(host, port);
     }
 }

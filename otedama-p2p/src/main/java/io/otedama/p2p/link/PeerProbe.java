@@ -17,7 +17,7 @@ import javax.net.ssl.SSLSocket;
  * running.
  */
 public final class PeerProbe {
-    private static final int PATIENCE_MS = (int) TimeUnit.SECONDS.toMillis(5);
+    private static final int TIMEOUT_MS = (int) TimeUnit.SECONDS.toMillis(5);
 
     private PeerProbe() {}
 
@@ -26,28 +26,29 @@ public final class PeerProbe {
      *
      * @return {@code linked}, or a description of the problem
      */
-    public static String ask(TlsIdentity own, Member member, Greeting greeting) {
-        InetSocketAddress address = member.address();
+    public static String probe(TlsIdentity identity, Member member, Greeting greeting) {
+        InetSocketAddress address = member.resolve();
         if (address.isUnresolved()) {
             return "wrong host: the name " + member.host() + " cannot be resolved";
         }
         try (Socket plain = new Socket()) {
-            plain.connect(address, PATIENCE_MS);
-            plain.setSoTimeout(PATIENCE_MS);
-            return ask(own, member, greeting, plain);
+            plain.connect(address, TIMEOUT_MS);
+            plain.setSoTimeout(TIMEOUT_MS);
+            return probe(identity, member, greeting, plain);
         } catch (IOException e) {
             return "not reached: " + LinkFailures.reason(e);
         }
     }
 
-    private static String ask(TlsIdentity own, Member member, Greeting greeting, Socket plain) throws IOException {
-        SSLSocket socket = own.socket(plain);
+    private static String probe(TlsIdentity identity, Member member, Greeting greeting, Socket plain)
+            throws IOException {
+        SSLSocket socket = identity.socket(plain);
         PeerKey key;
         try {
             socket.startHandshake();
             key = PeerKey.of(socket.getSession());
         } catch (IOException e) {
-            return "wrong port: " + LinkHandler.NO_POOL;
+            return "wrong port: " + LinkHandler.NOT_A_POOL;
         }
         if (!key.equals(member.key())) {
             return "wrong key: the pool there has the key " + key;
@@ -62,9 +63,9 @@ public final class PeerProbe {
             first = null;
         }
         if (!(first instanceof Hello hello)) {
-            return "not listed: its federation.members lacks this pool's key " + own.key();
+            return "not listed: its federation.members lacks this pool's key " + identity.key();
         }
-        String objection = greeting.objection(hello);
-        return objection == null ? "linked" : "another federation: " + objection;
+        String incompatibility = greeting.incompatibility(hello);
+        return incompatibility == null ? "linked" : "another federation: " + incompatibility;
     }
 }

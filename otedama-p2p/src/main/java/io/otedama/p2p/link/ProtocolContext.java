@@ -14,7 +14,7 @@ public interface ProtocolContext {
     RandomGenerator random();
 
     /** Runs a task once on the protocol's thread, after a delay. */
-    void after(long delayMs, Runnable task);
+    void scheduleAfter(long delayMs, Runnable task);
 
     /** Sends a message without blocking. An undeliverable message is silently dropped. */
     void send(Contact to, LinkMessage message);

@@ -62,7 +62,7 @@ public final class TlsIdentity implements Signer {
     /** The maximum size of a key file. */
     private static final int MAX_FILE_BYTES = 256;
 
-    private static final Instant LAST_DAY = Instant.parse("9999-12-31T23:59:59Z");
+    private static final Instant NOT_AFTER = Instant.parse("9999-12-31T23:59:59Z");
 
     private final PeerKey key;
     private final SSLContext context;
@@ -72,12 +72,12 @@ public final class TlsIdentity implements Signer {
     private TlsIdentity(Ed25519PrivateKeyParameters secret, @Nullable Path file) {
         this.secret = secret;
         this.file = file;
-        byte[] open = secret.generatePublicKey().getEncoded();
-        key = new PeerKey(Hex.encode(open));
+        byte[] publicKey = secret.generatePublicKey().getEncoded();
+        key = new PeerKey(Hex.encode(publicKey));
         try {
-            PrivateKey signs = KeyFactory.getInstance(ED25519)
+            PrivateKey privateKey = KeyFactory.getInstance(ED25519)
                     .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, secret.getEncoded()));
-            context = context(signs, certificate(open, signs));
+            context = context(privateKey, certificate(publicKey, privateKey));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this JVM does not support Ed25519 keys for TLS", e);
         }
@@ -128,7 +128,8 @@ public final class TlsIdentity implements Signer {
         return new Ed25519PrivateKeyParameters(new SecureRandom());
     }
 
-    private static Certificate certificate(byte[] open, PrivateKey signs) throws GeneralSecurityException, IOException {
+    private static Certificate certificate(byte[] publicKey, PrivateKey privateKey)
+            throws GeneralSecurityException, IOException {
         X500Name name = new X500Name("CN=otedama");
         V3TBSCertificateGenerator generator = new V3TBSCertificateGenerator();
         generator.setSerialNumber(new ASN1Integer(BigInteger.ONE));
@@ -136,28 +137,28 @@ public final class TlsIdentity implements Signer {
         generator.setSubject(name);
         generator.setSignature(ALGORITHM);
         generator.setStartDate(new Time(Date.from(Instant.EPOCH)));
-        generator.setEndDate(new Time(Date.from(LAST_DAY)));
-        generator.setSubjectPublicKeyInfo(new SubjectPublicKeyInfo(ALGORITHM, open));
+        generator.setEndDate(new Time(Date.from(NOT_AFTER)));
+        generator.setSubjectPublicKeyInfo(new SubjectPublicKeyInfo(ALGORITHM, publicKey));
         TBSCertificate body = generator.generateTBSCertificate();
         Signature signature = Signature.getInstance(ED25519);
-        signature.initSign(signs);
+        signature.initSign(privateKey);
         signature.update(body.getEncoded());
-        byte[] whole =
+        byte[] encoded =
                 new DERSequence(new ASN1Encodable[] {body, ALGORITHM, new DERBitString(signature.sign())}).getEncoded();
-        return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
+        return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
     }
 
-    private static SSLContext context(PrivateKey signs, Certificate certificate)
+    private static SSLContext context(PrivateKey privateKey, Certificate certificate)
             throws GeneralSecurityException, IOException {
-        char[] none = new char[0];
+        char[] emptyPassword = new char[0];
         KeyStore store = KeyStore.getInstance(
                 "JKS"); // JKS, because PKCS12 hashes the password thousands of times even for an in-memory store.
         store.load(null, null);
-        store.setKeyEntry("pool", signs, none, new Certificate[] {certificate});
+        store.setKeyEntry("pool", privateKey, emptyPassword, new Certificate[] {certificate});
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(store, none);
+        keys.init(store, emptyPassword);
         SSLContext context = SSLContext.getInstance("TLSv1.3");
-        context.init(keys.getKeyManagers(), new TrustManager[] {new AnyKey()}, null);
+        context.init(keys.getKeyManagers(), new TrustManager[] {new AnyKeyTrustManager()}, null);
         return context;
     }
 
@@ -197,7 +198,7 @@ public final class TlsIdentity implements Signer {
     /**
      * Accepts any Ed25519 key; {@link LinkHandler} checks it against the member list once the handshake has proved it.
      */
-    private static final class AnyKey implements X509TrustManager {
+    private static final class AnyKeyTrustManager implements X509TrustManager {
         private static final Set<String> NAMES = Set.of("EdDSA", ED25519);
 
         @Override

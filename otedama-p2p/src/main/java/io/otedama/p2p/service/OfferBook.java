@@ -17,17 +17,17 @@ public final class OfferBook {
     /**
      * The maximum validity period. An offer that claims a longer one is rejected, because it could not be withdrawn.
      */
-    static final long MAX_HOLDS_MS = 3_600_000;
+    static final long MAX_VALIDITY_MS = 3_600_000;
 
     private final Set<PeerKey> members;
     private final Hash256 scope;
     private final LongSupplier epochMillis;
     private final Map<PeerKey, Entry> entries = new HashMap<>();
 
-    private record Entry(SignedRecord record, ServiceOffer offer, boolean heard) {}
+    private record Entry(SignedRecord record, ServiceOffer offer, boolean reachable) {}
 
     /** How to handle a received offer. */
-    public enum Judgement {
+    public enum Disposition {
         /** A new offer, which should be forwarded. */
         NEW,
         /** Outdated, from a non-member, or for another chain or federation. */
@@ -48,68 +48,69 @@ public final class OfferBook {
         this.epochMillis = epochMillis;
     }
 
-    public synchronized Judgement judge(SignedRecord record) {
+    public synchronized Disposition receive(SignedRecord record) {
         PeerKey key = new PeerKey(record.key());
         if (record.kind() != SignedRecord.SERVICE || !members.contains(key)) {
-            return Judgement.IGNORED;
+            return Disposition.IGNORED;
         }
         ServiceOffer offer;
         try {
             offer = ServiceOffer.of(record.body());
         } catch (IllegalArgumentException e) {
             // A correctly signed offer may be in a later version's format.
-            return record.isSigned() ? Judgement.IGNORED : Judgement.FORGED;
+            return record.hasValidSignature() ? Disposition.IGNORED : Disposition.FORGED;
         }
         long now = epochMillis.getAsLong();
-        Entry before = entries.get(key);
-        if (offer.scope().equals(scope) && (offer.untilMillis() <= now || offer.untilMillis() > now + MAX_HOLDS_MS)) {
-            return Judgement.WRONG_TIME;
+        Entry previous = entries.get(key);
+        if (offer.scope().equals(scope)
+                && (offer.untilMillis() <= now || offer.untilMillis() > now + MAX_VALIDITY_MS)) {
+            return Disposition.WRONG_TIME;
         }
-        if (!offer.scope().equals(scope) || (before != null && before.offer.number() >= offer.number())) {
-            return Judgement.IGNORED;
+        if (!offer.scope().equals(scope) || (previous != null && previous.offer.number() >= offer.number())) {
+            return Disposition.IGNORED;
         }
-        if (!record.isSigned()) {
-            return Judgement.FORGED;
+        if (!record.hasValidSignature()) {
+            return Disposition.FORGED;
         }
         entries.put(key, new Entry(record, offer, true));
-        return Judgement.NEW;
+        return Disposition.NEW;
     }
 
     /**
      * Records whether a peer is connected. A disconnected peer counts as down until a newer offer from it arrives
      * through other pools.
      */
-    public synchronized void onLink(PeerKey member, boolean open) {
-        entries.computeIfPresent(member, (key, entry) -> new Entry(entry.record, entry.offer, open));
+    public synchronized void setConnected(PeerKey peer, boolean connected) {
+        entries.computeIfPresent(peer, (key, entry) -> new Entry(entry.record, entry.offer, connected));
     }
 
     /** Returns the current offers, for sending to a newly connected peer. */
     public synchronized List<SignedRecord> records() {
-        forgetOld();
+        removeExpired();
         return entries.values().stream().map(Entry::record).toList();
     }
 
     /** Returns the fallback pools: those that accept miners first, then by increasing load. */
     public synchronized List<BackupPool> pools() {
-        forgetOld();
+        removeExpired();
         return entries.entrySet().stream()
-                .map(entry -> pool(entry.getKey(), entry.getValue()))
+                .map(entry -> toBackupPool(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparing((BackupPool pool) -> !pool.ready())
                         .thenComparingInt(BackupPool::loadPercent)
                         .thenComparing(BackupPool::pool))
                 .toList();
     }
 
-    private void forgetOld() {
+    private void removeExpired() {
         long now = epochMillis.getAsLong();
         entries.values().removeIf(entry -> entry.offer.untilMillis() <= now);
     }
 
-    private static BackupPool pool(PeerKey key, Entry entry) {
+    private static BackupPool toBackupPool(PeerKey key, Entry entry) {
         ServiceOffer offer = entry.offer;
         return new BackupPool(
                 key.shortText(),
-                offer.ready() && entry.heard && !offer.addresses().isEmpty(),
+                offer.ready() && entry.reachable && !offer.addresses().isEmpty(),
                 offer.addresses(),
                 offer.payout(),
                 offer.feeBasisPoints(),

@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 /** Builds and signs this pool's offer to serve as a fallback for other pools' miners. Not thread-safe. */
 public final class OwnOffer {
     /** How long an offer is valid. The clocks of two pools must differ by less than this. */
-    static final long HOLDS_MS = 600_000;
+    static final long VALIDITY_MS = 600_000;
 
     /** The interval at which the offer is renewed with the current load. */
-    static final long RENEWED_MS = 120_000;
+    static final long RENEW_INTERVAL_MS = 120_000;
 
     private static final int PERCENT = 100;
     private static final Logger LOG = LoggerFactory.getLogger(OwnOffer.class);
@@ -30,9 +30,9 @@ public final class OwnOffer {
     private final Supplier<List<String>> addresses;
     private final int capacity;
     private final LongSupplier epochMillis;
-    private @Nullable ServiceOffer last;
+    private @Nullable ServiceOffer lastOffer;
     private @Nullable SignedRecord signed;
-    private long known; // The highest offer number that any pool is known to hold.
+    private long highestNumber; // The highest offer number that any pool is known to hold.
     private boolean draining;
 
     /**
@@ -63,15 +63,15 @@ public final class OwnOffer {
      * Inspects a received record. If it is this pool's own offer from before a restart, the next offer gets a higher
      * number even if the clock was set back. Otherwise peers would ignore new offers until the old one expires.
      */
-    public void heard(SignedRecord record) {
+    public void onRecord(SignedRecord record) {
         if (record.kind() != SignedRecord.SERVICE
                 || !record.key().equals(signer.key().text())
-                || !record.isSigned()) {
+                || !record.hasValidSignature()) {
             return;
         }
         Calls.parsed(() -> ServiceOffer.of(record.body())) // Ignores an offer in another version's format.
                 .filter(offer -> offer.scope().equals(scope))
-                .ifPresent(offer -> known = Math.max(known, offer.number()));
+                .ifPresent(offer -> highestNumber = Math.max(highestNumber, offer.number()));
     }
 
     /** Returns a new offer if the last one has changed or is due for renewal, otherwise null. */
@@ -79,30 +79,30 @@ public final class OwnOffer {
         if (pool.payout().isEmpty()) {
             return null; // Without a payout scheme, miners who failed over would not be paid.
         }
-        List<String> doors = addresses.get().stream()
+        List<String> urls = addresses.get().stream()
                 .filter(ServiceOffer::isAddress)
                 .limit(ServiceOffer.MAX_ADDRESSES)
                 .toList();
         long now = epochMillis.getAsLong();
-        boolean ready = !draining && !doors.isEmpty() && pool.takesMiners();
-        ServiceOffer before = last;
-        if (before == null ? !ready : before.number() >= known && isStillTrue(before, ready, doors, now)) {
+        boolean ready = !draining && !urls.isEmpty() && pool.takesMiners();
+        ServiceOffer previous = lastOffer;
+        if (previous == null ? !ready : previous.number() >= highestNumber && isUpToDate(previous, ready, urls, now)) {
             return null;
         }
         ServiceOffer offer = new ServiceOffer(
-                Math.max(now, known + 1),
-                now + HOLDS_MS,
+                Math.max(now, highestNumber + 1),
+                now + VALIDITY_MS,
                 scope,
                 ready,
-                load(),
+                loadPercent(),
                 pool.feeBasisPoints(),
                 pool.payout(),
-                doors.isEmpty() && before != null ? before.addresses() : doors);
-        if (before == null) {
+                urls.isEmpty() && previous != null ? previous.addresses() : urls);
+        if (previous == null) {
             LOG.info("Advertising {} to peer pools as a fallback for their miners", offer.addresses());
         }
-        last = offer;
-        known = offer.number();
+        lastOffer = offer;
+        highestNumber = offer.number();
         signed = signer.sign(SignedRecord.SERVICE, offer.toBody());
         return signed;
     }
@@ -112,14 +112,15 @@ public final class OwnOffer {
         return signed;
     }
 
-    private static boolean isStillTrue(ServiceOffer offer, boolean ready, List<String> doors, long now) {
+    private static boolean isUpToDate(ServiceOffer offer, boolean ready, List<String> urls, long now) {
         return offer.ready() == ready
-                && (doors.isEmpty() || offer.addresses().equals(doors))
-                && offer.untilMillis() - now > HOLDS_MS - RENEWED_MS
-                && offer.untilMillis() - now <= HOLDS_MS; // A longer remaining time means that the clock was set back.
+                && (urls.isEmpty() || offer.addresses().equals(urls))
+                && offer.untilMillis() - now > VALIDITY_MS - RENEW_INTERVAL_MS
+                && offer.untilMillis() - now
+                        <= VALIDITY_MS; // A longer remaining time means that the clock was set back.
     }
 
-    private int load() {
+    private int loadPercent() {
         return (int) Math.min(PERCENT, (long) PERCENT * pool.miners() / Math.max(1, capacity));
     }
 }

@@ -14,7 +14,7 @@ public sealed interface GossipMessage extends LinkMessage {
     int MAX_HEADERS = 200;
 
     /** Carries a signed record. */
-    record News(SignedRecord record) implements GossipMessage {
+    record GossipRecord(SignedRecord record) implements GossipMessage {
         /** Returns the hash of the whole record. */
         public Hash256 id() {
             return Sha256d.of(record.toBytes());

@@ -47,12 +47,12 @@ public interface LinkMessage {
     /**
      * Requests the transactions of a compact block that the sender of this message lacks.
      *
-     * @param places zero-based indexes, not counting the coinbase
+     * @param indexes zero-based indexes, not counting the coinbase
      */
-    record AskForTransactions(Hash256 block, int[] places) implements LinkMessage {
+    record AskForTransactions(Hash256 block, int[] indexes) implements LinkMessage {
         @Override
         public int sizeBytes() {
-            return Integer.BYTES * places.length;
+            return Integer.BYTES * indexes.length;
         }
     }
 
@@ -60,13 +60,13 @@ public interface LinkMessage {
     record Transactions(Hash256 block, List<Raw> transactions) implements LinkMessage {
         /** A serialized transaction and its ID. */
         public record Raw(Hash256 txid, byte[] data) {
-            private static final int OBJECTS_BYTES = 128;
+            private static final int OVERHEAD_BYTES = 128;
         }
 
         @Override
         public int sizeBytes() {
             return transactions.stream()
-                    .mapToInt(raw -> Raw.OBJECTS_BYTES + raw.data().length)
+                    .mapToInt(raw -> Raw.OVERHEAD_BYTES + raw.data().length)
                     .sum();
         }
     }

@@ -19,14 +19,14 @@ public sealed interface LookupMessage extends LinkMessage {
      * Requests the known pools closest to a target ID, like Kademlia's FIND_NODE.
      *
      * @param id echoed in the response
-     * @param own the sender's address record, or null
+     * @param senderRecord the sender's address record, or null
      */
-    record Find(long id, Hash256 target, @Nullable SignedRecord own) implements LookupMessage {}
+    record Find(long id, Hash256 target, @Nullable SignedRecord senderRecord) implements LookupMessage {}
 
     /**
      * The response to {@link Find}, closest first.
      *
-     * @param seen the source address of the request; empty if there is none
+     * @param observedHost the source address of the request; empty if there is none
      */
-    record Found(long id, String seen, List<SignedRecord> records) implements LookupMessage {}
+    record Found(long id, String observedHost, List<SignedRecord> records) implements LookupMessage {}
 }

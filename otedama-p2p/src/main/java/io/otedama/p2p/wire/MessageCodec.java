@@ -5,8 +5,8 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.ByteArrays;
+import io.otedama.p2p.wire.GossipMessage.GossipRecord;
 import io.otedama.p2p.wire.GossipMessage.Have;
-import io.otedama.p2p.wire.GossipMessage.News;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.GossipMessage.Want;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
@@ -58,7 +58,7 @@ public final class MessageCodec {
     private static final int FIND = 16;
     private static final int FOUND = 17;
     private static final int VISIT = 18;
-    private static final int NEWS = 32;
+    private static final int GOSSIP_RECORD = 32;
     private static final int HAVE = 33;
     private static final int WANT = 34;
     private static final int TIP_PROOF = 35;
@@ -109,12 +109,12 @@ public final class MessageCodec {
     private static void write(LookupMessage message, ByteBuf out) {
         if (message instanceof Find m) {
             out.writeByte(FIND).writeLong(m.id()).writeBytes(m.target().toBytes());
-            if (m.own() != null) {
-                out.writeBytes(m.own().toBytes());
+            if (m.senderRecord() != null) {
+                out.writeBytes(m.senderRecord().toBytes());
             }
         } else if (message instanceof Found m) {
             out.writeByte(FOUND).writeLong(m.id());
-            write(m.seen(), out);
+            write(m.observedHost(), out);
             out.writeByte(m.records().size());
             m.records().forEach(record -> out.writeBytes(record.toBytes()));
         } else if (message instanceof Visit m) {
@@ -124,8 +124,8 @@ public final class MessageCodec {
     }
 
     private static void write(GossipMessage message, ByteBuf out) {
-        if (message instanceof News m) {
-            out.writeByte(NEWS).writeBytes(m.record().toBytes());
+        if (message instanceof GossipRecord m) {
+            out.writeByte(GOSSIP_RECORD).writeBytes(m.record().toBytes());
         } else if (message instanceof Have m) {
             write(m.ids(), out.writeByte(HAVE));
         } else if (message instanceof Want m) {
@@ -151,8 +151,8 @@ public final class MessageCodec {
             out.writeBytes(m.header(), BlockHeader.BYTES, m.header().length - BlockHeader.BYTES);
         } else if (message instanceof AskForTransactions m) {
             write(m.block(), out.writeByte(ASK_FOR_TRANSACTIONS));
-            for (int place : m.places()) {
-                out.writeInt(place);
+            for (int index : m.indexes()) {
+                out.writeInt(index);
             }
         } else if (message instanceof Transactions m) {
             write(m.block(), out.writeByte(4));
@@ -195,63 +195,63 @@ public final class MessageCodec {
      */
     public static @Nullable LinkMessage read(ByteBuf in) {
         try {
-            return message(in);
+            return readMessage(in);
         } catch (IndexOutOfBoundsException e) {
             throw new CorruptedFrameException("a message is truncated", e);
         }
     }
 
-    private static @Nullable LinkMessage message(ByteBuf in) {
+    private static @Nullable LinkMessage readMessage(ByteBuf in) {
         int type = in.readUnsignedByte();
         return switch (type) {
-            case 0 -> new Hello(in.readUnsignedShort(), hash(in), in.readLong(), text(in), text(in));
-            case 1 -> new Tip(in.readInt(), hash(in));
-            case 2 -> compactBlock(in);
-            case ASK_FOR_TRANSACTIONS -> new AskForTransactions(hash(in), places(in));
-            case 4 -> new Transactions(hash(in), transactions(in));
-            case 5 -> new AskForBlock(hash(in));
-            case WHOLE_BLOCK -> new WholeBlock(hash(in), exactly(in, in.readableBytes()));
-            case 7 -> new Verdict(hash(in), new SubmitResult(outcome(in), text(in)));
+            case 0 -> new Hello(in.readUnsignedShort(), readHash(in), in.readLong(), readText(in), readText(in));
+            case 1 -> new Tip(in.readInt(), readHash(in));
+            case 2 -> readCompactBlock(in);
+            case ASK_FOR_TRANSACTIONS -> new AskForTransactions(readHash(in), readIndexes(in));
+            case 4 -> new Transactions(readHash(in), readTransactions(in));
+            case 5 -> new AskForBlock(readHash(in));
+            case WHOLE_BLOCK -> new WholeBlock(readHash(in), readExactly(in, in.readableBytes()));
+            case 7 -> new Verdict(readHash(in), new SubmitResult(readOutcome(in), readText(in)));
             case 8 -> new Ping(in.readLong());
             case 9 -> new Pong(in.readLong());
-            case REMARK -> new Remark(text(in));
-            case MERGED -> merged(in);
-            case FIND -> new Find(in.readLong(), hash(in), in.isReadable() ? SignedRecord.read(in) : null);
-            case FOUND -> new Found(in.readLong(), text(in), records(in));
-            case VISIT -> new Visit(in.readUnsignedShort(), hash(in), text(in));
-            case NEWS -> new News(SignedRecord.read(in));
-            case HAVE -> new Have(ids(in));
-            case WANT -> new Want(ids(in));
-            case TIP_PROOF -> new TipProof(in.readInt(), rows(in, BlockHeader.BYTES, GossipMessage.MAX_HEADERS));
-            case ASK_FOR_HEADERS -> new AskForHeaders(hash(in));
-            case HEADERS -> new Headers(hash(in), rows(in, BlockHeader.BYTES, HeaderMessage.MAX_HEADERS));
+            case REMARK -> new Remark(readText(in));
+            case MERGED -> readMerged(in);
+            case FIND -> new Find(in.readLong(), readHash(in), in.isReadable() ? SignedRecord.read(in) : null);
+            case FOUND -> new Found(in.readLong(), readText(in), readRecords(in));
+            case VISIT -> new Visit(in.readUnsignedShort(), readHash(in), readText(in));
+            case GOSSIP_RECORD -> new GossipRecord(SignedRecord.read(in));
+            case HAVE -> new Have(readIds(in));
+            case WANT -> new Want(readIds(in));
+            case TIP_PROOF -> new TipProof(in.readInt(), readItems(in, BlockHeader.BYTES, GossipMessage.MAX_HEADERS));
+            case ASK_FOR_HEADERS -> new AskForHeaders(readHash(in));
+            case HEADERS -> new Headers(readHash(in), readItems(in, BlockHeader.BYTES, HeaderMessage.MAX_HEADERS));
             default -> null;
         };
     }
 
-    private static @Nullable LinkMessage merged(ByteBuf in) {
-        Hash256 chain = hash(in);
+    private static @Nullable LinkMessage readMerged(ByteBuf in) {
+        Hash256 chain = readHash(in);
         boolean nested = in.getUnsignedByte(in.readerIndex()) == MERGED;
-        LinkMessage message = nested ? null : message(in);
+        LinkMessage message = nested ? null : readMessage(in);
         return message == null ? null : new Merged(chain, message);
     }
 
-    private static CompactBlock compactBlock(ByteBuf in) {
+    private static CompactBlock readCompactBlock(ByteBuf in) {
         int height = in.readInt();
-        byte[] header = exactly(in, BlockHeader.BYTES);
+        byte[] header = readExactly(in, BlockHeader.BYTES);
         boolean witness = in.readBoolean();
-        byte[] coinbase = bytes(in, MAX_COINBASE_BYTES);
-        byte[] shortIds = bytes(in, MAX_FRAME_BYTES);
-        byte[] mweb = bytes(in, MAX_FRAME_BYTES);
+        byte[] coinbase = readByteArray(in, MAX_COINBASE_BYTES);
+        byte[] shortIds = readByteArray(in, MAX_FRAME_BYTES);
+        byte[] mweb = readByteArray(in, MAX_FRAME_BYTES);
         if (shortIds.length % ShortIds.BYTES != 0) {
             throw new CorruptedFrameException("a compact block has short ids of " + shortIds.length
                     + " bytes in total, which is not a whole number of ids");
         }
-        byte[] proof = exactly(in, in.readableBytes());
+        byte[] proof = readExactly(in, in.readableBytes());
         return new CompactBlock(height, ByteArrays.concat(header, proof), witness, coinbase, shortIds, mweb);
     }
 
-    private static List<SignedRecord> records(ByteBuf in) {
+    private static List<SignedRecord> readRecords(ByteBuf in) {
         int count = in.readUnsignedByte();
         if (count > LookupMessage.MAX_RECORDS) {
             throw new CorruptedFrameException("a DHT response is too long: " + count + " records exceed the limit of "
@@ -264,67 +264,67 @@ public final class MessageCodec {
         return records;
     }
 
-    private static List<Hash256> ids(ByteBuf in) {
-        byte[] rows = rows(in, Hash256.BYTES, GossipMessage.MAX_IDS);
-        List<Hash256> ids = new ArrayList<>(rows.length / Hash256.BYTES);
-        for (int at = 0; at < rows.length; at += Hash256.BYTES) {
-            ids.add(Hash256.ofInternal(rows, at));
+    private static List<Hash256> readIds(ByteBuf in) {
+        byte[] items = readItems(in, Hash256.BYTES, GossipMessage.MAX_IDS);
+        List<Hash256> ids = new ArrayList<>(items.length / Hash256.BYTES);
+        for (int offset = 0; offset < items.length; offset += Hash256.BYTES) {
+            ids.add(Hash256.ofInternal(items, offset));
         }
         return ids;
     }
 
     /** Reads the rest of the frame as a list of fixed-size items. */
-    private static byte[] rows(ByteBuf in, int size, int most) {
+    private static byte[] readItems(ByteBuf in, int size, int max) {
         int length = in.readableBytes();
-        if (length % size != 0 || length / size > most) {
+        if (length % size != 0 || length / size > max) {
             throw new CorruptedFrameException("a list in a peer message has an invalid length: " + length
-                    + " bytes do not fit the limit of " + most + " items of " + size + " bytes");
+                    + " bytes do not fit the limit of " + max + " items of " + size + " bytes");
         }
-        return exactly(in, length);
+        return readExactly(in, length);
     }
 
-    private static int[] places(ByteBuf in) {
-        byte[] rows = rows(in, Integer.BYTES, MAX_TRANSACTIONS);
-        int[] places = new int[rows.length / Integer.BYTES];
-        ByteBuffer.wrap(rows).asIntBuffer().get(places);
-        return places;
+    private static int[] readIndexes(ByteBuf in) {
+        byte[] items = readItems(in, Integer.BYTES, MAX_TRANSACTIONS);
+        int[] indexes = new int[items.length / Integer.BYTES];
+        ByteBuffer.wrap(items).asIntBuffer().get(indexes);
+        return indexes;
     }
 
-    private static List<Transactions.Raw> transactions(ByteBuf in) {
+    private static List<Transactions.Raw> readTransactions(ByteBuf in) {
         List<Transactions.Raw> transactions = new ArrayList<>();
         while (in.isReadable()) {
             if (transactions.size() == MAX_TRANSACTIONS) {
                 throw new CorruptedFrameException(
                         "a peer message contains more than " + MAX_TRANSACTIONS + " transactions");
             }
-            transactions.add(new Transactions.Raw(hash(in), bytes(in, MAX_FRAME_BYTES)));
+            transactions.add(new Transactions.Raw(readHash(in), readByteArray(in, MAX_FRAME_BYTES)));
         }
         return transactions;
     }
 
-    private static Outcome outcome(ByteBuf in) {
+    private static Outcome readOutcome(ByteBuf in) {
         int number = in.readUnsignedByte();
         return number < OUTCOMES.size() ? OUTCOMES.get(number) : Outcome.INCONCLUSIVE;
     }
 
-    static Hash256 hash(ByteBuf in) {
-        return Hash256.ofInternal(exactly(in, Hash256.BYTES));
+    static Hash256 readHash(ByteBuf in) {
+        return Hash256.ofInternal(readExactly(in, Hash256.BYTES));
     }
 
-    static String text(ByteBuf in) {
-        return new String(exactly(in, in.readUnsignedByte()), StandardCharsets.UTF_8);
+    static String readText(ByteBuf in) {
+        return new String(readExactly(in, in.readUnsignedByte()), StandardCharsets.UTF_8);
     }
 
-    private static byte[] bytes(ByteBuf in, int most) {
+    private static byte[] readByteArray(ByteBuf in, int max) {
         int length = in.readInt();
-        if (length < 0 || length > most) {
-            throw new CorruptedFrameException("a field in a peer message has an invalid length: " + length
-                    + " bytes exceed the limit of " + most);
+        if (length < 0 || length > max) {
+            throw new CorruptedFrameException(
+                    "a field in a peer message has an invalid length: " + length + " bytes exceed the limit of " + max);
         }
-        return exactly(in, length);
+        return readExactly(in, length);
     }
 
-    static byte[] exactly(ByteBuf in, int length) {
+    static byte[] readExactly(ByteBuf in, int length) {
         if (length > in.readableBytes()) {
             throw new CorruptedFrameException("a message is truncated");
         }

@@ -28,10 +28,10 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
     static final int MIN_BYTES = 1_400;
 
     /** Compression must save at least a tenth of the size. */
-    static final int MIN_SAVING = 10;
+    static final int MIN_SAVING_DIVISOR = 10;
 
     /** The maximum compression ratio, which keeps a peer from making others decompress much more than it sends. */
-    static final int MAX_GROWTH = 8;
+    static final int MAX_RATIO = 8;
 
     static final int TYPE = 64;
 
@@ -59,19 +59,20 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         ByteBuf plain = Unpooled.buffer(1 + Hash256.BYTES + message.sizeBytes());
         MessageCodec.write(message, plain);
         int size = plain.readableBytes() - 1;
-        byte[] packed = new byte[size - size / MIN_SAVING]; // Sized so that output that saves too little does not fit.
+        byte[] packed =
+                new byte[size - size / MIN_SAVING_DIVISOR]; // Sized so that output that saves too little does not fit.
         Deflater deflater =
                 new Deflater(Deflater.BEST_SPEED); // The default level takes 50 % longer and saves only 2 % more.
         try {
             deflater.setInput(plain.array(), 1, size);
             deflater.finish();
             int length = 0;
-            int more;
+            int count;
             do {
-                more = deflater.deflate(packed, length, Math.min(SLICE_BYTES, packed.length - length));
-                length += more;
-            } while (more > 0);
-            return deflater.finished() && size <= (long) MAX_GROWTH * length
+                count = deflater.deflate(packed, length, Math.min(SLICE_BYTES, packed.length - length));
+                length += count;
+            } while (count > 0);
+            return deflater.finished() && size <= (long) MAX_RATIO * length
                     ? new Packed(plain.getByte(0), size, Arrays.copyOf(packed, length))
                     : message;
         } finally {
@@ -97,10 +98,10 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         }
         int type = frame.skipBytes(1).readUnsignedByte();
         int size = frame.readInt();
-        long most = Math.min(most(type), (long) MAX_GROWTH * frame.readableBytes());
-        if (size < 0 || size > most) {
+        long maxSize = Math.min(maxSize(type), (long) MAX_RATIO * frame.readableBytes());
+        if (size < 0 || size > maxSize) {
             throw new CorruptedFrameException("a compressed message of type " + type + " and " + size
-                    + " bytes is not allowed; the limit is " + most);
+                    + " bytes is not allowed; the limit is " + maxSize);
         }
         byte[] plain = new byte[1 + size];
         plain[0] = (byte) type;
@@ -111,7 +112,7 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         return Unpooled.wrappedBuffer(plain);
     }
 
-    private static int most(int type) {
+    private static int maxSize(int type) {
         return switch (type) {
             case MessageCodec.ASK_FOR_TRANSACTIONS -> Hash256.BYTES + Integer.BYTES * MessageCodec.MAX_TRANSACTIONS;
             case MessageCodec.WHOLE_BLOCK, MessageCodec.MERGED -> MessageCodec.MAX_FRAME_BYTES - 1;
@@ -128,11 +129,11 @@ public record Packed(int type, int size, byte[] body) implements LinkMessage {
         try {
             inflater.setInput(packed.nioBuffer());
             int length = 1;
-            int more;
+            int count;
             do {
-                more = inflater.inflate(plain, length, Math.min(SLICE_BYTES, plain.length - length));
-                length += more;
-            } while (more > 0);
+                count = inflater.inflate(plain, length, Math.min(SLICE_BYTES, plain.length - length));
+                length += count;
+            } while (count > 0);
             return length == plain.length
                     && inflater.inflate(new byte[1]) == 0
                     && inflater.finished()

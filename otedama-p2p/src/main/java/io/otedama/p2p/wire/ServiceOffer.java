@@ -100,11 +100,11 @@ public record ServiceOffer(
             return new ServiceOffer(
                     in.readLong(),
                     in.readLong(),
-                    MessageCodec.hash(in),
+                    MessageCodec.readHash(in),
                     in.readBoolean(),
                     in.readUnsignedByte(),
                     in.readUnsignedShort(),
-                    MessageCodec.text(in),
+                    MessageCodec.readText(in),
                     addresses(in));
         } catch (IndexOutOfBoundsException | CorruptedFrameException e) {
             throw new IllegalArgumentException("a fallback offer is truncated", e);
@@ -112,14 +112,14 @@ public record ServiceOffer(
     }
 
     private static List<String> addresses(ByteBuf in) {
-        List<String> known = new ArrayList<>();
+        List<String> supported = new ArrayList<>();
         int count = in.readUnsignedByte();
         for (int i = 0; i < count; i++) {
-            String address = MessageCodec.text(in);
-            if (isAddress(address) && known.size() < MAX_ADDRESSES) {
-                known.add(address);
+            String address = MessageCodec.readText(in);
+            if (isAddress(address) && supported.size() < MAX_ADDRESSES) {
+                supported.add(address);
             }
         }
-        return known;
+        return supported;
     }
 }

@@ -17,7 +17,7 @@ public final class ShortIds {
 
     private final MessageDigest digest;
     private final byte[] block;
-    private final byte[] work = new byte[Hash256.BYTES];
+    private final byte[] buffer = new byte[Hash256.BYTES];
 
     /** Creates the ID generator for one block's transactions. */
     public ShortIds(Hash256 block) {
@@ -28,8 +28,8 @@ public final class ShortIds {
     /** Returns a transaction's short ID as a number. */
     public long of(Hash256 wtxid) {
         digest.update(block);
-        wtxid.writeTo(work, 0);
-        return read(digest.digest(work), 0);
+        wtxid.writeTo(buffer, 0);
+        return read(digest.digest(buffer), 0);
     }
 
     /** Reads the short ID at an offset. */

@@ -35,15 +35,15 @@ public final class SignedRecord {
     public static final int MAX_BODY_BYTES = 1_024;
 
     private static final int KEY_BYTES = 32;
-    private static final int BODY_AT = KEY_BYTES + 1 + Short.BYTES;
+    private static final int BODY_OFFSET = KEY_BYTES + 1 + Short.BYTES;
     private static final int SIGNATURE_BYTES = 64;
 
     /** A domain separation prefix, because the same key also signs TLS handshakes. */
     private static final byte[] PREFIX = "otedama record".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] bytes;
-    private volatile @Nullable Boolean signed; // Verified lazily, because it takes a tenth of a millisecond.
-    private volatile @Nullable Object meaning;
+    private volatile @Nullable Boolean signatureValid; // Verified lazily, because it takes a tenth of a millisecond.
+    private volatile @Nullable Object parsedBody;
 
     private SignedRecord(byte[] bytes) {
         this.bytes = bytes;
@@ -58,36 +58,37 @@ public final class SignedRecord {
         if (body.length > MAX_BODY_BYTES) {
             throw new IllegalArgumentException("a record of " + body.length + " bytes is too large to sign");
         }
-        byte[] bytes = ByteBuffer.allocate(BODY_AT + body.length + SIGNATURE_BYTES)
+        byte[] bytes = ByteBuffer.allocate(BODY_OFFSET + body.length + SIGNATURE_BYTES)
                 .put(secret.generatePublicKey().getEncoded())
                 .put((byte) kind)
                 .putShort((short) body.length)
                 .put(body)
                 .array();
-        byte[] text = text(kind, body);
-        secret.sign(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, BODY_AT + body.length);
+        byte[] signedBytes = signedBytes(kind, body);
+        secret.sign(
+                Ed25519.Algorithm.Ed25519, null, signedBytes, 0, signedBytes.length, bytes, BODY_OFFSET + body.length);
         return new SignedRecord(bytes);
     }
 
     /** Returns the bytes that the signature covers. */
-    private static byte[] text(int kind, byte[] body) {
+    private static byte[] signedBytes(int kind, byte[] body) {
         return ByteArrays.concat(PREFIX, new byte[] {(byte) kind}, body);
     }
 
     /** Returns whether the signature is valid. A record must not be trusted, stored or forwarded before this check. */
-    public boolean isSigned() {
-        if (signed == null) {
-            signed = verify();
+    public boolean hasValidSignature() {
+        if (signatureValid == null) {
+            signatureValid = verify();
         }
-        return signed;
+        return signatureValid;
     }
 
     private boolean verify() {
-        byte[] text = text(kind(), body());
-        int signatureAt = bytes.length - SIGNATURE_BYTES;
+        byte[] signedBytes = signedBytes(kind(), body());
+        int signatureOffset = bytes.length - SIGNATURE_BYTES;
         // A key that is not a point on the curve counts as an invalid signature.
         return Calls.falseIfInvalid(() -> new Ed25519PublicKeyParameters(bytes, 0)
-                .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt));
+                .verify(Ed25519.Algorithm.Ed25519, null, signedBytes, 0, signedBytes.length, bytes, signatureOffset));
     }
 
     /** Returns the signer's public key as 64 hex digits. */
@@ -101,22 +102,22 @@ public final class SignedRecord {
 
     /** Returns a copy of the body. */
     public byte[] body() {
-        return Arrays.copyOfRange(bytes, BODY_AT, bytes.length - SIGNATURE_BYTES);
+        return Arrays.copyOfRange(bytes, BODY_OFFSET, bytes.length - SIGNATURE_BYTES);
     }
 
     /**
      * Returns the parsed body. It is cached, because records are forwarded far more often than they are created.
      *
-     * @param reader the parser, which must always be the same for one kind; a null result is not cached
+     * @param parser the parser, which must always be the same for one kind; a null result is not cached
      */
     @SuppressWarnings("unchecked") // Each kind has only one parser.
-    public <T> @Nullable T meaning(Function<SignedRecord, @Nullable T> reader) {
-        Object known = meaning;
-        if (known == null) {
-            known = reader.apply(this);
-            meaning = known;
+    public <T> @Nullable T parsedBody(Function<SignedRecord, @Nullable T> parser) {
+        Object cached = parsedBody;
+        if (cached == null) {
+            cached = parser.apply(this);
+            parsedBody = cached;
         }
-        return (T) known;
+        return (T) cached;
     }
 
     /** Returns the encoded record. The array is shared and must not be modified. */
@@ -130,13 +131,13 @@ public final class SignedRecord {
      * @throws CorruptedFrameException if the record is too large or truncated
      */
     public static SignedRecord read(ByteBuf in) {
-        byte[] head = MessageCodec.exactly(in, BODY_AT);
-        int length = (int) ByteArrays.bigEndian(head, BODY_AT - Short.BYTES, Short.BYTES);
+        byte[] head = MessageCodec.readExactly(in, BODY_OFFSET);
+        int length = (int) ByteArrays.bigEndian(head, BODY_OFFSET - Short.BYTES, Short.BYTES);
         if (length > MAX_BODY_BYTES) {
             throw new CorruptedFrameException(
                     "a record of " + length + " bytes exceeds the size limit for signed records");
         }
-        return new SignedRecord(ByteArrays.concat(head, MessageCodec.exactly(in, length + SIGNATURE_BYTES)));
+        return new SignedRecord(ByteArrays.concat(head, MessageCodec.readExactly(in, length + SIGNATURE_BYTES)));
     }
 
     @Override

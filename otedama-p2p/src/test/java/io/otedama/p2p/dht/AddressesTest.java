@@ -21,8 +21,8 @@ class AddressesTest {
      * made.
      */
     private SignedRecord says(long number, String host) {
-        SignedRecord record = AddressRecord.sign(other, number, NOW_MS + AddressRecord.LIFE_MS, host, 3340);
-        var unused = addresses.heard(other.key(), record);
+        SignedRecord record = AddressRecord.sign(other, number, NOW_MS + AddressRecord.TTL_MS, host, 3340);
+        var unused = addresses.onRequesterRecord(other.key(), record);
         return record;
     }
 
@@ -31,11 +31,11 @@ class AddressesTest {
         PeerKey asker = TlsIdentity.create().key();
         SignedRecord before = says(1, "192.0.2.1");
         members.clear();
-        assertThat(addresses.answer(NodeId.of(other.key()), asker)).containsExactly(before);
+        assertThat(addresses.responseRecords(NodeId.of(other.key()), asker)).containsExactly(before);
 
         SignedRecord now = says(2, "192.0.2.2");
 
-        assertThat(addresses.answer(NodeId.of(other.key()), asker)).containsExactly(now);
-        assertThat(addresses.known()).doesNotContain(before);
+        assertThat(addresses.responseRecords(NodeId.of(other.key()), asker)).containsExactly(now);
+        assertThat(addresses.recordsToSave()).doesNotContain(before);
     }
 }

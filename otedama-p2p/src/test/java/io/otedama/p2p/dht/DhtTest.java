@@ -102,7 +102,7 @@ class DhtTest {
         Simulation.of(world -> {
             Neighbours pools = pools(world, 6);
             SimulatedPool restarts = pools.running().get(5);
-            List<SignedRecord> book = pools.of(restarts).known();
+            List<SignedRecord> book = pools.of(restarts).recordsToSave();
             pools.stop(restarts);
             world.run(48 * 60 * MINUTE_MS);
             pools.start(restarts, null, book);
@@ -157,11 +157,11 @@ class DhtTest {
 
     @Test
     void onlyWhatAPoolHasSignedOfItselfIsPassedOn() {
-        long tomorrow = Neighbours.EPOCH_MS + AddressRecord.LIFE_MS;
+        long tomorrow = Neighbours.EPOCH_MS + AddressRecord.TTL_MS;
         isPassedOn(teller -> address(teller, "20.0.0.1", tomorrow), true);
         isPassedOn(teller -> Records.withOtherSignature(address(teller, "20.0.0.1", tomorrow)), false);
         isPassedOn(teller -> address(teller, "20.0.0.1", Neighbours.EPOCH_MS - 1), false);
-        isPassedOn(teller -> address(teller, "20.0.0.1", tomorrow + 2 * AddressRecord.LIFE_MS), false);
+        isPassedOn(teller -> address(teller, "20.0.0.1", tomorrow + 2 * AddressRecord.TTL_MS), false);
     }
 
     @ParameterizedTest
@@ -179,7 +179,7 @@ class DhtTest {
                 "pool.example"
             })
     void noPoolIsLedIntoItsOwnNetwork(String host) {
-        isPassedOn(teller -> address(teller, host, Neighbours.EPOCH_MS + AddressRecord.LIFE_MS), false);
+        isPassedOn(teller -> address(teller, host, Neighbours.EPOCH_MS + AddressRecord.TTL_MS), false);
     }
 
     @Test
@@ -189,9 +189,9 @@ class DhtTest {
             for (int i = 1; i < 200; i++) {
                 SimulatedPool pool = world.pool("20.0.0." + i);
                 AddressRecord record = Objects.requireNonNull(AddressRecord.of(address(pool, "20.0.0." + i, 1)));
-                table.answered(record, 0);
+                table.onResponse(record, 0);
             }
-            assertThat(table.nearest(NodeId.of(Hash256.ZERO), 1_000)).hasSize(RoutingTable.TABLE_SUBNET);
+            assertThat(table.nearest(NodeId.of(Hash256.ZERO), 1_000)).hasSize(RoutingTable.MAX_PER_SUBNET_IN_TABLE);
         });
     }
 

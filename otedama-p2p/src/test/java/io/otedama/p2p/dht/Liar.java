@@ -41,7 +41,7 @@ final class Liar {
         SignedRecord own = AddressRecord.sign(
                 pool,
                 calendarMs + 1,
-                calendarMs + AddressRecord.LIFE_MS,
+                calendarMs + AddressRecord.TTL_MS,
                 pool.contact().host(),
                 SimulatedPool.PORT);
         friends.add(own);
@@ -54,7 +54,7 @@ final class Liar {
             return;
         }
         List<SignedRecord> named = new ArrayList<>(List.of(own));
-        for (int i = 0; i < RoutingTable.BUCKET_POOLS; i++) {
+        for (int i = 0; i < RoutingTable.BUCKET_SIZE; i++) {
             named.add(kind == 1 ? friends.get(random.nextInt(friends.size())) : forge(find.target(), own));
         }
         self.send(from, new Found(find.id(), "198.51.100.1", named));

@@ -101,7 +101,7 @@ final class Neighbours {
 
         private void add(LookupResult finding) {
             ended++;
-            questions += finding.questions();
+            questions += finding.requests();
             if (finding.contact() != null) {
                 found++;
                 hops += finding.hops();

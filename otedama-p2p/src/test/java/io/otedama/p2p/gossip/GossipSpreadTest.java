@@ -12,8 +12,8 @@ import io.otedama.p2p.link.PeerKey;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage;
+import io.otedama.p2p.wire.GossipMessage.GossipRecord;
 import io.otedama.p2p.wire.GossipMessage.Have;
-import io.otedama.p2p.wire.GossipMessage.News;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.SignedRecord;
 import java.util.ArrayList;
@@ -75,19 +75,19 @@ class GossipSpreadTest {
         private void hear(Contact from, LinkMessage message) {
             if (manner != Manner.HONEST) {
                 disturb(message);
-            } else if (message instanceof News news) {
+            } else if (message instanceof GossipRecord news) {
                 take(from.key(), news);
             } else if (message instanceof GossipMessage other) {
                 gossip.onMessage(from.key(), other);
             }
         }
 
-        private void take(PeerKey from, News news) {
+        private void take(PeerKey from, GossipRecord news) {
             Hash256 id = news.id();
             if (!gossip.receive(from, id)) {
                 return;
             }
-            if (news.record().isSigned()) {
+            if (news.record().hasValidSignature()) {
                 arrivals.put(id, pool.nowMs());
                 gossip.spread(id, news, from);
             } else {
@@ -97,7 +97,7 @@ class GossipSpreadTest {
         }
 
         private void disturb(LinkMessage message) {
-            Hash256 id = message instanceof News news
+            Hash256 id = message instanceof GossipRecord news
                     ? news.id()
                     : message instanceof Have have && !have.ids().isEmpty()
                             ? have.ids().get(0)
@@ -109,13 +109,13 @@ class GossipSpreadTest {
             links.forEach(link -> pool.send(link, answer));
         }
 
-        private News forged() {
+        private GossipRecord forged() {
             ByteBuf bytes = Unpooled.copiedBuffer(
                     pool.sign(SignedRecord.SERVICE, anything(pool.random()).toBytes())
                             .toBytes());
             int last = bytes.writerIndex() - 1;
             bytes.setByte(last, bytes.getByte(last) ^ 1);
-            return new News(SignedRecord.read(bytes));
+            return new GossipRecord(SignedRecord.read(bytes));
         }
     }
 
@@ -160,7 +160,7 @@ class GossipSpreadTest {
             List<Long> delays = new ArrayList<>();
             for (int i = 0; i < CONTENTS; i++) {
                 Site source = honest.get(world.random().nextInt(honest.size()));
-                News news = new News(source.pool.sign(
+                GossipRecord news = new GossipRecord(source.pool.sign(
                         SignedRecord.SERVICE, anything(world.random()).toBytes()));
                 long begun = world.nowMs();
                 source.arrivals.put(news.id(), begun);
@@ -187,7 +187,7 @@ class GossipSpreadTest {
                     delays.get(delays.size() * 99 / 100),
                     world.messages() / POOLS / CONTENTS);
             assertThat(reached).isGreaterThanOrEqualTo(REACHED);
-            assertThat(honest).allMatch(site -> site.gossip.remembered() < 4 * DIALLED + 2 * POOLS);
+            assertThat(honest).allMatch(site -> site.gossip.stateSize() < 4 * DIALLED + 2 * POOLS);
         });
     }
 }

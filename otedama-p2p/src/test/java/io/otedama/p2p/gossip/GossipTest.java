@@ -94,7 +94,7 @@ class GossipTest {
     @Test
     void whoComesLateHearsOfTheLatest() {
         among(1, rig -> {
-            rig.gossip.sent(id(1), new Ping(1));
+            rig.gossip.markSent(id(1), new Ping(1));
             rig.gossip.join(new Contact(rig.others.get(0), "", 0));
             rig.world.run(500);
             assertThat(rig.sent(Have.class)).containsExactly(new Have(List.of(id(1))));
@@ -113,17 +113,17 @@ class GossipTest {
             for (int i = 0; i < 10_000; i++) {
                 rig.gossip.onMessage(rig.others.get(0), new Have(List.of(id(i))));
             }
-            assertThat(rig.gossip.remembered()).isEqualTo(2 + Gossip.MAX_SEARCHES_EACH);
+            assertThat(rig.gossip.stateSize()).isEqualTo(2 + Gossip.MAX_FETCHES_PER_NEIGHBOUR);
             rig.world.run(MINUTE_MS);
-            assertThat(rig.gossip.remembered()).isEqualTo(2);
+            assertThat(rig.gossip.stateSize()).isEqualTo(2);
             LinkMessage content = new LinkMessage.WholeBlock(id(0), new byte[100_000]);
             for (int i = 0; i < 10_000; i++) {
                 rig.gossip.spread(id(i), content, null);
             }
             long kept = Gossip.MAX_BYTES / 100_000;
-            assertThat(rig.gossip.remembered()).isEqualTo((int) (2 + Gossip.MAX_SEEN + kept));
-            rig.world.run(2 * Gossip.KEPT_MS);
-            assertThat(rig.gossip.remembered()).isEqualTo(2 + Gossip.MAX_SEEN);
+            assertThat(rig.gossip.stateSize()).isEqualTo((int) (2 + Gossip.MAX_SEEN + kept));
+            rig.world.run(2 * Gossip.ITEM_TTL_MS);
+            assertThat(rig.gossip.stateSize()).isEqualTo(2 + Gossip.MAX_SEEN);
         });
     }
 }

@@ -11,6 +11,6 @@ class GreetingTest {
     void whatAnotherPoolCallsItselfStaysOnOneLineOfTheLog() {
         Greeting own = new Greeting(Network.BITCOIN, "ours", "test");
         Hello other = new Hello(1, Network.BITCOIN.genesis(), 7, "theirs\n12:00 ERROR all is lost", "");
-        assertThat(own.objection(other)).contains("'theirs?12:00 ERROR").contains("'ours'");
+        assertThat(own.incompatibility(other)).contains("'theirs?12:00 ERROR").contains("'ours'");
     }
 }

@@ -56,7 +56,7 @@ class LinksIT {
         private final TlsIdentity identity;
         private final BlockingQueue<LinkMessage> heard = new LinkedBlockingQueue<>(100);
         private final BlockingQueue<Link> lost = new LinkedBlockingQueue<>(100);
-        private Function<Member, InetSocketAddress> lookUp = Member::address;
+        private Function<Member, InetSocketAddress> lookUp = Member::resolve;
         private Links links;
 
         private End() {
@@ -112,14 +112,15 @@ class LinksIT {
         int first = a.listen(REGTEST, somewhere(b));
         b.listen(REGTEST, at(a, first));
         await().atMost(GENEROUS)
-                .until(() -> a.links.open().size() == 1 && b.links.open().size() == 1);
+                .until(() ->
+                        a.links.openLinks().size() == 1 && b.links.openLinks().size() == 1);
         Tip tip = new Tip(5, Hash256.ZERO);
-        a.links.open().get(0).send(tip);
+        a.links.openLinks().get(0).send(tip);
         assertThat(b.heard.poll(60, TimeUnit.SECONDS)).isEqualTo(tip);
-        assertThat(b.links.open().get(0).member()).isEqualTo(a.key());
-        b.links.open().get(0).close("a test");
+        assertThat(b.links.openLinks().get(0).peerKey()).isEqualTo(a.key());
+        b.links.openLinks().get(0).close("a test");
         assertThat(a.lost.poll(60, TimeUnit.SECONDS)).isNotNull();
-        await().atMost(GENEROUS).until(() -> a.links.open().size() == 1);
+        await().atMost(GENEROUS).until(() -> a.links.openLinks().size() == 1);
     }
 
     @Test
@@ -136,12 +137,12 @@ class LinksIT {
                     Thread.currentThread().interrupt();
                 }
             }
-            return member.address();
+            return member.resolve();
         };
         int port = real.listen(REGTEST, somewhere(client));
         client.listen(REGTEST, at(away, 1), at(real, port));
         try {
-            await().atMost(GENEROUS).until(() -> client.links.open().size() == 1);
+            await().atMost(GENEROUS).until(() -> client.links.openLinks().size() == 1);
         } finally {
             end.countDown();
         }
@@ -153,8 +154,8 @@ class LinksIT {
         List<Object> events = new ArrayList<>();
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        LinkPipeline.addFrames(channel.pipeline());
-        LinkPipeline.trust(channel.pipeline());
+        LinkPipeline.addFraming(channel.pipeline());
+        LinkPipeline.allowLargeFrames(channel.pipeline());
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void userEventTriggered(ChannelHandlerContext context, Object event) {
@@ -188,13 +189,13 @@ class LinksIT {
         otherFederation.listen(new Greeting(Network.BITCOIN_REGTEST, "another", "test"), target);
         friend.listen(REGTEST, target);
         await().atMost(GENEROUS)
-                .until(() ->
-                        friend.links.open().size() == 1 && pool.links.open().size() == 1);
-        assertThat(pool.links.open()).extracting(Link::member).containsExactly(friend.key());
+                .until(() -> friend.links.openLinks().size() == 1
+                        && pool.links.openLinks().size() == 1);
+        assertThat(pool.links.openLinks()).extracting(Link::peerKey).containsExactly(friend.key());
         await().atMost(GENEROUS)
-                .until(() -> stranger.links.troubles().of(target).contains("rejects the link"));
+                .until(() -> stranger.links.failures().lastFailure(target).contains("rejects the link"));
         for (End refused : List.of(stranger, otherChain, otherFederation)) {
-            assertThat(refused.links.open()).isEmpty();
+            assertThat(refused.links.openLinks()).isEmpty();
             assertThat(refused.heard).isEmpty();
         }
     }
@@ -250,8 +251,9 @@ class LinksIT {
         Member expected = at(real, port);
         client.listen(REGTEST, expected);
         await().atMost(GENEROUS)
-                .until(() -> client.links.troubles().of(expected).contains("a different pool is at that address"));
-        assertThat(client.links.open()).isEmpty();
+                .until(() ->
+                        client.links.failures().lastFailure(expected).contains("a different pool is at that address"));
+        assertThat(client.links.openLinks()).isEmpty();
     }
 
     @Test
@@ -262,8 +264,9 @@ class LinksIT {
         Member mistyped = at(new End(), port);
         client.listen(REGTEST, mistyped);
         await().atMost(GENEROUS)
-                .until(() -> real.links.troubles().of(somewhere(client)).contains("not " + mistyped.key()));
-        assertThat(client.links.troubles().of(mistyped)).contains("with the key " + real.key());
+                .until(() ->
+                        real.links.failures().lastFailure(somewhere(client)).contains("not " + mistyped.key()));
+        assertThat(client.links.failures().lastFailure(mistyped)).contains("with the key " + real.key());
     }
 
     @Test
@@ -274,8 +277,8 @@ class LinksIT {
         other.listen(REGTEST, target);
         await().atMost(GENEROUS)
                 .until(() -> other.links
-                        .troubles()
-                        .of(target)
+                        .failures()
+                        .lastFailure(target)
                         .contains("its key " + other.key() + " is not in federation.members"));
     }
 
@@ -298,7 +301,8 @@ class LinksIT {
             Member member = at(new End(), service.getLocalPort());
             client.listen(REGTEST, member);
             await().atMost(GENEROUS)
-                    .until(() -> client.links.troubles().of(member).contains("not a pool's federation.listen"));
+                    .until(() ->
+                            client.links.failures().lastFailure(member).contains("not a pool's federation.listen"));
         }
     }
 
@@ -309,18 +313,18 @@ class LinksIT {
         End second = new End(first.identity);
         Member target = at(hub, hub.listen(REGTEST, somewhere(first)));
         first.listen(REGTEST, target);
-        await().atMost(GENEROUS).until(() -> first.links.open().size() == 1);
+        await().atMost(GENEROUS).until(() -> first.links.openLinks().size() == 1);
         second.listen(REGTEST, target);
         for (End told : List.of(first, second)) {
             await().atMost(GENEROUS)
                     .until(() -> told.links
-                            .troubles()
+                            .failures()
                             .warning(hub.key())
                             .filter(text -> text.contains("two pools use the key " + first.key()))
                             .isPresent());
         }
-        assertThat(hub.links.troubles().warning(first.key()).orElseThrow()).contains("two pools use the key");
-        assertThat(hub.links.open()).hasSize(1);
+        assertThat(hub.links.failures().warning(first.key()).orElseThrow()).contains("two pools use the key");
+        assertThat(hub.links.openLinks()).hasSize(1);
     }
 
     @Test
@@ -334,7 +338,7 @@ class LinksIT {
                 silent.add(new Socket(InetAddress.getLoopbackAddress(), port));
             }
             member.listen(REGTEST, at(hub, port));
-            await().atMost(GENEROUS).until(() -> member.links.open().size() == 1);
+            await().atMost(GENEROUS).until(() -> member.links.openLinks().size() == 1);
         } finally {
             for (Socket socket : silent) {
                 socket.close();
@@ -347,9 +351,9 @@ class LinksIT {
         End a = new End();
         End b = new End();
         b.listen(REGTEST, at(a, a.listen(REGTEST, somewhere(b))));
-        await().atMost(GENEROUS).until(() -> a.links.open().size() == 1);
+        await().atMost(GENEROUS).until(() -> a.links.openLinks().size() == 1);
         byte[] block = new byte[MessageCodec.MAX_FRAME_BYTES - 1 - Hash256.BYTES];
-        a.links.open().get(0).send(WholeBlock.of(Hash256.ZERO, block));
+        a.links.openLinks().get(0).send(WholeBlock.of(Hash256.ZERO, block));
         assertThat(b.heard.poll(60, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         WholeBlock.class, whole -> assertThat(whole.rawBlock()).hasSize(block.length));
@@ -362,17 +366,17 @@ class LinksIT {
         End pool = new End();
         End caller = new End();
         int port = pool.listen(REGTEST, somewhere(caller));
-        assertThat(PeerProbe.ask(caller.identity, at(pool, port), REGTEST)).isEqualTo("linked");
-        assertThat(PeerProbe.ask(caller.identity, at(new End(), port), REGTEST))
+        assertThat(PeerProbe.probe(caller.identity, at(pool, port), REGTEST)).isEqualTo("linked");
+        assertThat(PeerProbe.probe(caller.identity, at(new End(), port), REGTEST))
                 .isEqualTo("wrong key: the pool there has the key " + pool.key());
-        assertThat(PeerProbe.ask(new End().identity, at(pool, port), REGTEST)).startsWith("not listed");
-        assertThat(PeerProbe.ask(caller.identity, at(pool, port), new Greeting(Network.BITCOIN, "", "test")))
+        assertThat(PeerProbe.probe(new End().identity, at(pool, port), REGTEST)).startsWith("not listed");
+        assertThat(PeerProbe.probe(caller.identity, at(pool, port), new Greeting(Network.BITCOIN, "", "test")))
                 .contains("does not mine");
         try (ServerSocket service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            assertThat(PeerProbe.ask(caller.identity, at(pool, service.getLocalPort()), REGTEST))
+            assertThat(PeerProbe.probe(caller.identity, at(pool, service.getLocalPort()), REGTEST))
                     .startsWith("wrong port");
         }
-        assertThat(pool.links.open()).isEmpty();
+        assertThat(pool.links.openLinks()).isEmpty();
     }
 
     @Test
@@ -383,8 +387,9 @@ class LinksIT {
         int port = hub.listen(REGTEST, somewhere(first));
         first.listen(REGTEST, at(hub, port));
         int other = second.listen(REGTEST, somewhere(hub));
-        await().atMost(GENEROUS).until(() -> hub.links.to(first.key()) != null);
-        hub.links.members(List.of(at(second, other)));
-        await().atMost(GENEROUS).until(() -> hub.links.to(first.key()) == null && hub.links.to(second.key()) != null);
+        await().atMost(GENEROUS).until(() -> hub.links.linkTo(first.key()) != null);
+        hub.links.setMembers(List.of(at(second, other)));
+        await().atMost(GENEROUS)
+                .until(() -> hub.links.linkTo(first.key()) == null && hub.links.linkTo(second.key()) != null);
     }
 }

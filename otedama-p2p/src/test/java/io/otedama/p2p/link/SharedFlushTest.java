@@ -25,9 +25,9 @@ class SharedFlushTest {
 
     @BeforeEach
     void shakeHands() {
-        LinkPipeline.addFrames(from.pipeline());
-        LinkPipeline.addFrames(to.pipeline());
-        LinkPipeline.trust(to.pipeline());
+        LinkPipeline.addFraming(from.pipeline());
+        LinkPipeline.addFraming(to.pipeline());
+        LinkPipeline.allowLargeFrames(to.pipeline());
         boolean more = true;
         while (more) {
             more = move(from, to) > 0 | move(to, from) > 0;

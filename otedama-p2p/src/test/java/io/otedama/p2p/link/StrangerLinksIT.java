@@ -45,9 +45,9 @@ class StrangerLinksIT {
         private Pool(Network chain, Member... members) {
             links = new Links(identity, List.of(members), new Greeting(chain, "", "test"), NOBODY);
             all.add(links);
-            links.strangers().listen((from, message) -> {
+            links.dhtLinks().listen((from, message) -> {
                 if (message instanceof Find find) {
-                    links.strangers().send(from, new Found(find.id(), from.host(), List.of()));
+                    links.dhtLinks().send(from, new Found(find.id(), from.host(), List.of()));
                 } else {
                     answers.add(message);
                 }
@@ -61,7 +61,7 @@ class StrangerLinksIT {
         }
 
         private void ask(Pool other, long id) {
-            links.strangers().send(other.contact(), new Find(id, Hash256.ZERO, null));
+            links.dhtLinks().send(other.contact(), new Find(id, Hash256.ZERO, null));
         }
     }
 
@@ -80,9 +80,8 @@ class StrangerLinksIT {
         Pool asks = new Pool(cash);
         asks.ask(pool, 2);
         assertThat(asks.answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Found(2, "127.0.0.1", List.of()));
-        assertThat(asks.links.open()).isEmpty();
-        await().atMost(Duration.ofMinutes(5))
-                .until(() -> other.links.strangers().size() == 0);
+        assertThat(asks.links.openLinks()).isEmpty();
+        await().atMost(Duration.ofMinutes(5)).until(() -> other.links.dhtLinks().size() == 0);
         assertThat(other.answers).isEmpty();
     }
 
@@ -95,14 +94,14 @@ class StrangerLinksIT {
                 new Member(pool.identity.key(), "127.0.0.1", pool.contact().port()));
         pool.ask(lists, 3);
         assertThat(pool.answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Found(3, "127.0.0.1", List.of()));
-        assertThat(lists.links.open()).isEmpty();
+        assertThat(lists.links.openLinks()).isEmpty();
     }
 
     @Test
     void oneNeighbourhoodDoesNotTakeAllPlaces() {
         Pool pool = new Pool(Network.BITCOIN_REGTEST);
         List<Pool> visitors = new ArrayList<>();
-        for (int i = 0; i < DhtLinks.SUBNET_VISITORS + 3; i++) {
+        for (int i = 0; i < DhtLinks.MAX_INBOUND_PER_SUBNET + 3; i++) {
             Pool visitor = new Pool(Network.BITCOIN_REGTEST);
             visitors.add(visitor);
             visitor.ask(pool, i);
@@ -111,8 +110,8 @@ class StrangerLinksIT {
                 .until(() -> visitors.stream()
                                 .filter(visitor -> !visitor.answers.isEmpty())
                                 .count()
-                        >= DhtLinks.SUBNET_VISITORS);
-        assertThat(pool.links.strangers().size()).isLessThanOrEqualTo(DhtLinks.SUBNET_VISITORS);
+                        >= DhtLinks.MAX_INBOUND_PER_SUBNET);
+        assertThat(pool.links.dhtLinks().size()).isLessThanOrEqualTo(DhtLinks.MAX_INBOUND_PER_SUBNET);
     }
 
     @Test
@@ -121,8 +120,8 @@ class StrangerLinksIT {
         Pool stranger = new Pool(Network.BITCOIN_REGTEST);
         stranger.ask(pool, 4);
         assertThat(stranger.answers.poll(60, TimeUnit.SECONDS)).isNotNull();
-        stranger.links.strangers().send(pool.contact(), new Found(5, "", List.of()));
-        await().atMost(Duration.ofMinutes(5)).until(() -> pool.links.strangers().size() == 0);
+        stranger.links.dhtLinks().send(pool.contact(), new Found(5, "", List.of()));
+        await().atMost(Duration.ofMinutes(5)).until(() -> pool.links.dhtLinks().size() == 0);
         assertThat(pool.answers).isEmpty();
     }
 }

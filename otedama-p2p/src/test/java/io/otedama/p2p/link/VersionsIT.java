@@ -182,7 +182,7 @@ class VersionsIT {
                         Unpooled.wrappedBuffer(Network.BITCOIN_REGTEST.genesis().toBytes()));
         assertThat(hello.skipBytes(8).toString(StandardCharsets.US_ASCII)).isEqualTo("\4ours\3new");
         Link link = Objects.requireNonNull(opened.poll(60, TimeUnit.SECONDS));
-        assertThat(link.readsMerged()).isEqualTo(version >= 3);
+        assertThat(link.supportsMerged()).isEqualTo(version >= 3);
         link.sendPacked(BLOCK);
         link.send(BLOCK);
         ByteBuf first = other.hear();
@@ -215,8 +215,8 @@ class VersionsIT {
         other.say(tip);
         assertThat(other.connection.closeFuture().await(60, TimeUnit.SECONDS)).isTrue();
         await().atMost(Duration.ofMinutes(5))
-                .until(() -> links.troubles()
-                        .of(new Member(link.member(), null, 0))
+                .until(() -> links.failures()
+                        .lastFailure(new Member(link.peerKey(), null, 0))
                         .contains("does not expand to its declared"));
         assertThat(heard).isEmpty();
     }

@@ -7,7 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.TlsIdentity;
-import io.otedama.p2p.service.OfferBook.Judgement;
+import io.otedama.p2p.service.OfferBook.Disposition;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.spi.BackupPool;
@@ -72,19 +72,19 @@ class OfferBookTest {
     void aPoolIsShownAsItDescribesItself() {
         SignedRecord offer = next();
         assertThat(own.next()).isNull();
-        assertThat(book.judge(offer)).isEqualTo(Judgement.NEW);
-        assertThat(book.judge(offer)).isEqualTo(Judgement.IGNORED);
+        assertThat(book.receive(offer)).isEqualTo(Disposition.NEW);
+        assertThat(book.receive(offer)).isEqualTo(Disposition.IGNORED);
         assertThat(shown())
                 .isEqualTo(new BackupPool(
-                        other.key().shortText(), true, List.of(DOOR), "pplns", 150, 25, nowMs + OwnOffer.HOLDS_MS));
+                        other.key().shortText(), true, List.of(DOOR), "pplns", 150, 25, nowMs + OwnOffer.VALIDITY_MS));
     }
 
     @Test
     void itIsRenewedInTimeAndForgottenWhenItIsNot() {
-        book.judge(next());
-        nowMs += OwnOffer.RENEWED_MS;
-        assertThat(book.judge(next())).isEqualTo(Judgement.NEW);
-        nowMs += OwnOffer.HOLDS_MS - 1;
+        book.receive(next());
+        nowMs += OwnOffer.RENEW_INTERVAL_MS;
+        assertThat(book.receive(next())).isEqualTo(Disposition.NEW);
+        nowMs += OwnOffer.VALIDITY_MS - 1;
         assertThat(shown().ready()).isTrue();
         nowMs++;
         assertThat(book.pools()).isEmpty();
@@ -96,38 +96,38 @@ class OfferBookTest {
         nowMs += 3_000_000;
         SignedRecord early = next();
         nowMs = rightMs;
-        assertThat(book.judge(early)).isEqualTo(Judgement.NEW);
+        assertThat(book.receive(early)).isEqualTo(Disposition.NEW);
         OwnOffer restarted = new OwnOffer(other, SCOPE, pool, () -> doors, 200, () -> nowMs);
-        assertThat(book.judge(Objects.requireNonNull(restarted.next()))).isEqualTo(Judgement.IGNORED);
-        restarted.heard(third.sign(SignedRecord.SERVICE, early.body()));
+        assertThat(book.receive(Objects.requireNonNull(restarted.next()))).isEqualTo(Disposition.IGNORED);
+        restarted.onRecord(third.sign(SignedRecord.SERVICE, early.body()));
         assertThat(restarted.next()).isNull();
-        restarted.heard(early);
-        assertThat(book.judge(Objects.requireNonNull(restarted.next()))).isEqualTo(Judgement.NEW);
-        assertThat(shown().untilMillis()).isEqualTo(nowMs + OwnOffer.HOLDS_MS);
+        restarted.onRecord(early);
+        assertThat(book.receive(Objects.requireNonNull(restarted.next()))).isEqualTo(Disposition.NEW);
+        assertThat(shown().untilMillis()).isEqualTo(nowMs + OwnOffer.VALIDITY_MS);
         assertThat(restarted.next()).isNull();
     }
 
     @Test
     void whoTakesNoMinersSaysSoAtOnceAndStandsLast() {
         OwnOffer thirds = new OwnOffer(third, SCOPE, new Pool(), () -> List.of(DOOR), 51, () -> nowMs);
-        book.judge(next());
-        book.judge(Objects.requireNonNull(thirds.next()));
+        book.receive(next());
+        book.receive(Objects.requireNonNull(thirds.next()));
         assertThat(book.pools().get(0).loadPercent()).isEqualTo(25);
         pool.takes = false;
         doors = List.of(); // Its ports are closed, but their addresses stay the same.
-        book.judge(next());
+        book.receive(next());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, false);
         assertThat(book.pools().get(1).addresses()).containsExactly(DOOR);
         pool.takes = true;
         doors = List.of(DOOR);
-        book.judge(next());
+        book.receive(next());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, true);
         own.drain();
-        book.judge(next());
+        book.receive(next());
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, false);
-        book.onLink(third.key(), false);
+        book.setConnected(third.key(), false);
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(false, false);
-        book.onLink(third.key(), true);
+        book.setConnected(third.key(), true);
         assertThat(book.pools()).extracting(BackupPool::ready).containsExactly(true, false);
     }
 
@@ -143,23 +143,24 @@ class OfferBookTest {
     @Test
     void whatIsForgedOldForOthersOrOfStrangersIsNotKept() {
         ServiceOffer offer = new ServiceOffer(5, nowMs + 1_000, SCOPE, true, 0, 0, "solo", List.of(DOOR));
-        assertThat(book.judge(TlsIdentity.create().sign(SignedRecord.SERVICE, offer.toBody())))
-                .isEqualTo(Judgement.IGNORED);
-        assertThat(book.judge(forged(offer))).isEqualTo(Judgement.FORGED);
-        assertThat(judge(5, nowMs, SCOPE)).isEqualTo(Judgement.WRONG_TIME);
-        assertThat(judge(5, nowMs + OfferBook.MAX_HOLDS_MS + 1, SCOPE)).isEqualTo(Judgement.WRONG_TIME);
-        assertThat(judge(5, nowMs + 1, Hash256.ZERO)).isEqualTo(Judgement.IGNORED);
-        assertThat(book.judge(other.sign(SignedRecord.SERVICE, new byte[40]))).isEqualTo(Judgement.IGNORED);
-        assertThat(book.judge(other.sign(SignedRecord.ADDRESS, offer.toBody()))).isEqualTo(Judgement.IGNORED);
+        assertThat(book.receive(TlsIdentity.create().sign(SignedRecord.SERVICE, offer.toBody())))
+                .isEqualTo(Disposition.IGNORED);
+        assertThat(book.receive(forged(offer))).isEqualTo(Disposition.FORGED);
+        assertThat(judge(5, nowMs, SCOPE)).isEqualTo(Disposition.WRONG_TIME);
+        assertThat(judge(5, nowMs + OfferBook.MAX_VALIDITY_MS + 1, SCOPE)).isEqualTo(Disposition.WRONG_TIME);
+        assertThat(judge(5, nowMs + 1, Hash256.ZERO)).isEqualTo(Disposition.IGNORED);
+        assertThat(book.receive(other.sign(SignedRecord.SERVICE, new byte[40]))).isEqualTo(Disposition.IGNORED);
+        assertThat(book.receive(other.sign(SignedRecord.ADDRESS, offer.toBody())))
+                .isEqualTo(Disposition.IGNORED);
         assertThat(book.pools()).isEmpty();
-        assertThat(judge(5, nowMs + 1, SCOPE)).isEqualTo(Judgement.NEW);
-        assertThat(judge(4, nowMs + 2, SCOPE)).isEqualTo(Judgement.IGNORED);
+        assertThat(judge(5, nowMs + 1, SCOPE)).isEqualTo(Disposition.NEW);
+        assertThat(judge(4, nowMs + 2, SCOPE)).isEqualTo(Disposition.IGNORED);
         assertThat(book.records()).hasSize(1);
     }
 
-    private Judgement judge(long number, long until, Hash256 scope) {
+    private Disposition judge(long number, long until, Hash256 scope) {
         ServiceOffer offer = new ServiceOffer(number, until, scope, true, 0, 0, "solo", List.of(DOOR));
-        return book.judge(other.sign(SignedRecord.SERVICE, offer.toBody()));
+        return book.receive(other.sign(SignedRecord.SERVICE, offer.toBody()));
     }
 
     private SignedRecord forged(ServiceOffer offer) {

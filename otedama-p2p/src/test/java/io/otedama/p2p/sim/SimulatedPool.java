@@ -80,7 +80,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     }
 
     @Override
-    public void after(long delayMs, Runnable task) {
+    public void scheduleAfter(long delayMs, Runnable task) {
         int planned = life;
         world.after(delayMs, () -> {
             if (life == planned) {

@@ -10,8 +10,8 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.p2p.link.TlsIdentity;
+import io.otedama.p2p.wire.GossipMessage.GossipRecord;
 import io.otedama.p2p.wire.GossipMessage.Have;
-import io.otedama.p2p.wire.GossipMessage.News;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.GossipMessage.Want;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ class GossipCodecTest {
 
     static List<LinkMessage> messages() {
         return List.of(
-                new News(TlsIdentity.create().sign(SignedRecord.SERVICE, OFFER.toBody())),
+                new GossipRecord(TlsIdentity.create().sign(SignedRecord.SERVICE, OFFER.toBody())),
                 new Have(List.of(HASH, Hash256.ZERO)),
                 new Want(List.of()),
                 new TipProof(900_000, new byte[160]));

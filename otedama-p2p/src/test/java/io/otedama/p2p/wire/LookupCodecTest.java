@@ -48,14 +48,14 @@ class LookupCodecTest {
 
     @Test
     void aRecordIsItsSignersAlone() {
-        assertThat(RECORD.isSigned()).isTrue();
+        assertThat(RECORD.hasValidSignature()).isTrue();
         byte[] bytes = RECORD.toBytes();
         assertThat(bytes).hasSize(32 + 1 + 2 + 3 + 64);
         for (int i = 0; i < bytes.length; i++) {
             byte[] changed = bytes.clone();
             changed[i] ^= 1;
             try {
-                assertThat(SignedRecord.read(Unpooled.wrappedBuffer(changed)).isSigned())
+                assertThat(SignedRecord.read(Unpooled.wrappedBuffer(changed)).hasValidSignature())
                         .as("byte %d", i)
                         .isFalse();
             } catch (CorruptedFrameException | IndexOutOfBoundsException e) {
@@ -88,7 +88,7 @@ class LookupCodecTest {
                 LinkMessage read =
                         MessageCodec.read(Unpooled.wrappedBuffer(bytes, 0, 1 + random.nextInt(bytes.length)));
                 if (i % 500 == 0 && read instanceof Found found) {
-                    found.records().forEach(SignedRecord::isSigned);
+                    found.records().forEach(SignedRecord::hasValidSignature);
                 }
             } catch (CorruptedFrameException e) {
                 assertThat(e.getMessage()).isNotEmpty();

@@ -69,7 +69,8 @@ class PackedTest {
         assertThat(packed).isInstanceOf(Packed.class);
         ByteBuf frame = bytes(packed);
         assertThat(frame.readableBytes())
-                .isLessThan(bytes(message).readableBytes() * (Packed.MIN_SAVING - 1) / Packed.MIN_SAVING + 10);
+                .isLessThan(bytes(message).readableBytes() * (Packed.MIN_SAVING_DIVISOR - 1) / Packed.MIN_SAVING_DIVISOR
+                        + 10);
         LinkMessage read = MessageCodec.read(Packed.unpack(frame));
         assertThat(read).hasSameClassAs(message);
         assertThat(content(read)).isEqualTo(content(message));
