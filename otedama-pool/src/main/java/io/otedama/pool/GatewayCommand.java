@@ -33,14 +33,14 @@ final class GatewayCommand extends PoolCommand {
     @Override
     public Integer call() {
         GatewayOptions.Settings settings = options.load();
-        try (PostgresStore store = settings.store().openToRead();
+        try (PostgresStore store = settings.store().openReadOnly();
                 ReportedPool pool = new ReportedPool(store, store);
                 GatewayRun http = new GatewayRun(settings.http())) {
             pool.start();
             http.open(pool, output());
             http.announce(output());
-            warnOfRights(store);
-            stop().requested().join();
+            warnIfUserCanWrite(store);
+            stopSignal().requested().join();
         }
         return ExitCode.OK;
     }
@@ -49,11 +49,12 @@ final class GatewayCommand extends PoolCommand {
      * Warns if the database user has write access, because anyone who compromises this host obtains its database
      * credentials.
      */
-    private void warnOfRights(PostgresStore store) {
+    private void warnIfUserCanWrite(PostgresStore store) {
         try {
             if (store.mayWrite()) {
-                output().tell("The database user has write access to the pool's tables. Give the gateway a read-only "
-                        + "user");
+                output().printMessage(
+                                "The database user has write access to the pool's tables. Give the gateway a read-only "
+                                        + "user");
             }
         } catch (StoreException e) {
             LOG.debug(

@@ -64,7 +64,7 @@ import picocli.CommandLine.Option;
 final class MineCommand extends PoolCommand {
     private static final int MAX_THREADS = 256;
     private static final int EXTRANONCE_BYTES = 4;
-    private static final Pattern V1 =
+    private static final Pattern V1_URL =
             Pattern.compile("(?i)(?:(?:stratum\\+)?(tcp|ssl|tls)://)?(\\[[0-9a-f:.]+]|[^:/\\s]+):([0-9]{1,5})/?");
 
     @Option(
@@ -126,19 +126,19 @@ final class MineCommand extends PoolCommand {
                     "is not supported by Stratum V2",
                     "Append the options from the password to the user name instead: ADDRESS.d=1");
         }
-        StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1);
+        StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1ClientBuilder);
         problems.throwIfAny();
         MiningRun run = new MiningRun();
-        ProofOfWork quickest = HashTrial.quickest(Objects.requireNonNull(pow));
-        long speed = HashSpeed.measure(quickest, threads);
+        ProofOfWork fastest = HashTrial.quickest(Objects.requireNonNull(pow));
+        long hashrate = HashSpeed.measure(fastest, threads);
         return upstream == null
-                ? mine(run, Objects.requireNonNull(v1), quickest, speed)
-                : mine(run, upstream, quickest, speed);
+                ? mine(run, Objects.requireNonNull(v1), fastest, hashrate)
+                : mine(run, upstream, fastest, hashrate);
     }
 
     /** Parses the pool's URL in the forms that other mining software accepts. */
-    private StratumClientBuilder v1() {
-        Matcher url = V1.matcher(pool.strip());
+    private StratumClientBuilder v1ClientBuilder() {
+        Matcher url = V1_URL.matcher(pool.strip());
         int port = url.matches() ? Integer.parseInt(url.group(3)) : 0;
         if (!HostPorts.isPort(port)) {
             throw new ConfigurationException(
@@ -151,25 +151,25 @@ final class MineCommand extends PoolCommand {
         return url.group(1) == null || url.group(1).equalsIgnoreCase("tcp") ? client : client.tls();
     }
 
-    private int mine(MiningRun run, StratumClientBuilder settings, ProofOfWork pow, long speed) {
-        Difficulty fitting = new PoissonVardiff(VardiffConfig.defaults())
-                .difficultyFor(BigInteger.valueOf(speed), pow.shareMultiplier());
-        if (fitting != null) {
+    private int mine(MiningRun run, StratumClientBuilder builder, ProofOfWork pow, long hashrate) {
+        Difficulty suggested = new PoissonVardiff(VardiffConfig.defaults())
+                .difficultyFor(BigInteger.valueOf(hashrate), pow.shareMultiplier());
+        if (suggested != null) {
             // Otherwise a pool tuned for ASICs would wait days for the first share.
-            settings.suggestedDifficulty(fitting);
+            builder.suggestedDifficulty(suggested);
         }
-        try (StratumClient client = settings.proofOfWork(pow).listener(run).build()) {
+        try (StratumClient client = builder.proofOfWork(pow).listener(run).build()) {
             return run.mine(client, pow);
         }
     }
 
-    private int mine(MiningRun run, UpstreamAddress upstream, ProofOfWork pow, long speed) {
+    private int mine(MiningRun run, UpstreamAddress upstream, ProofOfWork pow, long hashrate) {
         try (Sv2Client client = Sv2Client.builder()
                 .server(upstream.host(), upstream.port())
                 .authority(upstream.authority())
                 .user(user)
                 .extended(EXTRANONCE_BYTES)
-                .nominalHashRate((float) speed)
+                .nominalHashRate((float) hashrate)
                 .listener(run)
                 .build()) {
             return run.mine(client, pow);
@@ -180,12 +180,12 @@ final class MineCommand extends PoolCommand {
     private final class MiningRun implements ClientListener, Sv2Listener {
         private static final Logger LOG = LoggerFactory.getLogger(MineCommand.class);
         private static final Pattern TLS = Pattern.compile("(?i)(ssl|tls)://");
-        private static final Duration LOOK = Duration.ofMillis(100);
-        private static final Duration REPORT = Duration.ofSeconds(10);
-        private static final Duration ANSWERS = Duration.ofSeconds(10);
+        private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+        private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+        private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
         /** This many low-difficulty rejections, with no share accepted, suggest the wrong algorithm. */
-        private static final int WRONG_ALGORITHM = 3;
+        private static final int WRONG_ALGORITHM_REJECTIONS = 3;
 
         private static final Map<Integer, String> REASONS = Map.of(
                 SubmitReply.JOB_NOT_FOUND, "stale",
@@ -195,8 +195,8 @@ final class MineCommand extends PoolCommand {
 
         private final String address = pool.strip();
         private final RepeatLog log = new RepeatLog(LOG);
-        private final CompletableFuture<String> refused = new CompletableFuture<>();
-        private volatile boolean welcome;
+        private final CompletableFuture<String> fatalError = new CompletableFuture<>();
+        private volatile boolean everConnected;
 
         /**
          * Mines until stopped.
@@ -209,44 +209,46 @@ final class MineCommand extends PoolCommand {
             try (miner) {
                 client.start().exceptionally(e -> null);
                 miner.start();
-                long last = System.nanoTime();
+                long lastReportNs = System.nanoTime();
                 long hashes = 0;
-                while (!isOver(miner.counts())) {
-                    if (System.nanoTime() - last >= REPORT.toNanos()) {
+                while (!isFinished(miner.counts())) {
+                    if (System.nanoTime() - lastReportNs >= REPORT_INTERVAL.toNanos()) {
                         MinerCounts counts = miner.counts();
-                        double seconds = (System.nanoTime() - last) / 1e9;
-                        LOG.info("{}, {}", LiveLine.hashrate((counts.hashes() - hashes) / seconds), words(counts));
-                        last = System.nanoTime();
+                        double seconds = (System.nanoTime() - lastReportNs) / 1e9;
+                        LOG.info("{}, {}", LiveLine.hashrate((counts.hashes() - hashes) / seconds), describe(counts));
+                        lastReportNs = System.nanoTime();
                         hashes = counts.hashes();
                     }
                 }
             }
-            if (refused.isDone()) {
-                throw new PoolException(refused.join());
+            if (fatalError.isDone()) {
+                throw new PoolException(fatalError.join());
             }
-            DemoWaiting.await(ANSWERS, () -> miner.counts().outstanding() == 0);
+            DemoWaiting.await(RESPONSE_TIMEOUT, () -> miner.counts().outstanding() == 0);
             MinerCounts counts = miner.counts();
-            output().contract("mine: accepted=" + counts.accepted() + " refused=" + counts.rejectedTotal() + " hashes="
-                    + counts.hashes());
+            output().printResult("mine: accepted=" + counts.accepted() + " refused=" + counts.rejectedTotal()
+                    + " hashes=" + counts.hashes());
             return ExitCode.OK;
         }
 
         /** Returns whether the run is finished. If it is not, waits up to one poll interval for a stop request. */
-        private boolean isOver(MinerCounts counts) {
+        private boolean isFinished(MinerCounts counts) {
             if (counts.accepted() == 0
-                    && counts.rejected().getOrDefault(SubmitReply.LOW_DIFFICULTY, 0L) >= WRONG_ALGORITHM) {
+                    && counts.rejected().getOrDefault(SubmitReply.LOW_DIFFICULTY, 0L) >= WRONG_ALGORITHM_REJECTIONS) {
                 log.warn(
                         "algorithm",
                         "Every share is rejected for low difficulty. Set --algorithm to the pool's algorithm");
             }
-            return refused.isDone() || (shares > 0 && counts.accepted() >= shares) || stop().endsWithin(LOOK);
+            return fatalError.isDone()
+                    || (shares > 0 && counts.accepted() >= shares)
+                    || stopSignal().awaitStopOrInterrupt(POLL_INTERVAL);
         }
 
-        private static String words(MinerCounts counts) {
+        private static String describe(MinerCounts counts) {
             String reasons = new TreeMap<>(counts.rejected())
                     .entrySet().stream()
-                            .map(refusal -> refusal.getValue() + " "
-                                    + REASONS.getOrDefault(refusal.getKey(), "with error " + refusal.getKey()))
+                            .map(rejection -> rejection.getValue() + " "
+                                    + REASONS.getOrDefault(rejection.getKey(), "with error " + rejection.getKey()))
                             .collect(Collectors.joining(", "));
             return counts.accepted() + " shares accepted, " + counts.rejectedTotal() + " rejected"
                     + (reasons.isEmpty() ? "" : " (" + reasons + ")");
@@ -256,16 +258,16 @@ final class MineCommand extends PoolCommand {
 
         @Override
         public void onConnected(ClientSession session) {
-            greet();
+            markConnected();
         }
 
         @Override
         public void onOpened(Sv2Channel channel) {
-            greet();
+            markConnected();
         }
 
-        private void greet() {
-            welcome = true;
+        private void markConnected() {
+            everConnected = true;
             LOG.info("Connected to {}", address);
         }
 
@@ -290,16 +292,16 @@ final class MineCommand extends PoolCommand {
          */
         @Override
         public void onDisconnected(DisconnectReason reason, String detail) {
-            boolean no = reason == DisconnectReason.REFUSED || reason == DisconnectReason.UNTRUSTED;
+            boolean rejected = reason == DisconnectReason.REFUSED || reason == DisconnectReason.UNTRUSTED;
             if (reason == DisconnectReason.UNTRUSTED
-                    && !welcome
+                    && !everConnected
                     && TLS.matcher(address).find()) {
-                refused.complete(address + ": " + RepeatLog.clean(detail)
+                fatalError.complete(address + ": " + RepeatLog.clean(detail)
                         + ". Use a host name that the certificate covers. To trust a self-signed certificate, "
                         + "import it with keytool -importcert and run java with -Djavax.net.ssl.trustStore=FILE "
                         + "-Djavax.net.ssl.trustStorePassword=PASSWORD");
-            } else if (no && !welcome) {
-                refused.complete(address + " rejected this miner: " + RepeatLog.clean(detail));
+            } else if (rejected && !everConnected) {
+                fatalError.complete(address + " rejected this miner: " + RepeatLog.clean(detail));
             } else if (reason != DisconnectReason.CLOSED_BY_CALLER) {
                 log.warn("pool", "Cannot connect to " + address + ", retrying: " + RepeatLog.clean(detail));
             }

@@ -37,10 +37,10 @@ final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
         }
         boolean failed = false;
         for (NotifyTarget target : targets) {
-            String fault = Notifier.test(target);
-            output().contract("notify: " + target.name() + (fault == null ? " ok" : " failed"));
-            if (fault != null) {
-                output().tell(target.name() + ": " + fault);
+            String error = Notifier.test(target);
+            output().printResult("notify: " + target.name() + (error == null ? " ok" : " failed"));
+            if (error != null) {
+                output().printMessage(target.name() + ": " + error);
                 failed = true;
             }
         }

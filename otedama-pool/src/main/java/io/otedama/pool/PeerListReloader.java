@@ -22,16 +22,16 @@ import org.slf4j.LoggerFactory;
  * without a restart. It polls on its own thread.
  */
 final class PeerListReloader implements AutoCloseable {
-    private static final long EVERY_MS = 5_000;
+    private static final long POLL_INTERVAL_MS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(PeerListReloader.class);
 
     private final @Nullable Path file;
     private final Supplier<@Nullable FederationSettings> settings;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-federation-members");
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-federation-members");
 
     // Confined to the polling thread once it has started.
-    private List<String> known = List.of();
-    private @Nullable FileTime seen;
+    private List<String> currentPeers = List.of();
+    private @Nullable FileTime lastModified;
 
     PeerListReloader(@Nullable Path file, Supplier<@Nullable FederationSettings> settings) {
         this.file = file;
@@ -42,29 +42,32 @@ final class PeerListReloader implements AutoCloseable {
      * Starts polling the settings file.
      *
      * @param federation null if the pool is not federated, in which case nothing is started
-     * @param first the federation settings that the pool started with
+     * @param initialSettings the federation settings that the pool started with
      */
-    void start(@Nullable Federation federation, @Nullable FederationSettings first) {
+    void start(@Nullable Federation federation, @Nullable FederationSettings initialSettings) {
         Path watched = file;
-        if (watched != null && federation != null && first != null) {
-            known = first.members();
-            seen = time(watched);
-            var unused = thread.scheduleWithFixedDelay(
-                    () -> look(watched, federation::members), EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
+        if (watched != null && federation != null && initialSettings != null) {
+            currentPeers = initialSettings.members();
+            lastModified = modifiedTime(watched);
+            var unused = scheduler.scheduleWithFixedDelay(
+                    () -> poll(watched, federation::members),
+                    POLL_INTERVAL_MS,
+                    POLL_INTERVAL_MS,
+                    TimeUnit.MILLISECONDS);
         }
     }
 
-    void look(Path watched, Consumer<List<String>> federation) {
-        FileTime changed = time(watched);
-        if (changed.equals(seen)) {
+    void poll(Path watched, Consumer<List<String>> peerUpdater) {
+        FileTime modified = modifiedTime(watched);
+        if (modified.equals(lastModified)) {
             return;
         }
-        seen = changed;
+        lastModified = modified;
         try {
-            FederationSettings now = settings.get();
-            if (now != null && !now.members().equals(known)) {
-                federation.accept(now.members());
-                known = now.members();
+            FederationSettings reloaded = settings.get();
+            if (reloaded != null && !reloaded.members().equals(currentPeers)) {
+                peerUpdater.accept(reloaded.members());
+                currentPeers = reloaded.members();
             }
         } catch (PoolException e) {
             LOG.warn("{} changed but is invalid; the list of peer pools is unchanged: {}", watched, e.getMessage());
@@ -74,7 +77,7 @@ final class PeerListReloader implements AutoCloseable {
     }
 
     /** Returns the file's modification time, or the epoch while the file is missing, as it is during a replacement. */
-    private static FileTime time(Path file) {
+    private static FileTime modifiedTime(Path file) {
         try {
             return Files.getLastModifiedTime(file);
         } catch (IOException e) {
@@ -84,6 +87,6 @@ final class PeerListReloader implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdown();
+        scheduler.shutdown();
     }
 }

@@ -34,7 +34,7 @@ import java.util.jar.JarFile;
 public final class PluginFolder {
     private static final String FOLDER = "plugins";
 
-    private static final List<Class<?>> KINDS = List.of(
+    private static final List<Class<?>> PLUGIN_TYPES = List.of(
             PayoutScheme.class,
             ProofOfWork.class,
             ProofOfWorkSource.class,
@@ -48,13 +48,13 @@ public final class PluginFolder {
      * Adds the plug-in jars to the class path. This has to be an agent, because there is no other way to extend the
      * class path of {@code java -jar}.
      */
-    public static void agentmain(String unused, Instrumentation machine) throws URISyntaxException {
+    public static void agentmain(String unused, Instrumentation instrumentation) throws URISyntaxException {
         Path jar = Path.of(PluginFolder.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        addJars(jar.resolveSibling(FOLDER), machine::appendToSystemClassLoaderSearch);
+        addJars(jar.resolveSibling(FOLDER), instrumentation::appendToSystemClassLoaderSearch);
     }
 
     /**
@@ -68,12 +68,12 @@ public final class PluginFolder {
                 System.setProperty(
                         "java.class.path", System.getProperty("java.class.path") + File.pathSeparator + plugin);
             } catch (IOException e) {
-                say(unreadable(plugin, e));
+                warn(unreadableMessage(plugin, e));
             }
         }
     }
 
-    private static String unreadable(Path plugin, IOException e) {
+    private static String unreadableMessage(Path plugin, IOException e) {
         return plugin + " cannot be read and is skipped: " + e.getMessage();
     }
 
@@ -81,19 +81,19 @@ public final class PluginFolder {
      * Returns a warning for each unreadable plug-in jar on the class path. In a container the plug-in directory is on
      * the class path, where the JVM silently skips unreadable jars.
      */
-    static List<String> leftOut(String classPath) {
-        List<String> leftOut = new ArrayList<>();
+    static List<String> unreadableJarWarnings(String classPath) {
+        List<String> warnings = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             Path jar = entry.endsWith(".jar") ? Path.of(entry).toAbsolutePath() : null;
             if (jar != null && jar.resolveSibling("").endsWith(FOLDER)) {
                 try {
                     new JarFile(jar.toFile()).close();
                 } catch (IOException e) {
-                    leftOut.add(unreadable(jar, e));
+                    warnings.add(unreadableMessage(jar, e));
                 }
             }
         }
-        return leftOut;
+        return warnings;
     }
 
     /** Returns the jars in a directory, in alphabetical order. */
@@ -104,13 +104,13 @@ public final class PluginFolder {
         } catch (NoSuchFileException e) {
             return Set.of(); // Most pools have no plug-ins.
         } catch (IOException | DirectoryIteratorException e) {
-            say(folder + " is not a readable directory; no plug-ins are loaded");
+            warn(folder + " is not a readable directory; no plug-ins are loaded");
         }
         return jars;
     }
 
     /** Prints a warning. The pool still starts; a setting that needs the missing plug-in reports it by name. */
-    private static void say(String message) {
+    private static void warn(String message) {
         System.err.println("otedama-pool: " + message);
     }
 
@@ -120,16 +120,16 @@ public final class PluginFolder {
      *
      * @throws ConfigurationException when two jars have the same plug-in
      */
-    static void requireOneOfEach(ClassLoader loader) {
+    static void requireNoDuplicatePlugins(ClassLoader loader) {
         Problems problems = new Problems(key -> key);
         Map<String, String> jars = new HashMap<>();
-        for (Class<?> kind : KINDS) {
-            for (Providers.Entry entry : Providers.entries(kind, loader)) {
-                String first = jars.putIfAbsent(entry.className(), entry.jar());
-                if (first != null && !first.equals(entry.jar())) {
+        for (Class<?> pluginType : PLUGIN_TYPES) {
+            for (Providers.Entry entry : Providers.entries(pluginType, loader)) {
+                String firstJar = jars.putIfAbsent(entry.className(), entry.jar());
+                if (firstJar != null && !firstJar.equals(entry.jar())) {
                     problems.add(
                             "plugins",
-                            entry.className() + " is in " + first + " and in " + entry.jar(),
+                            entry.className() + " is in " + firstJar + " and in " + entry.jar(),
                             "Remove the jar that is out of date");
                 }
             }

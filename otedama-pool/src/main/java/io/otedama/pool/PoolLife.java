@@ -38,7 +38,7 @@ public final class PoolLife {
     private final StopSignal stop;
     private boolean isNewLedger;
     private volatile @Nullable PoolRun current;
-    private volatile @Nullable ClusterNode member;
+    private volatile @Nullable ClusterNode clusterNode;
 
     /**
      * Assembles the pool. A cluster node does so later, when it becomes the leader.
@@ -69,42 +69,42 @@ public final class PoolLife {
     }
 
     /** Returns this cluster node, or null until it has joined its cluster. Thread-safe. */
-    public @Nullable ClusterNode member() {
-        return member;
+    public @Nullable ClusterNode clusterNode() {
+        return clusterNode;
     }
 
     /**
      * Runs the pool until it stops, and returns the exit code.
      *
-     * @param begun called when miners can connect or this node becomes a follower; possibly more than once
+     * @param onStarted called when miners can connect or this node becomes a follower; possibly more than once
      */
-    public int run(Runnable begun) throws InterruptedException {
-        PoolRun alone = current;
-        return alone == null ? lead(begun) : live(alone, begun);
+    public int run(Runnable onStarted) throws InterruptedException {
+        PoolRun standalone = current;
+        return standalone == null ? runClusterNode(onStarted) : runPool(standalone, onStarted);
     }
 
     /**
      * Runs the pool whenever this node is the leader. If the pool fails here, this node exits and another takes over.
      */
-    private int lead(Runnable begun) throws InterruptedException {
-        try (ClusterNode joined = ClusterNode.open(settings, output, stop)) {
-            member = joined;
-            while (joined != null) {
+    private int runClusterNode(Runnable onStarted) throws InterruptedException {
+        try (ClusterNode node = ClusterNode.open(settings, output, stop)) {
+            clusterNode = node;
+            while (node != null) {
                 current = null;
-                begun.run();
-                PoolAssembly pool = joined.awaitLeadership(() -> StartCheck.require(settings, options::written));
-                if (pool == null) {
+                onStarted.run();
+                PoolAssembly assembly = node.awaitLeadership(() -> StartCheck.require(settings, options::written));
+                if (assembly == null) {
                     break;
                 }
-                PoolRun run = new PoolRun(pool, output, stop);
+                PoolRun run = new PoolRun(assembly, output, stop);
                 current = run;
                 try {
-                    int code = live(run, begun);
+                    int code = runPool(run, onStarted);
                     if (!run.hasLostLeadership()) {
                         return code;
                     }
                 } catch (PoolException e) {
-                    if (joined.leads()) {
+                    if (node.isLeader()) {
                         throw e;
                     }
                     LOG.info(
@@ -115,21 +115,21 @@ public final class PoolLife {
         }
     }
 
-    private int live(PoolRun run, Runnable begun) {
+    private int runPool(PoolRun run, Runnable onStarted) {
         try (run;
-                PeerListReloader members = new PeerListReloader(
+                PeerListReloader peerReloader = new PeerListReloader(
                         options.file(), () -> options.load().federation())) {
             if (run.start()) {
-                begun.run();
+                onStarted.run();
                 if (isNewLedger) {
                     EarlierDataCheck.logNewLedger(
                             Objects.requireNonNull(settings.data()),
                             Network.named(run.pool().snapshot().network()).orElse(null));
                 }
-                members.start(run.federation(), settings.federation());
-                new StartReport(settings, options::written).tell(run);
-                run.ending().join();
-                report(run);
+                peerReloader.start(run.federation(), settings.federation());
+                new StartReport(settings, options::written).log(run);
+                run.shutdownTrigger().join();
+                logShutdown(run);
             }
         } catch (ConfigurationException e) {
             throw Problems.renamed(e, key -> options.written(PoolSettings.key(key)));
@@ -137,14 +137,14 @@ public final class PoolLife {
         return run.exitCode();
     }
 
-    private static void report(PoolRun run) {
+    private static void logShutdown(PoolRun run) {
         if (run.pool().state() == PoolState.RUNNING) {
-            PoolSnapshot last = run.pool().snapshot();
+            PoolSnapshot snapshot = run.pool().snapshot();
             LOG.info(
                     "Stopping after {} shares and {} blocks; earned {}",
-                    last.creditedShares(),
-                    last.blocks().size(),
-                    CoinUnit.of(Network.named(last.network())).format(last.earned()));
+                    snapshot.creditedShares(),
+                    snapshot.blocks().size(),
+                    CoinUnit.of(Network.named(snapshot.network())).format(snapshot.earned()));
         }
     }
 }

@@ -85,13 +85,14 @@ import picocli.CommandLine.ScopeType;
         })
 public final class PoolMain extends CommandGroup {
     /** The system property that names a file of chain definitions. */
-    private static final String CHAINS = "otedama.chains";
+    private static final String CHAINS_PROPERTY = "otedama.chains";
 
     /** The system properties that set where native libraries are unpacked. */
-    private static final List<String> UNPACKED_IN = List.of("fr.acinq.secp256k1.tmpdir", "org.sqlite.tmpdir");
+    private static final List<String> NATIVE_TMPDIR_PROPERTIES =
+            List.of("fr.acinq.secp256k1.tmpdir", "org.sqlite.tmpdir");
 
     /** The commands that run until they are stopped. */
-    private static final Set<String> SERVERS = Set.of("run", "gateway", "proxy");
+    private static final Set<String> SERVER_COMMANDS = Set.of("run", "gateway", "proxy");
 
     private final CommandOutput output;
     private final StopSignal stop;
@@ -125,7 +126,7 @@ public final class PoolMain extends CommandGroup {
     }
 
     @Override
-    protected StopSignal stop() {
+    protected StopSignal stopSignal() {
         return stop;
     }
 
@@ -137,7 +138,7 @@ public final class PoolMain extends CommandGroup {
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         // Netty's buffer pool grows in chunks of 512 kB instead of 4 MB per event loop; Stratum messages are small
         System.getProperties().putIfAbsent("io.netty.allocator.maxOrder", "6");
-        StopSignal stop = StopSignal.ofProcess(makeLibraryDirectory());
+        StopSignal stop = StopSignal.ofProcess(createLibraryDirectory());
         int code = ExitCode.FAILURE;
         try {
             PoolMain main = new PoolMain(CommandOutput.ofProcess(), stop);
@@ -154,10 +155,10 @@ public final class PoolMain extends CommandGroup {
      * library is loaded. The loaders rely on delete-on-exit, but {@link StopSignal} halts the JVM before that runs. If
      * the directory cannot be created, the loaders report the problem themselves.
      */
-    private static Runnable makeLibraryDirectory() {
+    private static Runnable createLibraryDirectory() {
         try {
             Path directory = Files.createTempDirectory("otedama-lib");
-            UNPACKED_IN.forEach(name -> System.getProperties().putIfAbsent(name, directory.toString()));
+            NATIVE_TMPDIR_PROPERTIES.forEach(name -> System.getProperties().putIfAbsent(name, directory.toString()));
             return () -> deleteLibraries(directory);
         } catch (IOException e) {
             return () -> {};
@@ -174,22 +175,22 @@ public final class PoolMain extends CommandGroup {
 
     /** Runs one command to completion and returns the exit code. */
     public int execute(String... args) {
-        String[] words;
+        String[] expandedArgs;
         try {
-            words = ArgumentFiles.expand(PaidAmounts.keepLists(args));
+            expandedArgs = ArgumentFiles.expand(PaidAmounts.escapeListArguments(args));
         } catch (ConfigurationException e) {
-            return explain(e);
+            return reportFailure(e);
         }
-        return commandLine(args.length == 0 ? "" : args[0]).execute(words);
+        return commandLine(args.length == 0 ? "" : args[0]).execute(expandedArgs);
     }
 
     /**
      * Builds the parser with only the subcommand that the first argument names, or with all subcommands if it names
      * none.
      */
-    CommandLine commandLine(String first) {
+    CommandLine commandLine(String firstArgument) {
         CommandLine line = new CommandLine(this);
-        commands(first).forEach(line::addSubcommand);
+        commands(firstArgument).forEach(line::addSubcommand);
         listSubcommands(line);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOptionsCaseInsensitive(true);
@@ -197,9 +198,9 @@ public final class PoolMain extends CommandGroup {
         registerConverters(line);
         line.setOut(new PrintWriter(output.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(output.err(), true, StandardCharsets.UTF_8));
-        line.setExecutionStrategy(this::executeLogged);
+        line.setExecutionStrategy(this::executeWithLogging);
         line.setParameterExceptionHandler(new WrongCommandLine());
-        line.setExecutionExceptionHandler((e, command, parsed) -> explain(e));
+        line.setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e));
         return line;
     }
 
@@ -207,8 +208,8 @@ public final class PoolMain extends CommandGroup {
      * Returns only the named command if there is one, because parsing the options of all commands takes half a second.
      * Otherwise returns all commands in help order.
      */
-    private static List<Class<? extends PoolCommand>> commands(String first) {
-        if (first.equals("run")) {
+    private static List<Class<? extends PoolCommand>> commands(String firstArgument) {
+        if (firstArgument.equals("run")) {
             // Miners are waiting for the pool to start, so the other command classes are not even loaded.
             return List.of(RunCommand.class);
         }
@@ -234,7 +235,7 @@ public final class PoolMain extends CommandGroup {
                 Notify.class,
                 ProfileCommand.class);
         List<Class<? extends PoolCommand>> named = all.stream()
-                .filter(command -> command.getAnnotation(Command.class).name().equals(first))
+                .filter(command -> command.getAnnotation(Command.class).name().equals(firstArgument))
                 .toList();
         return named.isEmpty() ? all : named;
     }
@@ -250,52 +251,53 @@ public final class PoolMain extends CommandGroup {
     private static void registerConverters(CommandLine line) {
         line.registerConverter(Path.class, TypedPath::ofOption);
         line.registerConverter(LogFormat.class, LogFormat::ofOption);
-        line.registerConverter(int.class, text -> (int) WrittenNumber.upTo(Integer.MAX_VALUE, text));
-        line.registerConverter(Integer.class, text -> (int) WrittenNumber.upTo(Integer.MAX_VALUE, text));
-        line.registerConverter(long.class, text -> WrittenNumber.upTo(Long.MAX_VALUE, text));
-        line.registerConverter(Long.class, text -> WrittenNumber.upTo(Long.MAX_VALUE, text));
+        line.registerConverter(int.class, text -> (int) WrittenNumber.parseOption(Integer.MAX_VALUE, text));
+        line.registerConverter(Integer.class, text -> (int) WrittenNumber.parseOption(Integer.MAX_VALUE, text));
+        line.registerConverter(long.class, text -> WrittenNumber.parseOption(Long.MAX_VALUE, text));
+        line.registerConverter(Long.class, text -> WrittenNumber.parseOption(Long.MAX_VALUE, text));
     }
 
-    private int executeLogged(ParseResult parsed) {
+    private int executeWithLogging(ParseResult parsed) {
         String command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
         // Log lines would interrupt the prompts of init and the status line of demo.
         boolean quiet = command.equals("init") || (command.equals("demo") && output.isTerminal());
         Level level = logLevel != null ? logLevel : quiet ? Level.WARN : Level.INFO;
         LogSetup.adjust(level.name(), logFormat);
-        if (ownsJvm && SERVERS.contains(command)) {
+        if (ownsJvm && SERVER_COMMANDS.contains(command)) {
             HeapTuning.apply();
         }
         try {
-            PluginFolder.leftOut(System.getProperty("java.class.path", "")).forEach(output::tell);
-            PluginFolder.requireOneOfEach(PoolMain.class.getClassLoader());
+            PluginFolder.unreadableJarWarnings(System.getProperty("java.class.path", ""))
+                    .forEach(output::printMessage);
+            PluginFolder.requireNoDuplicatePlugins(PoolMain.class.getClassLoader());
             readChains();
         } catch (ConfigurationException e) {
-            return explain(e);
+            return reportFailure(e);
         }
         List<CommandLine> commands = parsed.asCommandLineList();
         if (commands.get(commands.size() - 1).getCommand() instanceof ReadingCommand) {
-            stop.onlyReads();
+            stop.markReadOnly();
         }
         return new CommandLine.RunLast().execute(parsed);
     }
 
     private static void readChains() {
-        String named = System.getProperty(CHAINS);
-        if (named != null) {
-            Problems problems = new Problems(key -> CHAINS);
-            Path file = problems.attempt(key -> key, () -> TypedPath.parse(named));
+        String fileName = System.getProperty(CHAINS_PROPERTY);
+        if (fileName != null) {
+            Problems problems = new Problems(key -> CHAINS_PROPERTY);
+            Path file = problems.attempt(key -> key, () -> TypedPath.parse(fileName));
             problems.throwIfAny();
             CoreNode.builder().chains(Objects.requireNonNull(file));
         }
     }
 
     /** Reports an expected failure as a message, and anything else with a stack trace. Returns the exit code. */
-    private int explain(Exception e) {
-        if (e instanceof ConfigurationException wrong) {
-            int count = wrong.problems().size();
+    private int reportFailure(Exception e) {
+        if (e instanceof ConfigurationException invalid) {
+            int count = invalid.problems().size();
             output.note("the settings have " + count + (count == 1 ? " problem:" : " problems:"));
-            wrong.problems().forEach(problem -> output.note("  " + problem));
+            invalid.problems().forEach(problem -> output.note("  " + problem));
             return ExitCode.CONFIGURATION;
         }
         if (e instanceof PoolException) {

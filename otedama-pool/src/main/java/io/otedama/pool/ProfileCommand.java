@@ -71,18 +71,18 @@ final class ProfileCommand extends PoolCommand {
         if (ModuleLayer.boot().findModule("jdk.attach").isEmpty()) {
             throw new PoolException("This Java runtime lacks the module jdk.attach. Run this command with a JDK");
         }
-        long process = pid == null ? FlightRecorder.theOnlyPool() : pid;
-        Path target = (file == null ? Path.of("otedama-" + process + ".jfr") : file).toAbsolutePath();
-        create(target);
-        output().note("recording process " + process + " for " + seconds + " s");
+        long targetPid = pid == null ? FlightRecorder.findSinglePool() : pid;
+        Path target = (file == null ? Path.of("otedama-" + targetPid + ".jfr") : file).toAbsolutePath();
+        createOutputFile(target);
+        output().note("recording process " + targetPid + " for " + seconds + " s");
         try {
-            FlightRecorder.record(process, seconds, target, stop());
+            FlightRecorder.record(targetPid, seconds, target, stopSignal());
         } catch (PoolException e) {
             Files.deleteIfExists(target);
             throw e;
         }
         try {
-            new ProfileReport(target).lines().forEach(output()::contract);
+            new ProfileReport(target).lines().forEach(output()::printResult);
         } catch (IOException e) {
             throw new PoolException("the recording " + target + " cannot be read: " + e.getMessage(), e);
         }
@@ -91,7 +91,7 @@ final class ProfileCommand extends PoolCommand {
     }
 
     /** Creates the output file before recording starts, accessible only to its owner. */
-    private static void create(Path file) {
+    private static void createOutputFile(Path file) {
         try {
             Files.createFile(file, WholeFile.ownerOnly(file));
         } catch (FileAlreadyExistsException e) {
@@ -109,14 +109,14 @@ final class ProfileCommand extends PoolCommand {
     private static final class FlightRecorder {
         private static final String SETTINGS = "profile";
         private static final String BEAN = "jdk.management.jfr:type=FlightRecorder";
-        private static final int SPARE_SECONDS = 30;
+        private static final int GRACE_SECONDS = 30;
 
         /** The pool's own events, which are disabled by default. */
-        private static final List<String> OWN_EVENTS =
+        private static final List<String> POOL_EVENTS =
                 List.of("PipelineStage", "JournalFlush", "JobBroadcast", "BlockSubmission");
 
         /** Events that would reveal environment variables, command lines or miners' addresses. */
-        private static final List<String> TELLTALES = List.of(
+        private static final List<String> SENSITIVE_EVENTS = List.of(
                 "InitialEnvironmentVariable",
                 "InitialSystemProperty",
                 "JVMInformation",
@@ -126,11 +126,11 @@ final class ProfileCommand extends PoolCommand {
 
         private FlightRecorder() {}
 
-        static long theOnlyPool() {
+        static long findSinglePool() {
             long self = ProcessHandle.current().pid();
             List<Long> pools = VirtualMachine.list().stream()
-                    .filter(machine -> isPool(machine.displayName()))
-                    .map(machine -> Long.parseLong(machine.id()))
+                    .filter(vm -> isPool(vm.displayName()))
+                    .map(vm -> Long.parseLong(vm.id()))
                     .filter(id -> id != self)
                     .toList();
             if (pools.size() != 1) {
@@ -157,16 +157,17 @@ final class ProfileCommand extends PoolCommand {
          */
         @SuppressWarnings("BanJNDI") // The address is that of the management agent that was just started on this host.
         static void record(long pid, int seconds, Path file, StopSignal stop) throws InterruptedException {
-            try (JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(agent(pid)))) {
-                MBeanServerConnection there = connector.getMBeanServerConnection();
+            try (JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(startManagementAgent(pid)))) {
+                MBeanServerConnection connection = connector.getMBeanServerConnection();
                 FlightRecorderMXBean recorder =
-                        JMX.newMXBeanProxy(there, new ObjectName(BEAN), FlightRecorderMXBean.class);
+                        JMX.newMXBeanProxy(connection, new ObjectName(BEAN), FlightRecorderMXBean.class);
                 long recording = recorder.newRecording();
                 try {
                     recorder.setPredefinedConfiguration(recording, SETTINGS);
-                    recorder.setRecordingSettings(recording, ours(recorder.getRecordingSettings(recording)));
+                    recorder.setRecordingSettings(
+                            recording, adjustEventSettings(recorder.getRecordingSettings(recording)));
                     // With a duration, the recording stops by itself if this process is killed.
-                    recorder.setRecordingOptions(recording, Map.of("duration", seconds + SPARE_SECONDS + " s"));
+                    recorder.setRecordingOptions(recording, Map.of("duration", seconds + GRACE_SECONDS + " s"));
                     recorder.startRecording(recording);
                     var unused = stop.isRequestedWithin(Duration.ofSeconds(seconds));
                     recorder.stopRecording(recording);
@@ -179,26 +180,26 @@ final class ProfileCommand extends PoolCommand {
             }
         }
 
-        private static Map<String, String> ours(Map<String, String> settings) {
+        private static Map<String, String> adjustEventSettings(Map<String, String> settings) {
             Map<String, String> all = new HashMap<>(settings);
-            TELLTALES.forEach(event -> all.put("jdk." + event + "#enabled", "false"));
-            OWN_EVENTS.forEach(event -> all.put("io.otedama." + event + "#enabled", "true"));
+            SENSITIVE_EVENTS.forEach(event -> all.put("jdk." + event + "#enabled", "false"));
+            POOL_EVENTS.forEach(event -> all.put("io.otedama." + event + "#enabled", "true"));
             return all;
         }
 
         /**
          * Starts the target JVM's management agent and returns its address, which only this user on this host can use.
          */
-        private static String agent(long pid) {
+        private static String startManagementAgent(long pid) {
             if (pid == ProcessHandle.current().pid()) {
                 throw new PoolException("process " + pid + " is this command itself");
             }
             try {
-                VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
+                VirtualMachine vm = VirtualMachine.attach(Long.toString(pid));
                 try {
-                    return machine.startLocalManagementAgent();
+                    return vm.startLocalManagementAgent();
                 } finally {
-                    machine.detach();
+                    vm.detach();
                 }
             } catch (AttachNotSupportedException | IOException e) {
                 throw new PoolException(

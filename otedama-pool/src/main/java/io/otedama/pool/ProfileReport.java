@@ -29,7 +29,7 @@ final class ProfileReport {
     private static final String SAMPLE = "jdk.ExecutionSample";
     private static final String ALLOCATION = "jdk.ObjectAllocationSample";
     private static final String PAUSE = "jdk.GCPhasePause";
-    private static final String OWN = "io.otedama.";
+    private static final String POOL_EVENT_PREFIX = "io.otedama.";
 
     private final Map<String, Long> methods = new HashMap<>();
     private final Map<String, Long> threads = new HashMap<>();
@@ -47,34 +47,36 @@ final class ProfileReport {
     private void add(RecordedEvent event) {
         String type = event.getEventType().getName();
         if (type.equals(SAMPLE)) {
-            methods.merge(top(event), 1L, Long::sum);
+            methods.merge(topFrame(event), 1L, Long::sum);
             RecordedThread thread = event.getThread("sampledThread");
             threads.merge(thread == null ? "?" : String.valueOf(thread.getJavaName()), 1L, Long::sum);
         } else if (type.equals(ALLOCATION)) {
             String allocated = event.getClass("objectClass").getName();
-            allocations.merge(readable(allocated), event.getLong("weight"), Long::sum);
+            allocations.merge(readableClassName(allocated), event.getLong("weight"), Long::sum);
         } else if (type.equals(PAUSE)) {
             durations
                     .computeIfAbsent("pause of the collector", t -> new ArrayList<>())
                     .add(event.getDuration());
-        } else if (type.startsWith(OWN)) {
-            durations.computeIfAbsent(name(event, type), t -> new ArrayList<>()).add(event.getDuration());
+        } else if (type.startsWith(POOL_EVENT_PREFIX)) {
+            durations
+                    .computeIfAbsent(stepName(event, type), t -> new ArrayList<>())
+                    .add(event.getDuration());
         }
     }
 
     /** Converts an array descriptor to source form, such as {@code [B} to {@code byte[]}. */
-    private static String readable(String className) {
+    private static String readableClassName(String className) {
         return className.startsWith("[")
                 ? ClassDesc.ofDescriptor(className.replace('.', '/')).displayName()
                 : className;
     }
 
-    private static String name(RecordedEvent event, String type) {
+    private static String stepName(RecordedEvent event, String type) {
         String stage = event.hasField("stage") ? event.getString("stage") : null;
-        return type.substring(OWN.length()) + (stage == null ? "" : " " + stage);
+        return type.substring(POOL_EVENT_PREFIX.length()) + (stage == null ? "" : " " + stage);
     }
 
-    private static String top(RecordedEvent event) {
+    private static String topFrame(RecordedEvent event) {
         if (event.getStackTrace() == null || event.getStackTrace().getFrames().isEmpty()) {
             return "?";
         }
@@ -86,14 +88,14 @@ final class ProfileReport {
     /** Returns the report's tables, separated by blank lines. Tables without rows are omitted. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        section(lines, shares("time, by method", methods));
-        section(lines, shares("time, by thread", threads));
-        section(lines, shares("memory, by class", allocations));
-        section(lines, steps());
+        addSection(lines, percentageTable("time, by method", methods));
+        addSection(lines, percentageTable("time, by thread", threads));
+        addSection(lines, percentageTable("memory, by class", allocations));
+        addSection(lines, durationTable());
         return lines;
     }
 
-    private static void section(List<String> lines, List<String> table) {
+    private static void addSection(List<String> lines, List<String> table) {
         if (table.size() > 1) {
             if (!lines.isEmpty()) {
                 lines.add("");
@@ -102,29 +104,34 @@ final class ProfileReport {
         }
     }
 
-    private static List<String> shares(String head, Map<String, Long> parts) {
-        long all = parts.values().stream().mapToLong(Long::longValue).sum();
-        TextTable table = new TextTable(">share", head);
+    private static List<String> percentageTable(String heading, Map<String, Long> parts) {
+        long total = parts.values().stream().mapToLong(Long::longValue).sum();
+        TextTable table = new TextTable(">share", heading);
         parts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(ROWS)
                 .forEach(part -> table.row(
-                        String.format(Locale.ROOT, "%.1f %%", 100.0 * part.getValue() / Math.max(all, 1)),
+                        String.format(Locale.ROOT, "%.1f %%", 100.0 * part.getValue() / Math.max(total, 1)),
                         part.getKey()));
         return table.lines();
     }
 
-    private List<String> steps() {
+    private List<String> durationTable() {
         TextTable table = new TextTable("step", ">times", ">median us", ">p99 us", ">longest us");
-        durations.forEach((step, all) -> {
-            Collections.sort(all);
-            table.row(step, all.size(), micros(all, 50), micros(all, 99), micros(all, 100));
+        durations.forEach((step, samples) -> {
+            Collections.sort(samples);
+            table.row(
+                    step,
+                    samples.size(),
+                    percentileMicros(samples, 50),
+                    percentileMicros(samples, 99),
+                    percentileMicros(samples, 100));
         });
         return table.lines();
     }
 
-    private static String micros(List<Duration> sorted, int percent) {
+    private static String percentileMicros(List<Duration> sorted, int percent) {
         int index = (int) Math.min(sorted.size() - 1L, (long) sorted.size() * percent / 100);
         return String.format(Locale.ROOT, "%.1f", sorted.get(index).toNanos() / 1_000.0);
     }

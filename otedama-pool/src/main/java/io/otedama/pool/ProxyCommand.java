@@ -80,11 +80,11 @@ final class ProxyCommand extends PoolCommand {
         try (EdgeProxy proxy = new EdgeProxy(ProxyConfig.of(Objects.requireNonNull(address), pools)
                 .withAlgorithm(Objects.requireNonNull(pow), hashrate))) {
             proxy.start();
-            output().contract("proxy: listening on "
-                    + ListenAddress.show(
+            output().printResult("proxy: listening on "
+                    + ListenAddress.format(
                             Objects.requireNonNull(address),
                             proxy.localAddress().getPort()));
-            stop().requested().join();
+            stopSignal().requested().join();
             ProxyCounts counts = proxy.counts();
             LOG.info(
                     "Stopping with {} miners connected: {} shares accepted, {} rejected upstream, {} lost, {}"

@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         })
 final class RunCommand extends PoolCommand {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     @Mixin
     private final PoolOptions options = new PoolOptions();
@@ -55,10 +55,10 @@ final class RunCommand extends PoolCommand {
     public Integer call() throws InterruptedException {
         options.useDefaultFile();
         PoolSettings settings = options.load();
-        if (replace && !awaitData(settings)) {
+        if (replace && !takeOverDataDirectory(settings)) {
             return ExitCode.OK;
         }
-        return new PoolLife(settings, options, output(), stop()).run(() -> {});
+        return new PoolLife(settings, options, output(), stopSignal()).run(() -> {});
     }
 
     /**
@@ -73,8 +73,8 @@ final class RunCommand extends PoolCommand {
      * @return false when a stop signal came before
      * @throws PoolException when this one would not start; the other goes on
      */
-    private boolean awaitData(PoolSettings settings) throws InterruptedException {
-        StopSignal stop = stop();
+    private boolean takeOverDataDirectory(PoolSettings settings) throws InterruptedException {
+        StopSignal stop = stopSignal();
         if (settings.data() == null) {
             throw new ConfigurationException(
                     "--replace", "needs the data directory of the running pool", "Set data or --data");
@@ -84,8 +84,8 @@ final class RunCommand extends PoolCommand {
             return true;
         }
         LOG.info("Another pool is using {}; preparing to replace it", settings.data());
-        try (ThreadBreak breakOff = new ThreadBreak()) {
-            var unused = stop.requested().thenRun(breakOff);
+        try (ThreadBreak interrupter = new ThreadBreak()) {
+            var unused = stop.requested().thenRun(interrupter);
             StartCheck.require(settings, options::written);
         } catch (PoolException e) {
             if (!stop.isRequested()) {
@@ -96,10 +96,11 @@ final class RunCommand extends PoolCommand {
         if (stop.isRequested()) {
             return false;
         }
-        Optional<ProcessHandle> other = FileJournal.user(journal);
-        if (other.isPresent()) {
-            LOG.info("Ready to take over; stopping process {}", other.get().pid());
-            other.get().destroy();
+        Optional<ProcessHandle> runningPool = FileJournal.user(journal);
+        if (runningPool.isPresent()) {
+            LOG.info(
+                    "Ready to take over; stopping process {}", runningPool.get().pid());
+            runningPool.get().destroy();
         } else {
             LOG.warn(
                     "Ready to take over, but cannot identify the process that is using {}. Stop it manually "
@@ -107,7 +108,7 @@ final class RunCommand extends PoolCommand {
                     settings.data());
         }
         while (FileJournal.isInUse(journal)) {
-            if (stop.isRequestedWithin(LOOK_AGAIN)) {
+            if (stop.isRequestedWithin(POLL_INTERVAL)) {
                 return false;
             }
         }

@@ -48,10 +48,10 @@ public final class StartReport {
         this.hints = new Problems(keyNames);
     }
 
-    void tell(PoolRun run) {
-        PoolSnapshot pool = run.pool().snapshot();
-        LOG.info("Mining {} ({}) with {}", pool.network(), pool.algorithm(), sources());
-        LOG.info("{}", money());
+    void log(PoolRun run) {
+        PoolSnapshot snapshot = run.pool().snapshot();
+        LOG.info("Mining {} ({}) with {}", snapshot.network(), snapshot.algorithm(), describeSources());
+        LOG.info("{}", describeRewards());
         LOG.info(
                 "{}",
                 settings.data() == null
@@ -59,16 +59,16 @@ public final class StartReport {
                         : "Data directory: " + settings.data().toAbsolutePath().normalize());
         LOG.info(
                 "Miners connect to {}{}",
-                String.join(", ", ports(run)),
+                String.join(", ", describePorts(run)),
                 run.httpUrl().map(url -> "; dashboard at " + url).orElse(""));
         if (settings.sv2() != null) {
             LOG.info("Stratum V2 authority public key: {}", run.server().authorityKey());
         }
-        LOG.info("{}", difficulty(settings.difficulty(), pool));
-        Optional<Network> chain = Network.named(pool.network());
+        LOG.info("{}", describeDifficulty(settings.difficulty(), snapshot));
+        Optional<Network> chain = Network.named(snapshot.network());
         runChecks(chain.orElse(null));
-        LOG.info("Payouts: {}", payouts(chain.orElse(null)));
-        settings.merged().forEach(StartReport::tell);
+        LOG.info("Payouts: {}", describePayouts(chain.orElse(null)));
+        settings.merged().forEach(StartReport::log);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
         hints.list().forEach(hint -> LOG.warn("{}", hint));
     }
@@ -77,24 +77,24 @@ public final class StartReport {
     void runChecks(@Nullable Network network) {
         try {
             StartCheck check = new StartCheck(settings, problems, hints);
-            check.ofLaterWork(network);
+            check.checkLatentProblems(network);
             check.ofNotifications();
         } catch (RuntimeException e) {
             LOG.warn("Post-startup checks failed to run; the pool is still running. Run `check` for details", e);
         }
     }
 
-    private static void tell(MergedSettings coin) {
+    private static void log(MergedSettings coin) {
         PayingWallet wallet = coin.wallet();
         LOG.info(
                 "Merge-mining {}: {}",
                 coin.chain().name(),
                 wallet == null
                         ? "balances are recorded, but no wallet is set to pay them"
-                        : "miners are paid " + paying(wallet, coin.chain()));
+                        : "miners are paid " + describePayments(wallet, coin.chain()));
     }
 
-    private String sources() {
+    private String describeSources() {
         List<String> sources = new ArrayList<>();
         settings.coin().nodeNames().forEach(node -> sources.add("node " + node));
         if (settings.custom().node() != null) {
@@ -106,7 +106,7 @@ public final class StartReport {
         return String.join(", ", sources);
     }
 
-    String money() {
+    String describeRewards() {
         if (settings.payout() == null && !settings.upstreams().entries().isEmpty()) {
             return "Each upstream pays the user that the pool logs in with"
                     + (settings.upstreams().open().usesOwnNodes() ? "; own blocks pay " + settings.address() : "");
@@ -114,7 +114,7 @@ public final class StartReport {
         if (settings.payout() == null) {
             return "Every reward goes to " + settings.address() + ", whoever finds the block";
         }
-        List<String> parts = new ArrayList<>(List.of("Payout scheme: " + GatewayRun.words(settings.payout())));
+        List<String> parts = new ArrayList<>(List.of("Payout scheme: " + GatewayRun.describePayout(settings.payout())));
         if (settings.address() != null) {
             parts.add("the pool's part goes to " + settings.address());
         } else if (paysFinders()) {
@@ -135,16 +135,17 @@ public final class StartReport {
         return settings.address() == null && settings.upstreams().open().usesOwnNodes();
     }
 
-    private List<String> ports(PoolRun run) {
+    private List<String> describePorts(PoolRun run) {
         List<String> ports = new ArrayList<>();
         for (OpenPort port : OpenPort.of(settings, run.server())) {
-            Difficulty fixed = port.wished().difficulty().fixed();
+            Difficulty fixed = port.configured().difficulty().fixed();
             ports.add(
                     port.address() + (port.isTls() ? " (TLS)" : "") + (fixed == null ? "" : " at difficulty " + fixed));
         }
         Sv2Port sv2 = settings.sv2();
         if (sv2 != null && !sv2.listen().equals(settings.listen())) {
-            ports.add(ListenAddress.show(sv2.listen(), run.server().sv2Address().getPort()) + " (Stratum V2)");
+            ports.add(
+                    ListenAddress.format(sv2.listen(), run.server().sv2Address().getPort()) + " (Stratum V2)");
         }
         return ports;
     }
@@ -152,18 +153,18 @@ public final class StartReport {
     /**
      * Describes the share difficulty in plain digits, because a user who wrote 500.000 may have meant half a million.
      */
-    private static String difficulty(ShareDifficulty difficulty, PoolSnapshot pool) {
-        Difficulty first = difficulty.fixed() == null ? difficulty.vardiff().startDifficulty() : difficulty.fixed();
-        MiningJob job = pool.job();
+    private static String describeDifficulty(ShareDifficulty difficulty, PoolSnapshot snapshot) {
+        Difficulty initial = difficulty.fixed() == null ? difficulty.vardiff().startDifficulty() : difficulty.fixed();
+        MiningJob job = snapshot.job();
         Difficulty network = job == null
                 ? Difficulty.MAX
                 : Difficulty.of(Difficulty.exactly(
                         job.easiestTarget(),
-                        ProofOfWorks.byName(pool.algorithm()).shareMultiplier()));
+                        ProofOfWorks.byName(snapshot.algorithm()).shareMultiplier()));
         return (difficulty.fixed() == null
-                        ? "Share difficulty starts at " + first + " and is adjusted per miner (vardiff)"
-                        : "Share difficulty is " + first + " for every miner")
-                + (first.compareTo(network) > 0
+                        ? "Share difficulty starts at " + initial + " and is adjusted per miner (vardiff)"
+                        : "Share difficulty is " + initial + " for every miner")
+                + (initial.compareTo(network) > 0
                         ? "; while the network difficulty is lower, it is capped at " + network.toPowerOfTwo()
                         : "");
     }
@@ -173,17 +174,17 @@ public final class StartReport {
      *
      * @param chain null if it is not known
      */
-    public static String paying(WalletSettings wallet, @Nullable Network chain) {
+    public static String describePayments(WalletSettings wallet, @Nullable Network chain) {
         PaymentPolicy policy = wallet.policy();
-        Duration every = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
+        Duration interval = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
         String threshold = CoinUnit.of(Optional.ofNullable(chain)).format(policy.threshold()) + " "
                 + (chain == null ? "coins" : chain.rules().ticker());
-        return "from the wallet at " + wallet.name() + ", minimum payout " + threshold + ", every " + every.toSeconds()
-                + " s";
+        return "from the wallet at " + wallet.name() + ", minimum payout " + threshold + ", every "
+                + interval.toSeconds() + " s";
     }
 
     /** Describes how miners are paid, or what prevents it. */
-    String payouts(@Nullable Network chain) {
+    String describePayouts(@Nullable Network chain) {
         if (settings.payout() == null) {
             return "none, because no payout scheme is set";
         }
@@ -198,13 +199,14 @@ public final class StartReport {
                     ? "amounts that the coinbase does not pay are paid manually"
                     : "no wallet is set, so amounts that the coinbase does not pay stay owed";
         }
-        List<String> told = problems.list().stream().map(ConfigProblem::key).toList();
+        List<String> problemKeys =
+                problems.list().stream().map(ConfigProblem::key).toList();
         List<String> missing = Stream.of("wallet", "walletPassphrase")
-                .map(problems::written)
-                .filter(told::contains)
+                .map(problems::displayKey)
+                .filter(problemKeys::contains)
                 .toList();
         return missing.isEmpty()
-                ? paying(settings.wallet(), chain)
+                ? describePayments(settings.wallet(), chain)
                 : "blocked until these settings are fixed: " + String.join(", ", missing);
     }
 }

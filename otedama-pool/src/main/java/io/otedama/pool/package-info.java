@@ -19,7 +19,7 @@
  * <p>Each command extends {@code PoolCommand}, which gives it its output and its stop signal. {@code embed} runs the same pool inside an
  * application.
  *
- * <p>Standard output carries only lines for scripts ({@code CommandOutput#contract}); everything else goes to standard
+ * <p>Standard output carries only lines for scripts ({@code CommandOutput#printResult}); everything else goes to standard
  * error.
  */
 @NullMarked

@@ -133,7 +133,7 @@ final class KillChecks {
      * chain.
      */
     static void paidOnce(OfflineLedger books, RegtestChain chain, String account) {
-        assertThat(PaymentAudit.unbooked(books, chain, account))
+        assertThat(PaymentAudit.unrecorded(books, chain, account))
                 .as("on chain beyond %s", books.balance(account))
                 .isZero();
     }

@@ -51,8 +51,8 @@ class ManualSettingsTest {
         PoolSettings shared = beside("shared.yaml");
         PoolSettings solo = beside("solo.yaml");
         assertThat(solo.data()).isNotEqualTo(shared.data());
-        assertThat(solo.places().values())
-                .doesNotContainAnyElementsOf(shared.places().values());
+        assertThat(solo.listenAddresses().values())
+                .doesNotContainAnyElementsOf(shared.listenAddresses().values());
         assertThat(shared.http().links().get(0).url())
                 .endsWith(":" + solo.http().listen().getPort());
         assertThat(solo.http().links().get(0).url())

@@ -21,11 +21,11 @@ class MembersWatchTest {
         List<String> told = new ArrayList<>();
         try (PeerListReloader watch =
                 new PeerListReloader(file, () -> new FederationSettings(file, null, "", members.next()))) {
-            watch.look(file, refused -> {
+            watch.poll(file, refused -> {
                 throw new IllegalStateException("not now");
             });
             Files.setLastModifiedTime(file, FileTime.fromMillis(1_000));
-            watch.look(file, told::addAll);
+            watch.poll(file, told::addAll);
         }
         assertThat(told).containsExactly("b");
     }

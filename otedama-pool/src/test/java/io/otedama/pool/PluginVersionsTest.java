@@ -23,8 +23,8 @@ class PluginVersionsTest {
         URL old = plugin("scheme-1.jar");
         try (URLClassLoader one = new URLClassLoader(new URL[] {old, old}, null);
                 URLClassLoader two = new URLClassLoader(new URL[] {old, plugin("scheme-2.jar")}, null)) {
-            assertThatCode(() -> PluginFolder.requireOneOfEach(one)).doesNotThrowAnyException();
-            assertThatThrownBy(() -> PluginFolder.requireOneOfEach(two))
+            assertThatCode(() -> PluginFolder.requireNoDuplicatePlugins(one)).doesNotThrowAnyException();
+            assertThatThrownBy(() -> PluginFolder.requireNoDuplicatePlugins(two))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining("/scheme-1.jar and in /")
                     .hasMessageContaining("/scheme-2.jar. Remove");
@@ -44,7 +44,7 @@ class PluginVersionsTest {
                 directory.resolve("other.jar").toString(),
                 "");
 
-        assertThat(PluginFolder.leftOut(classPath))
+        assertThat(PluginFolder.unreadableJarWarnings(classPath))
                 .singleElement()
                 .asString()
                 .contains("half.jar cannot be read and is skipped");

@@ -35,8 +35,10 @@ class StartReportTest {
 
             StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
 
-            assertThat(report.money()).contains("upstream pools are shared").doesNotContain("coinbase");
-            assertThat(report.payouts(Network.BITCOIN)).startsWith("from the wallet at ");
+            assertThat(report.describeRewards())
+                    .contains("upstream pools are shared")
+                    .doesNotContain("coinbase");
+            assertThat(report.describePayouts(Network.BITCOIN)).startsWith("from the wallet at ");
         }
     }
 
@@ -55,7 +57,8 @@ class StartReportTest {
 
             report.runChecks(null);
 
-            assertThat(report.payouts(Network.BITCOIN)).isEqualTo("blocked until these settings are fixed: " + written);
+            assertThat(report.describePayouts(Network.BITCOIN))
+                    .isEqualTo("blocked until these settings are fixed: " + written);
         }
     }
 
@@ -69,11 +72,11 @@ class StartReportTest {
                     "family: monero\nnodes: " + url + "\nwallet: " + url + "\npayout: pplns\naddress: "
                             + MoneroSamples.POOL);
             StartReport report = new StartReport(PoolOptions.ofFile(file).load(), key -> key);
-            assertThat(report.payouts(MoneroFamily.MAINNET)).contains("minimum payout 0.010000000000 XMR");
+            assertThat(report.describePayouts(MoneroFamily.MAINNET)).contains("minimum payout 0.010000000000 XMR");
 
             report.runChecks(MoneroFamily.MAINNET);
 
-            assertThat(report.payouts(MoneroFamily.MAINNET))
+            assertThat(report.describePayouts(MoneroFamily.MAINNET))
                     .isEqualTo("blocked until these settings are fixed: wallet");
         }
     }

@@ -98,7 +98,7 @@ final class SpringSettings {
     }
 
     private void add(PropertySource<?> source, String name, Set<String> own) {
-        String property = FlatSettings.asSaved(name);
+        String property = FlatSettings.repairEncoding(name);
         if (source instanceof SystemEnvironmentPropertySource && !name.contains(".")) {
             String joined = FIRST_WORD.matcher(name).replaceFirst("$1");
             if (!NUMBERED.matcher(joined).matches()) {
@@ -160,7 +160,7 @@ final class SpringSettings {
             return value;
         }
         String variable = "_PLACEHOLDER" + variables.size();
-        variables.put(variable, FlatSettings.asSaved(value));
+        variables.put(variable, FlatSettings.repairEncoding(value));
         return "${" + variable + "}";
     }
 

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * points), and a PPS reserve that is likely to run out. Blocks up to the RPC timeouts.
  */
 final class AmountsCheck {
-    private static final double RISK = 0.001;
+    private static final double MAX_RUIN_PROBABILITY = 0.001;
 
     /** The fee suggested to a pool that takes none, in basis points. */
-    private static final int USUAL_FEE = 200;
+    private static final int SUGGESTED_FEE_BASIS_POINTS = 200;
 
     /** 0.1%, in basis points. No pool is known to take less, so a value up to this was probably meant as percent. */
-    private static final int SMALL_FEE = 10;
+    private static final int SUSPICIOUS_FEE_BASIS_POINTS = 10;
 
     private final PoolSettings settings;
     private final Problems hints;
@@ -47,7 +47,7 @@ final class AmountsCheck {
         if (terms == null || !terms.bearsRisk()) {
             return;
         }
-        long block = network == null || !network.hasSubsidyRule() ? 0 : nextSubsidy.applyAsLong(network);
+        long subsidy = network == null || !network.hasSubsidyRule() ? 0 : nextSubsidy.applyAsLong(network);
         long reserve = terms.deposit();
         double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
         String problem;
@@ -56,30 +56,30 @@ final class AmountsCheck {
                     "without a reserve: every share is rejected while the reserve is empty, as it is at the " + "start";
         } else if (fee == 0) {
             problem = "without a fee: any reserve eventually runs out, and then every share is rejected";
-        } else if (block > 0 && reserve < (double) block * blocks(terms.feeBasisPoints())) {
-            double risk = Math.exp(-2 * fee * reserve / block);
+        } else if (subsidy > 0 && reserve < (double) subsidy * requiredReserveBlocks(terms.feeBasisPoints())) {
+            double risk = Math.exp(-2 * fee * reserve / subsidy);
             problem = String.format(
                     Locale.ROOT,
                     "with a reserve worth %.1f blocks: it runs out with a probability of %.1f %%, and then "
                             + "every share is rejected",
-                    (double) reserve / block,
+                    (double) reserve / subsidy,
                     100 * risk);
         } else {
             return;
         }
-        hints.add("payout", "is " + terms.scheme() + " " + problem, remedy(terms, block));
+        hints.add("payout", "is " + terms.scheme() + " " + problem, remedy(terms, subsidy));
     }
 
     /** Returns how many blocks the reserve must be worth at this fee. */
-    private static int blocks(int feeBasisPoints) {
-        return (int) Math.ceil(-Math.log(RISK) * PayoutTerms.ALL_BASIS_POINTS / (2.0 * feeBasisPoints));
+    private static int requiredReserveBlocks(int feeBasisPoints) {
+        return (int) Math.ceil(-Math.log(MAX_RUIN_PROBABILITY) * PayoutTerms.ALL_BASIS_POINTS / (2.0 * feeBasisPoints));
     }
 
-    private static String remedy(PayoutTerms terms, long block) {
-        int fee = terms.feeBasisPoints() == 0 ? USUAL_FEE : terms.feeBasisPoints();
-        int blocks = blocks(fee);
+    private static String remedy(PayoutTerms terms, long subsidy) {
+        int fee = terms.feeBasisPoints() == 0 ? SUGGESTED_FEE_BASIS_POINTS : terms.feeBasisPoints();
+        int blocks = requiredReserveBlocks(fee);
         return "Fund a reserve worth " + blocks + " blocks and declare it: " + terms.scheme() + ":fee=" + fee
-                + ",reserve=" + (block == 0 ? "BASE_UNITS" : blocks * block);
+                + ",reserve=" + (subsidy == 0 ? "BASE_UNITS" : blocks * subsidy);
     }
 
     /**
@@ -91,18 +91,18 @@ final class AmountsCheck {
     void checkUnits(@Nullable Network network) {
         PayoutTerms terms = settings.payout();
         if (terms != null) {
-            findFee("fee", terms.feeBasisPoints());
-            findFee("donation", terms.donationBasisPoints());
+            checkFee("fee", terms.feeBasisPoints());
+            checkFee("donation", terms.donationBasisPoints());
         }
         Network chain = network == null
                 ? settings.coin().expectedChain(settings.address()).orElse(null)
                 : network;
-        find("payments", settings.wallet(), chain);
-        settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet(), coin.chain()));
+        checkThreshold("payments", settings.wallet(), chain);
+        settings.merged().forEach(coin -> checkThreshold(coin.key() + ".payments", coin.wallet(), coin.chain()));
     }
 
-    private void findFee(String name, int basisPoints) {
-        if (basisPoints > 0 && basisPoints <= SMALL_FEE) {
+    private void checkFee(String name, int basisPoints) {
+        if (basisPoints > 0 && basisPoints <= SUSPICIOUS_FEE_BASIS_POINTS) {
             hints.add(
                     "payout",
                     "takes a " + name + " of " + GatewayRun.percent(basisPoints),
@@ -110,19 +110,21 @@ final class AmountsCheck {
         }
     }
 
-    private void find(String section, @Nullable WalletSettings wallet, @Nullable Network chain) {
+    private void checkThreshold(String section, @Nullable WalletSettings wallet, @Nullable Network chain) {
         if (wallet != null) {
-            find(section, wallet.policy(), chain);
+            checkThreshold(section, wallet.policy(), chain);
         }
     }
 
-    private void find(String section, PaymentPolicy policy, @Nullable Network chain) {
-        find(section + ".threshold", policy.threshold(), policy.dust(), chain);
-        policy.thresholds().values().forEach(units -> find(section + ".thresholds", units, policy.dust(), chain));
+    private void checkThreshold(String section, PaymentPolicy policy, @Nullable Network chain) {
+        checkThreshold(section + ".threshold", policy.threshold(), policy.dust(), chain);
+        policy.thresholds()
+                .values()
+                .forEach(units -> checkThreshold(section + ".thresholds", units, policy.dust(), chain));
     }
 
-    private void find(String key, long units, long least, @Nullable Network chain) {
-        if (units < least) {
+    private void checkThreshold(String key, long units, long dustLimit, @Nullable Network chain) {
+        if (units < dustLimit) {
             CoinUnit unit = CoinUnit.of(Optional.ofNullable(chain));
             String coin = chain == null ? "coin" : chain.rules().ticker();
             hints.add(

@@ -58,7 +58,7 @@ final class BitcoinCheck implements CoinCheck {
     @Override
     public @Nullable Network checkAnyNode() {
         List<NodeReport> reports = askNodes();
-        if (reports.stream().noneMatch(NodeReport::givesWork)) {
+        if (reports.stream().noneMatch(NodeReport::suppliesTemplates)) {
             NodeReport.addFailures(reports, problems, hints);
             reports.stream()
                     .map(report -> report.work().none())
@@ -70,7 +70,7 @@ final class BitcoinCheck implements CoinCheck {
     }
 
     private List<NodeReport> askNodes() {
-        List<NodeReport> reports = NodeReport.askAll(coin.nodes(), settings.algorithmName());
+        List<NodeReport> reports = NodeReport.queryAll(coin.nodes(), settings.algorithmName());
         NodeReport.lines(reports).forEach(lines);
         reportedVersions =
                 reports.stream().map(NodeReport::age).filter(Objects::nonNull).toList();

@@ -40,7 +40,7 @@ final class CertificateCheck {
     void check(Instant now) {
         TlsFiles tls = settings.ports().tls();
         if (tls != null) {
-            problems.tryOut(KEY, () -> check(TlsMaterial.read(tls), now), "Give a certificate and its key");
+            problems.tryStep(KEY, () -> check(TlsMaterial.read(tls), now), "Give a certificate and its key");
         }
     }
 
@@ -50,7 +50,7 @@ final class CertificateCheck {
         } else if (TlsKeeper.expiresSoon(material, now)) {
             hints.add(KEY, "expires on " + material.expiresAt(), "Renew it; the pool reloads the files automatically");
         }
-        checkNames(names(material));
+        checkNames(subjectAltNames(material));
     }
 
     private void checkNames(List<String> names) {
@@ -61,7 +61,7 @@ final class CertificateCheck {
                     "Get one for the host name that miners use");
             return;
         }
-        for (String host : hosts()) {
+        for (String host : configuredHosts()) {
             if (names.stream().noneMatch(name -> covers(name, host))) {
                 hints.add(
                         KEY,
@@ -71,14 +71,15 @@ final class CertificateCheck {
         }
     }
 
-    private static List<String> names(TlsMaterial material) {
+    private static List<String> subjectAltNames(TlsMaterial material) {
         List<String> names = new ArrayList<>();
         try {
             var alternatives = material.chain().get(0).getSubjectAlternativeNames();
             if (alternatives != null) {
                 alternatives.stream()
-                        .filter(one -> one.get(0).equals(DNS_NAME) || one.get(0).equals(IP_ADDRESS))
-                        .forEach(one -> names.add(String.valueOf(one.get(1)).toLowerCase(Locale.ROOT)));
+                        .filter(entry ->
+                                entry.get(0).equals(DNS_NAME) || entry.get(0).equals(IP_ADDRESS))
+                        .forEach(entry -> names.add(String.valueOf(entry.get(1)).toLowerCase(Locale.ROOT)));
             }
         } catch (CertificateParsingException e) {
             return names; // Treat it as a certificate without names.
@@ -90,7 +91,7 @@ final class CertificateCheck {
      * Returns the host names that appear in the settings. For most pools the name appears only in the miners'
      * configuration.
      */
-    private List<String> hosts() {
+    private List<String> configuredHosts() {
         List<String> hosts = new ArrayList<>();
         for (StratumPort port : settings.stratumPorts()) {
             hosts.add(port.listen().getHostString());

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EarlierDataCheck {
     /** The maximum number of other ledgers to report. */
-    private static final int MOST = 3;
+    private static final int MAX_REPORTED = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(EarlierDataCheck.class);
 
@@ -39,7 +39,7 @@ public final class EarlierDataCheck {
 
     /** Logs that the pool started a new ledger, with a warning if an existing ledger of the same chain lies nearby. */
     public static void logNewLedger(Path data, @Nullable Network chain) {
-        List<Path> others = nearby(data, chain);
+        List<Path> others = findNearby(data, chain);
         if (others.isEmpty()) {
             LOG.info("Started a new, empty ledger in {}", data.toAbsolutePath());
         } else {
@@ -56,18 +56,18 @@ public final class EarlierDataCheck {
      *
      * @param chain null if unknown; then a ledger of any chain counts
      */
-    static List<Path> nearby(Path data, @Nullable Network chain) {
-        return of(data, Path.of("").toAbsolutePath(), Path.of(System.getProperty("user.home", ""))).stream()
-                .filter(other -> chain == null || mayBeOf(other, chain))
-                .limit(MOST)
+    static List<Path> findNearby(Path data, @Nullable Network chain) {
+        return findLedgers(data, Path.of("").toAbsolutePath(), Path.of(System.getProperty("user.home", ""))).stream()
+                .filter(other -> chain == null || mayBelongToChain(other, chain))
+                .limit(MAX_REPORTED)
                 .toList();
     }
 
-    private static boolean mayBeOf(Path data, Network chain) {
+    private static boolean mayBelongToChain(Path data, Network chain) {
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return OfflineCoin.OWN
                     .network(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)))
-                    .filter(its -> its.id().equals(chain.id()))
+                    .filter(journalChain -> journalChain.id().equals(chain.id()))
                     .isPresent();
         } catch (PoolException | IllegalArgumentException e) {
             LOG.debug("Cannot determine the chain of the journal in {}: {}", data, e.toString());
@@ -79,26 +79,26 @@ public final class EarlierDataCheck {
      * Finds other directories with the same relative path that contain a journal, near the working directory and the
      * user's home directory.
      *
-     * @param standing the working directory, against which relative paths are resolved
+     * @param workingDirectory the working directory, against which relative paths are resolved
      */
-    static List<Path> of(Path data, Path standing, Path home) {
+    static List<Path> findLedgers(Path data, Path workingDirectory, Path home) {
         Set<Path> found = new LinkedHashSet<>();
         if (!data.isAbsolute()) {
-            for (Path above = standing; above != null; above = above.getParent()) {
-                add(above.resolve(data), found);
+            for (Path ancestor = workingDirectory; ancestor != null; ancestor = ancestor.getParent()) {
+                addIfLedger(ancestor.resolve(data), found);
             }
-            addBelow(standing, data, found);
-            addBelow(standing.resolveSibling(""), data, found);
-            add(home.resolve(data), found);
-            addBelow(home, data, found);
-            found.remove(standing.resolve(data).normalize());
+            searchSubdirectories(workingDirectory, data, found);
+            searchSubdirectories(workingDirectory.resolveSibling(""), data, found);
+            addIfLedger(home.resolve(data), found);
+            searchSubdirectories(home, data, found);
+            found.remove(workingDirectory.resolve(data).normalize());
         }
         return List.copyOf(found);
     }
 
-    private static void addBelow(Path directory, Path data, Set<Path> found) {
-        try (DirectoryStream<Path> below = Files.newDirectoryStream(directory, Files::isDirectory)) {
-            below.forEach(one -> add(one.resolve(data), found));
+    private static void searchSubdirectories(Path directory, Path data, Set<Path> found) {
+        try (DirectoryStream<Path> subdirectories = Files.newDirectoryStream(directory, Files::isDirectory)) {
+            subdirectories.forEach(subdirectory -> addIfLedger(subdirectory.resolve(data), found));
         } catch (IOException | RuntimeException e) {
             LOG.debug("Cannot search {} for a ledger: {}", directory, e.toString());
         }
@@ -118,7 +118,7 @@ public final class EarlierDataCheck {
         }
     }
 
-    private static void add(Path data, Set<Path> found) {
+    private static void addIfLedger(Path data, Set<Path> found) {
         if (hasLedger(data)) {
             found.add(data.toAbsolutePath().normalize());
         }

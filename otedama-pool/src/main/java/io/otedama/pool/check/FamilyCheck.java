@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * that its coin family provides. Blocks; not thread-safe.
  */
 final class FamilyCheck implements CoinCheck {
-    private static final long TEMPLATE_MS = 30_000;
+    private static final long TEMPLATE_TIMEOUT_MS = 30_000;
 
     private final FamilySettings family;
     private final String poolAddress;
@@ -47,7 +47,7 @@ final class FamilyCheck implements CoinCheck {
         List<Network> chains = new ArrayList<>();
         for (int i = 0; i < family.daemons().size(); i++) {
             URI daemon = family.daemons().get(i);
-            ask("nodes[" + i + "]", family.withOnly(daemon)).ifPresent(chains::add);
+            requestTemplate("nodes[" + i + "]", family.withOnly(daemon)).ifPresent(chains::add);
         }
         List<String> names = chains.stream().map(Network::name).distinct().toList();
         if (names.size() > 1) {
@@ -58,7 +58,7 @@ final class FamilyCheck implements CoinCheck {
 
     @Override
     public @Nullable Network checkAnyNode() {
-        return ask("nodes", family).orElse(null);
+        return requestTemplate("nodes", family).orElse(null);
     }
 
     /** {@code ChainRules.ofFamily} takes a constant subsidy, so the height does not matter. */
@@ -68,26 +68,27 @@ final class FamilyCheck implements CoinCheck {
     }
 
     /** Waits for a block template from one of the daemons, and returns their chain if they report it. */
-    private Optional<Network> ask(String key, FamilySettings daemons) {
+    private Optional<Network> requestTemplate(String key, FamilySettings daemons) {
         try (CoinNode node = daemons.openNode(poolAddress)) {
             Network chain = node.network();
-            CompletableFuture<@Nullable TemplateUpdate> first = new CompletableFuture<>();
-            node.templates().subscribe(first::complete);
+            CompletableFuture<@Nullable TemplateUpdate> firstTemplate = new CompletableFuture<>();
+            node.templates().subscribe(firstTemplate::complete);
             node.start();
-            TemplateUpdate update = Timeouts.orElse(first, TEMPLATE_MS, null).join();
+            TemplateUpdate update =
+                    Timeouts.orElse(firstTemplate, TEMPLATE_TIMEOUT_MS, null).join();
             if (update == null) {
                 ComponentHealth health = node.health();
-                String why = health.parts().isEmpty()
+                String reason = health.parts().isEmpty()
                         ? health.detail()
                         : health.parts().get(0).detail();
-                problems.add(key, "gives no block template: " + why, "Check that the daemon is synchronized");
+                problems.add(key, "gives no block template: " + reason, "Check that the daemon is synchronized");
             } else {
                 lines.accept("node " + update.source() + " chain=" + chain.name() + " height="
                         + (update.template().height() - 1) + " algorithm=" + chain.algorithm() + " work=yes");
             }
             return Optional.of(chain);
         } catch (ConfigurationException e) {
-            problems.addFurther(e.problems());
+            problems.addForNewKeys(e.problems());
         } catch (PoolException e) {
             report(key, e);
         }
@@ -113,7 +114,7 @@ final class FamilyCheck implements CoinCheck {
             lines.accept("wallet " + settings.name() + " spendable="
                     + CoinUnit.of(chain).format(wallet.spendable()));
         } catch (ConfigurationException e) {
-            problems.addFurther(e.problems());
+            problems.addForNewKeys(e.problems());
         } catch (PoolException e) {
             report("wallet", e);
         } finally {

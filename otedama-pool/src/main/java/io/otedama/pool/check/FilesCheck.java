@@ -30,7 +30,7 @@ final class FilesCheck {
     private static final int PROBE_BYTES = 1 << 16;
 
     /** The name that Java reports for a user who has only a numeric ID, as in containers. */
-    private static final String NAMELESS = "?";
+    private static final String UNKNOWN_USER = "?";
 
     private final PoolSettings settings;
     private final String user;
@@ -63,15 +63,15 @@ final class FilesCheck {
         }
         if (data != null && Files.isWritable(data)) {
             if (!isInUse(data)) {
-                checkParts(data.toAbsolutePath());
+                checkSubdirectories(data.toAbsolutePath());
             }
             if (settings.http() != null) {
-                problems.tryOut(
+                problems.tryStep(
                         "data", () -> Authenticator.requireReadable(data), "The pool cannot start until this is fixed");
             }
             if (settings.replica() == null) {
                 String remedy = "Or add a replica section to run as a cluster node";
-                problems.tryOut("data", () -> DataDirectory.requireAlone(data), remedy);
+                problems.tryStep("data", () -> DataDirectory.requireStandalone(data), remedy);
             }
         }
         Sv2Port sv2 = settings.sv2();
@@ -99,31 +99,31 @@ final class FilesCheck {
     }
 
     /** Checks the subdirectories, which may belong to another user who once started the pool. */
-    private void checkParts(Path data) {
+    private void checkSubdirectories(Path data) {
         Stream.of(DataDirectory.JOURNAL, DataDirectory.SNAPSHOTS, DataDirectory.GUARD, DataDirectory.BLOCKS)
-                .map(part -> part.in(data))
+                .map(subdirectory -> subdirectory.in(data))
                 .filter(Files::exists)
-                .forEach(part -> checkDirectory("data", part));
+                .forEach(subdirectory -> checkDirectory("data", subdirectory));
     }
 
     private void checkDirectory(String key, Path directory) {
-        @Nullable Path there = directory;
-        while (there != null && !Files.exists(there)) {
-            there = there.getParent();
+        @Nullable Path existing = directory;
+        while (existing != null && !Files.exists(existing)) {
+            existing = existing.getParent();
         }
-        if (there == null || !Files.isDirectory(there)) {
-            problems.add(key, there + " is not a directory", "Choose another directory");
+        if (existing == null || !Files.isDirectory(existing)) {
+            problems.add(key, existing + " is not a directory", "Choose another directory");
             return;
         }
         try { // Write a probe file, because permissions do not reveal a full or read-only disk.
-            Path probe = Files.createTempFile(there, ".otedama", null);
+            Path probe = Files.createTempFile(existing, ".otedama", null);
             try {
                 Files.write(probe, new byte[PROBE_BYTES]);
             } finally {
                 Files.delete(probe);
             }
         } catch (IOException e) {
-            addUnwritable(key, directory, there, reason(e));
+            addUnwritable(key, directory, existing, reason(e));
         }
     }
 
@@ -131,14 +131,16 @@ final class FilesCheck {
      * Reports an unwritable directory. If only an ancestor exists, the remedy does not suggest changing its owner,
      * because other users may have directories in it.
      */
-    private void addUnwritable(String key, Path directory, Path there, String reason) {
-        if (there.equals(directory)) {
-            problems.add(key, there + " cannot be written by " + user + " (" + reason + ')', remedyOfForeign(there));
+    private void addUnwritable(String key, Path directory, Path existing, String reason) {
+        if (existing.equals(directory)) {
+            problems.add(
+                    key, existing + " cannot be written by " + user + " (" + reason + ')', remedyForExisting(existing));
         } else {
             problems.add(
                     key,
-                    directory + " does not exist, and " + user + " cannot create it in " + there + " (" + reason + ')',
-                    remedyOfMissing(directory));
+                    directory + " does not exist, and " + user + " cannot create it in " + existing + " (" + reason
+                            + ')',
+                    remedyForMissing(directory));
         }
     }
 
@@ -146,10 +148,10 @@ final class FilesCheck {
      * Returns the remedy for an existing directory. It does not suggest taking ownership from a user who may be running
      * another pool.
      */
-    private String remedyOfForeign(Path there) {
+    private String remedyForExisting(Path existing) {
         String owner;
         try {
-            owner = Files.getOwner(there).getName();
+            owner = Files.getOwner(existing).getName();
         } catch (IOException e) {
             owner = user;
         }
@@ -160,12 +162,12 @@ final class FilesCheck {
                         + "directory";
     }
 
-    private String remedyOfMissing(Path directory) {
+    private String remedyForMissing(Path directory) {
         if (settings.data() != null && !settings.data().isAbsolute()) {
             return "Use an absolute path for the data directory";
         }
-        String make = user.equals(NAMELESS) ? "" : " (sudo install -d -o " + user + ' ' + directory + ')';
-        return "Create it for the pool's user" + make + ", or choose another directory";
+        String createCommand = user.equals(UNKNOWN_USER) ? "" : " (sudo install -d -o " + user + ' ' + directory + ')';
+        return "Create it for the pool's user" + createCommand + ", or choose another directory";
     }
 
     private static String reason(IOException failure) {
@@ -200,9 +202,8 @@ final class FilesCheck {
                 || !data.toAbsolutePath()
                         .normalize()
                         .startsWith(
-                                directory
-                                        .normalize())) { // An ancestor of the data directory would be created together
-                                                         // with it.
+                                directory.normalize())) { // An ancestor of the data directory would be created together
+            // with it.
             problems.add(
                     "authorityKey", directory + " does not exist", "Create that directory, or choose another file");
         }

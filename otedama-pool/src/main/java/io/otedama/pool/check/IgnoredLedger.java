@@ -29,11 +29,11 @@ public final class IgnoredLedger {
     private IgnoredLedger() {}
 
     static void addHint(PoolSettings settings, Problems hints) {
-        if (hasDroppedItsDirectory(settings)) {
+        if (ignoresDefaultLedger(settings)) {
             hints.add(
                     "payout",
                     "is missing, so the pool keeps every block reward and ignores the ledger in "
-                            + DataDirectory.UNNAMED.toAbsolutePath(),
+                            + DataDirectory.DEFAULT_PATH.toAbsolutePath(),
                     REMEDY);
         }
     }
@@ -43,19 +43,19 @@ public final class IgnoredLedger {
      * newest snapshot.
      */
     public static Optional<ComponentHealth> health(PoolSettings settings) {
-        if (!hasDroppedItsDirectory(settings) || !hasAbandonedClaims(DataDirectory.UNNAMED, settings.address())) {
+        if (!ignoresDefaultLedger(settings) || !hasAbandonedClaims(DataDirectory.DEFAULT_PATH, settings.address())) {
             return Optional.empty();
         }
         return Optional.of(ComponentHealth.degraded(
                         "payout scheme",
                         "no payout scheme is set, so the pool keeps every block reward and ignores the ledger in "
-                                + DataDirectory.UNNAMED.toAbsolutePath()
+                                + DataDirectory.DEFAULT_PATH.toAbsolutePath()
                                 + ", where miners have unpaid work or balances")
                 .because("the payout scheme was removed while miners are unpaid", REMEDY + "."));
     }
 
-    private static boolean hasDroppedItsDirectory(PoolSettings settings) {
-        return settings.data() == null && EarlierDataCheck.hasLedger(DataDirectory.UNNAMED);
+    private static boolean ignoresDefaultLedger(PoolSettings settings) {
+        return settings.data() == null && EarlierDataCheck.hasLedger(DataDirectory.DEFAULT_PATH);
     }
 
     /**

@@ -61,19 +61,21 @@ final class JournalCheck {
         if (data == null) {
             return Optional.empty();
         }
-        hintAtOthers(data, network);
+        warnOfOtherLedgers(data, network);
         if (!hasSegments(DataDirectory.JOURNAL.in(data))) {
             return Optional.empty();
         }
-        Problems found = problems;
+        Problems findings = problems;
         try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
-            found = journal.isLive() ? hints : problems;
+            findings = journal.isLive() ? hints : problems;
             LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
-            Optional<Network> own = OfflineCoin.OWN.network(journal, snapshots);
-            if (network != null && own.isPresent() && !own.get().id().equals(network.id())) {
-                String both =
-                        "has the journal of a pool on " + own.get().name() + ", the nodes are on " + network.name();
-                problems.add(DATA, both, "Name another directory for this pool");
+            Optional<Network> journalChain = OfflineCoin.OWN.network(journal, snapshots);
+            if (network != null
+                    && journalChain.isPresent()
+                    && !journalChain.get().id().equals(network.id())) {
+                String message = "has the journal of a pool on "
+                        + journalChain.get().name() + ", the nodes are on " + network.name();
+                problems.add(DATA, message, "Name another directory for this pool");
                 return Optional.empty();
             }
             PayoutTerms terms = settings.payout();
@@ -90,9 +92,9 @@ final class JournalCheck {
         } catch (ConfigurationException e) {
             problems.addAll(e, PoolSettings::key);
         } catch (JournalException e) {
-            found.add(DATA, String.valueOf(e.getMessage()), "The pool cannot start until its journal is readable");
+            findings.add(DATA, String.valueOf(e.getMessage()), "The pool cannot start until its journal is readable");
         } catch (IllegalArgumentException e) { // The journal has a record type that this version does not know.
-            found.add(
+            findings.add(
                     DATA,
                     "has a journal that this version cannot read (" + e.getMessage() + ")",
                     "Start the version that wrote it, or a newer one");
@@ -100,9 +102,9 @@ final class JournalCheck {
         return Optional.empty();
     }
 
-    private void hintAtOthers(Path data, @Nullable Network network) {
+    private void warnOfOtherLedgers(Path data, @Nullable Network network) {
         List<Path> others =
-                EarlierDataCheck.startsNewLedger(settings) ? EarlierDataCheck.nearby(data, network) : List.of();
+                EarlierDataCheck.startsNewLedger(settings) ? EarlierDataCheck.findNearby(data, network) : List.of();
         if (!others.isEmpty()) {
             hints.add(
                     DATA,
@@ -141,12 +143,12 @@ final class JournalCheck {
     private void tryToWrite(PostgresStore store, Path journal) {
         if (hasSegments(journal)) {
             // Read the store's position before the journal, because a running pool keeps advancing both.
-            StorePosition stored = position();
+            StorePosition stored = readStorePosition();
             try (JournalReader records = JournalReader.open(journal)) {
                 store.belongTo(records);
                 store.tryToWrite();
-                boolean lags = settings.replica() != null && stored.sequence() > records.lastSequence();
-                if (!lags && StoreProjector.isForeign(records, stored)) {
+                boolean journalLags = settings.replica() != null && stored.sequence() > records.lastSequence();
+                if (!journalLags && StoreProjector.isForeign(records, stored)) {
                     problems.add(
                             "store",
                             store
@@ -169,8 +171,8 @@ final class JournalCheck {
     /**
      * Reads the store's position through a read-only connection, which does not migrate the tables of an older version.
      */
-    private StorePosition position() {
-        try (PostgresStore store = Objects.requireNonNull(settings.store()).openToRead()) {
+    private StorePosition readStorePosition() {
+        try (PostgresStore store = Objects.requireNonNull(settings.store()).openReadOnly()) {
             return store.position();
         } catch (StoreException e) {
             // Either the store has no tables of this version, or the write test reports the problem.

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /** Checks that the pool can bind its ports, and warns about a host name that resolves only to loopback. */
 final class ListenCheck {
     /** Columns of {@code /proc/net/tcp}. */
-    private static final int ADDRESS = 1;
+    private static final int ADDRESS_COLUMN = 1;
 
-    private static final int STATE = 3;
-    private static final int INODE = 9;
-    private static final String LISTENS = "0A";
+    private static final int STATE_COLUMN = 3;
+    private static final int INODE_COLUMN = 9;
+    private static final String LISTEN_STATE = "0A";
 
     private final PoolSettings settings;
 
@@ -42,36 +42,38 @@ final class ListenCheck {
     /**
      * Binds each port briefly.
      *
-     * @param taken receives the ports that are in use by a program other than the pool on the same data directory
+     * @param portsInUse receives the ports that are in use by a program other than the pool on the same data directory
      */
-    void tryPorts(Problems problems, Problems taken) {
-        Map<String, InetSocketAddress> places = settings.places();
+    void tryPorts(Problems problems, Problems portsInUse) {
+        Map<String, InetSocketAddress> listenAddresses = settings.listenAddresses();
         Path data = settings.data();
         if (data == null || !FilesCheck.isInUse(data)) {
             Optional.ofNullable(settings.replica())
-                    .map(group -> group.alone().roster().get(0))
-                    .ifPresent(self -> places.put("replica.members", new InetSocketAddress(self.host(), self.port())));
-            places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
+                    .map(cluster -> cluster.asFounder().roster().get(0))
+                    .ifPresent(self ->
+                            listenAddresses.put("replica.members", new InetSocketAddress(self.host(), self.port())));
+            listenAddresses.forEach((key, address) -> tryPort(key, address, Set.of(), problems, portsInUse));
         } else if (settings.replica()
                 == null) { // A cluster node is skipped: it binds its ports, and perhaps gets its address, only when it
-                           // becomes the leader.
+            // becomes the leader.
             FileJournal.user(DataDirectory.JOURNAL.in(data))
-                    .flatMap(ListenCheck::portsOf)
-                    .ifPresent(own -> places.forEach((key, address) -> tryPort(key, address, own, problems, taken)));
+                    .flatMap(ListenCheck::listeningPorts)
+                    .ifPresent(ownPorts -> listenAddresses.forEach(
+                            (key, address) -> tryPort(key, address, ownPorts, problems, portsInUse)));
         }
     }
 
     private static void tryPort(
-            String key, InetSocketAddress address, Set<Integer> own, Problems problems, Problems taken) {
-        String refusal = refusal(address);
-        if (refusal == null) {
+            String key, InetSocketAddress address, Set<Integer> ownPorts, Problems problems, Problems portsInUse) {
+        String bindError = bindError(address);
+        if (bindError == null) {
             return;
         }
-        String problem = ListenAddress.show(address) + " cannot be bound: " + refusal;
-        if (!refusal.equals(refusalOfTaken(address.getAddress()))) {
+        String problem = ListenAddress.format(address) + " cannot be bound: " + bindError;
+        if (!bindError.equals(addressInUseMessage(address.getAddress()))) {
             problems.add(key, problem, "Use an address of this host and a port above 1023");
-        } else if (!own.contains(address.getPort())) {
-            taken.add(
+        } else if (!ownPorts.contains(address.getPort())) {
+            portsInUse.add(
                     key,
                     problem,
                     "Stop the program that is using it or choose another port; otherwise the pool cannot " + "start");
@@ -79,7 +81,7 @@ final class ListenCheck {
     }
 
     /** Returns the operating system's error message, or null if the port can be bound. */
-    private static @Nullable String refusal(SocketAddress address) {
+    private static @Nullable String bindError(SocketAddress address) {
         try {
             HostPorts.requireFree(address);
             return null;
@@ -92,9 +94,9 @@ final class ListenCheck {
      * Returns the system's message for "address already in use", by binding a free port twice. Java throws the same
      * exception for every cause, with a localised message.
      */
-    private static @Nullable String refusalOfTaken(InetAddress host) {
+    private static @Nullable String addressInUseMessage(InetAddress host) {
         try (ServerSocket first = new ServerSocket(0, 1, host)) {
-            return refusal(first.getLocalSocketAddress());
+            return bindError(first.getLocalSocketAddress());
         } catch (IOException e) {
             return null; // The address does not belong to this host.
         }
@@ -104,16 +106,16 @@ final class ListenCheck {
      * Warns about host names that resolve to loopback. Many systems map the host's own name to an address that other
      * hosts cannot reach.
      */
-    void findLoopbackNames(Problems hints) {
-        settings.places().forEach((key, address) -> findLoopbackName(key, address, hints));
+    void checkLoopbackNames(Problems hints) {
+        settings.listenAddresses().forEach((key, address) -> checkLoopbackName(key, address, hints));
     }
 
-    static void findLoopbackName(String key, InetSocketAddress address, Problems hints) {
+    static void checkLoopbackName(String key, InetSocketAddress address, Problems hints) {
         InetAddress ip = address.getAddress();
         String host = address.getHostString();
-        boolean isMeant = host.equals(ip.getHostAddress())
+        boolean isIntended = host.equals(ip.getHostAddress())
                 || host.toLowerCase(Locale.ROOT).contains("localhost");
-        if (ip.isLoopbackAddress() && !isMeant) {
+        if (ip.isLoopbackAddress() && !isIntended) {
             hints.add(
                     key,
                     host + " is " + ip.getHostAddress() + " here (/etc/hosts), so only local clients can connect",
@@ -125,16 +127,18 @@ final class ListenCheck {
      * Returns the TCP ports on which a process listens, from Linux's {@code /proc}; empty if this user cannot read
      * them.
      */
-    private static Optional<Set<Integer>> portsOf(ProcessHandle process) {
+    private static Optional<Set<Integer>> listeningPorts(ProcessHandle process) {
         Path proc = Path.of("/proc", Long.toString(process.pid()));
-        try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
-            Set<String> files = open.map(ListenCheck::target).collect(Collectors.toSet());
+        try (Stream<Path> descriptors = Files.list(proc.resolve("fd"))) {
+            Set<String> files = descriptors.map(ListenCheck::linkTarget).collect(Collectors.toSet());
             Set<Integer> ports = new HashSet<>();
             for (Path table : List.of(proc.resolve("net/tcp"), proc.resolve("net/tcp6"))) {
                 try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
                     rows.map(row -> row.strip().split(" +"))
-                            .filter(row -> row[STATE].equals(LISTENS) && files.contains("socket:[" + row[INODE] + "]"))
-                            .forEach(row -> ports.add(Integer.parseInt(row[ADDRESS].replaceFirst(".*:", ""), 16)));
+                            .filter(row -> row[STATE_COLUMN].equals(LISTEN_STATE)
+                                    && files.contains("socket:[" + row[INODE_COLUMN] + "]"))
+                            .forEach(row ->
+                                    ports.add(Integer.parseInt(row[ADDRESS_COLUMN].replaceFirst(".*:", ""), 16)));
                 }
             }
             return ports.isEmpty() ? Optional.empty() : Optional.of(ports);
@@ -143,7 +147,7 @@ final class ListenCheck {
         }
     }
 
-    private static String target(Path descriptor) {
+    private static String linkTarget(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString();
         } catch (IOException e) {

@@ -44,7 +44,7 @@ final class MergedCheck {
 
     void check() {
         for (NodeEndpoint endpoint : coin.nodes()) {
-            ask(endpoint);
+            checkNode(endpoint);
         }
         if (coin.wallet() != null) {
             checkWallet(coin.wallet());
@@ -52,25 +52,25 @@ final class MergedCheck {
     }
 
     private void checkWallet(PayingWallet wallet) {
-        Problems itsProblems = new Problems(part -> coin.key() + "." + part);
-        Problems itsHints = new Problems(part -> coin.key() + "." + part);
-        new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address(), List.of());
-        itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
-        itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
+        Problems walletProblems = new Problems(key -> coin.key() + "." + key);
+        Problems walletHints = new Problems(key -> coin.key() + "." + key);
+        new WalletCheck(wallet, walletProblems, walletHints).check(coin.chain(), coin.address(), List.of());
+        walletProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
+        walletHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
     }
 
-    private void ask(NodeEndpoint endpoint) {
+    private void checkNode(NodeEndpoint endpoint) {
         try {
-            askForWork(endpoint);
-            checkRights(endpoint);
+            requestWork(endpoint);
+            checkRpcPermissions(endpoint);
         } catch (ConfigurationException e) {
-            problems.addAll(e, wrong -> coin.key());
+            problems.addAll(e, key -> coin.key());
         } catch (NodeException e) {
             (e.isTransient() ? hints : problems).add(coin.key(), e.problem(), e.remedy());
         }
     }
 
-    private void askForWork(NodeEndpoint endpoint) {
+    private void requestWork(NodeEndpoint endpoint) {
         CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
         try (CoreMergedNode node = builder.buildMerged()) {
             MergedWork work = node.work(coin.address());
@@ -84,13 +84,13 @@ final class MergedCheck {
         }
     }
 
-    private void checkRights(NodeEndpoint endpoint) {
+    private void checkRpcPermissions(NodeEndpoint endpoint) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
-            NodeReport.addAge(
+            NodeReport.addVersionWarning(
                     DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
             List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
             if (!forbidden.isEmpty()) {
-                NodeException failure = NodeReport.lacking(forbidden, RpcRights.neededMergedMethods());
+                NodeException failure = NodeReport.missingPermissions(forbidden, RpcRights.neededMergedMethods());
                 problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
             }
         }

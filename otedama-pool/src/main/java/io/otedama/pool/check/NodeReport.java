@@ -46,12 +46,12 @@ record NodeReport(
         @Nullable NodeException failure,
         DaemonAge.@Nullable Doubt age) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
-    private static final String CUT_OFF =
+    private static final String ISOLATED_HINT =
             ". If it never finishes syncing, it has no good peers, enforces a rule that other nodes "
                     + "do not, or its chain has stalled (docs/chains.md)";
 
     /** Returns the failure for an RPC user that may not call some of the methods that the pool needs. */
-    static NodeException lacking(List<String> forbidden, Collection<String> needed) {
+    static NodeException missingPermissions(List<String> forbidden, Collection<String> needed) {
         return forbidden.size() == needed.size()
                 ? new NodeException(
                         "the node rejects every RPC call (HTTP 403)", "Allow this host with rpcallowip", null)
@@ -78,17 +78,17 @@ record NodeReport(
      *
      * @param algorithm the configured algorithm; null for the chain's default
      */
-    static List<NodeReport> askAll(List<NodeEndpoint> nodes, @Nullable String algorithm) {
-        return nodes.stream().map(node -> ask(node, algorithm)).toList();
+    static List<NodeReport> queryAll(List<NodeEndpoint> nodes, @Nullable String algorithm) {
+        return nodes.stream().map(node -> query(node, algorithm)).toList();
     }
 
-    private static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
+    private static NodeReport query(NodeEndpoint endpoint, @Nullable String algorithm) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
             if (!forbidden.isEmpty()) {
-                throw lacking(forbidden, RpcRights.neededMethods());
+                throw missingPermissions(forbidden, RpcRights.neededMethods());
             }
-            return ask(endpoint.name(), client, algorithm);
+            return query(endpoint.name(), client, algorithm);
         } catch (NodeException e) {
             NodeException failure = e instanceof UnauthorizedException
                     ? new NodeException("the node rejects the user and password or cookie", e.remedy(), e)
@@ -97,7 +97,7 @@ record NodeReport(
         }
     }
 
-    private static NodeReport ask(String name, JsonRpcClient client, @Nullable String algorithm) {
+    private static NodeReport query(String name, JsonRpcClient client, @Nullable String algorithm) {
         CoinRpc rpc = new CoinRpc(client);
         Hash256 genesis = rpc.genesis();
         Network network = new ChainSearch(rpc)
@@ -105,23 +105,24 @@ record NodeReport(
                 .map(found -> ChainSearch.minedWith(found, algorithm))
                 .orElse(null);
         if (network == null) {
-            String blockZero = "the node has the genesis block " + genesis + UnknownChain.difference(genesis);
+            String genesisDetail = "the node has the genesis block " + genesis + UnknownChain.difference(genesis);
             throw new NodeException(
-                    "its chain is unknown (" + blockZero + ")", UnknownChain.remedy(rpc, genesis), null);
+                    "its chain is unknown (" + genesisDetail + ")", UnknownChain.remedy(rpc, genesis), null);
         }
         ChainState state = rpc.chainState();
         Work work = Work.UNKNOWN;
         NodeException failure = null;
         try {
-            work = askForWork(rpc, network);
+            work = requestTemplate(rpc, network);
             if (work.block() == BlockTrial.Outcome.REFUSED) {
                 failure = new NodeException(
                         work.note(), "Use another node: this one would reject every block that the pool finds", null);
             }
         } catch (NodeException e) {
             if (e.isTransient()) {
-                String none = e.getMessage() + ". " + e.remedy() + (isCutOff(e, state) ? CUT_OFF : "");
-                work = new Work(List.of(), none, null, "");
+                String notReadyReason =
+                        e.getMessage() + ". " + e.remedy() + (isIsolated(e, state) ? ISOLATED_HINT : "");
+                work = new Work(List.of(), notReadyReason, null, "");
             } else {
                 failure = e;
             }
@@ -138,15 +139,15 @@ record NodeReport(
     }
 
     /** Requests and parses a block template as the pool does, and tests a block proposal built from it. */
-    private static Work askForWork(CoinRpc rpc, Network network) {
+    private static Work requestTemplate(CoinRpc rpc, Network network) {
         NodeTemplate template = rpc.template(network);
         BlockTrial trial = BlockTrial.of(rpc, template);
         return new Work(template.rules(), null, trial.outcome(), trial.about(template));
     }
 
-    private static boolean isCutOff(NodeException refusal, ChainState state) {
-        return refusal instanceof RpcException answer
-                && answer.code() == RpcException.INITIAL_DOWNLOAD
+    private static boolean isIsolated(NodeException failure, ChainState state) {
+        return failure instanceof RpcException rpcError
+                && rpcError.code() == RpcException.INITIAL_DOWNLOAD
                 && state.headers() <= state.height();
     }
 
@@ -158,7 +159,7 @@ record NodeReport(
         }
     }
 
-    boolean givesWork() {
+    boolean suppliesTemplates() {
         return work.none() == null && failure == null;
     }
 
@@ -174,7 +175,7 @@ record NodeReport(
         return name + " chain=" + (network == null ? "?" : network.name()) + " height=" + height + " synced=" + synced
                 + " peers=" + (peers < 0 ? "?" : peers) + " algorithm="
                 + (network == null ? "?" : network.algorithm()) + " rules=" + String.join(",", work.rules()) + " work="
-                + (givesWork() ? "yes" : "no") + " block="
+                + (suppliesTemplates() ? "yes" : "no") + " block="
                 + (work.block() == null ? "?" : work.block().name().toLowerCase(Locale.ROOT));
     }
 
@@ -194,15 +195,16 @@ record NodeReport(
             } else if (!report.work().note().isEmpty()) {
                 LOG.warn("{}: {}", report.name(), report.work().note());
             }
-            addAge(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
+            addVersionWarning(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
         }
     }
 
     /** Reports a node that is too old as a problem, and an upcoming or uncertain version issue as a hint. */
-    static void addAge(DaemonAge.@Nullable Doubt doubt, String key, String daemon, Problems problems, Problems hints) {
-        if (doubt != null) {
-            Problems list = doubt.kind() == DaemonAge.Kind.TOO_OLD ? problems : hints;
-            list.add(key, daemon + " " + doubt.problem(), doubt.kind().remedy());
+    static void addVersionWarning(
+            DaemonAge.@Nullable Doubt warning, String key, String daemon, Problems problems, Problems hints) {
+        if (warning != null) {
+            Problems findings = warning.kind() == DaemonAge.Kind.TOO_OLD ? problems : hints;
+            findings.add(key, daemon + " " + warning.problem(), warning.kind().remedy());
         }
     }
 }

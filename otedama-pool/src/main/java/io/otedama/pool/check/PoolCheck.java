@@ -44,45 +44,48 @@ public final class PoolCheck {
     public void run() {
         Problems problems = new Problems(options::written);
         // The ports may be held by the program that this pool is going to replace.
-        Problems taken = new Problems(options::written);
+        Problems portsInUse = new Problems(options::written);
         try {
             PoolSettings settings = load();
             Problems hints = new Problems(options::written);
-            StartCheck start = new StartCheck(settings, problems, hints, this::print);
-            start.ofMachine(taken);
-            JournalCheck books = new JournalCheck(settings, problems, hints);
-            books.checkStore();
-            Network network = start.ofEveryNode();
-            start.ofNotifications();
+            StartCheck startCheck = new StartCheck(settings, problems, hints, this::print);
+            startCheck.checkHost(portsInUse);
+            JournalCheck journalCheck = new JournalCheck(settings, problems, hints);
+            journalCheck.checkStore();
+            Network network = startCheck.ofEveryNode();
+            startCheck.ofNotifications();
             if (network != null) {
                 settings.warnings(network)
                         .forEach(warning -> hints.add(warning.key(), warning.problem(), warning.remedy()));
                 new UpstreamCheck(settings, problems, hints)
-                        .check(network, output::tell)
-                        .forEach(line -> output.contract("check: upstream " + line));
+                        .check(network, output::printMessage)
+                        .forEach(line -> output.printResult("check: upstream " + line));
             }
 
-            callMembers(settings.federation(), network);
-            books.check(network).ifPresent(change -> output.contract("check: payout: " + change));
-            Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output.tell(hint.toString()));
+            contactPeers(settings.federation(), network);
+            journalCheck.check(network).ifPresent(change -> output.printResult("check: payout: " + change));
+            Stream.concat(hints.list().stream(), portsInUse.list().stream())
+                    .forEach(hint -> output.printMessage(hint.toString()));
             if (problems.isEmpty()) {
-                start.compareBranches();
+                startCheck.compareBranches();
             }
             if (problems.isEmpty() && network != null) {
-                tryHashing(
+                benchmarkHashing(
                         Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
             }
             problems.throwIfAny();
         } catch (ConfigurationException e) {
-            output.contract("check: problems=" + e.problems().size());
+            output.printResult("check: problems=" + e.problems().size());
             throw e;
         }
-        output.contract("check: ok"
-                + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
+        output.printResult("check: ok"
+                + (portsInUse.isEmpty()
+                        ? ""
+                        : " portsTaken=" + portsInUse.list().size()));
     }
 
     private void print(String line) {
-        output.contract("check: " + line);
+        output.printResult("check: " + line);
     }
 
     /**
@@ -97,7 +100,7 @@ public final class PoolCheck {
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems all = new Problems(options::written);
                 all.addAll(e, key -> key);
-                List<NodeReport> reports = NodeReport.askAll(options.nodes(), null);
+                List<NodeReport> reports = NodeReport.queryAll(options.nodes(), null);
                 NodeReport.lines(reports).forEach(this::print);
                 NodeReport.addFailures(reports, all, new Problems(options::written));
                 all.throwIfAny();
@@ -110,23 +113,23 @@ public final class PoolCheck {
      * Contacts the peer pools, so that a mistyped key or port shows before the pool runs. None of them has to be
      * reachable for the pool to start.
      */
-    private void callMembers(@Nullable FederationSettings federation, @Nullable Network network) {
+    private void contactPeers(@Nullable FederationSettings federation, @Nullable Network network) {
         if (federation == null || network == null) {
             return;
         }
         try {
             Federation.call(federation.keyFile(), federation.members(), network, federation.name())
-                    .forEach((member, answer) -> output.contract("check: pool " + member + ": " + answer));
+                    .forEach((peer, response) -> output.printResult("check: pool " + peer + ": " + response));
         } catch (IOException e) {
             LOG.debug("{}", e.getMessage()); // The file check reports an unreadable key file.
         }
     }
 
     /** Prints how many hashes of an expensive algorithm are computed together. The speedup is logged. */
-    private void tryHashing(ProofOfWork algorithm) {
+    private void benchmarkHashing(ProofOfWork algorithm) {
         if (algorithm.costClass() == CostClass.EXPENSIVE) {
-            int together = HashTrial.quickest(algorithm).newHasher().lanes();
-            output.contract("check: algorithm=" + algorithm.name() + " hashedTogether=" + together);
+            int lanes = HashTrial.quickest(algorithm).newHasher().lanes();
+            output.printResult("check: algorithm=" + algorithm.name() + " hashedTogether=" + lanes);
         }
     }
 }

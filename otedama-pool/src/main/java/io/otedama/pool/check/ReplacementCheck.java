@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplacementCheck {
     /** The maximum number of mempool transactions to inspect. On most chains one of that many is replaceable. */
-    private static final int MOST_LOOKED_AT = 100;
+    private static final int MAX_INSPECTED = 100;
 
     /** {@code MAX_BIP125_RBF_SEQUENCE}. */
-    private static final long REPLACEABLE = 0xffff_fffdL;
+    private static final long MAX_RBF_SEQUENCE = 0xffff_fffdL;
 
     private final JsonRpcClient client;
 
@@ -34,7 +34,7 @@ final class ReplacementCheck {
      *
      * @param address the address that the test transaction pays
      */
-    boolean isRefused(String address) {
+    boolean rejectsReplacements(String address) {
         try {
             JsonNode spent = replaceableInput();
             return spent != null && isConflict(spent, address);
@@ -45,21 +45,21 @@ final class ReplacementCheck {
 
     private @Nullable JsonNode replaceableInput() {
         return StreamSupport.stream(client.ask("getrawmempool").spliterator(), false)
-                .limit(MOST_LOOKED_AT)
+                .limit(MAX_INSPECTED)
                 .map(JsonNode::asText)
                 .filter(txid -> client.ask("getmempoolentry", txid)
                         .path("bip125-replaceable")
                         .asBoolean(false))
                 .map(txid -> client.ask("getrawtransaction", txid, true).path("vin"))
                 .flatMap(inputs -> StreamSupport.stream(inputs.spliterator(), false))
-                .filter(input -> input.path("sequence").asLong(Long.MAX_VALUE) <= REPLACEABLE)
+                .filter(input -> input.path("sequence").asLong(Long.MAX_VALUE) <= MAX_RBF_SEQUENCE)
                 .findFirst()
                 .orElse(null);
     }
 
     private boolean isConflict(JsonNode spent, String address) {
         Map<String, Object> input = Map.of(
-                "txid", spent.path("txid").asText(), "vout", spent.path("vout").asInt(), "sequence", REPLACEABLE);
+                "txid", spent.path("txid").asText(), "vout", spent.path("vout").asInt(), "sequence", MAX_RBF_SEQUENCE);
         String raw = client.ask("createrawtransaction", List.of(input), Map.of(address, 1))
                 .asText();
         JsonNode verdict = client.ask("testmempoolaccept", List.of(raw)).path(0);

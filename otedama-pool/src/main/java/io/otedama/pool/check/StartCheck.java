@@ -56,16 +56,16 @@ public final class StartCheck {
     public static void require(PoolSettings settings, UnaryOperator<String> keyNames) {
         Problems problems = new Problems(keyNames);
         StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
-        check.ofMachine(problems);
+        check.checkHost(problems);
         Path data = settings.data();
         // Checked only here, because the check command may run before the cluster is created.
         if (settings.replica() != null && data != null) {
             problems.attempt(key -> key, () -> {
                 ReplicaEngine.require();
-                return ClusterKey.ofMember(data);
+                return ClusterKey.ofActiveNode(data);
             });
         }
-        Network network = check.ofChain(check.coin.checkAnyNode());
+        Network network = check.checkChain(check.coin.checkAnyNode());
         var unused = new JournalCheck(settings, problems, check.hints).check(network);
         problems.throwIfAny();
     }
@@ -73,11 +73,11 @@ public final class StartCheck {
     /**
      * Checks the host's files and ports.
      *
-     * @param taken receives the ports that other programs are currently using
+     * @param portsInUse receives the ports that other programs are currently using
      */
-    void ofMachine(Problems taken) {
+    void checkHost(Problems portsInUse) {
         new FilesCheck(settings, System.getProperty("user.name"), problems, hints).check();
-        new ListenCheck(settings).tryPorts(problems, taken);
+        new ListenCheck(settings).tryPorts(problems, portsInUse);
         try {
             SessionStores.requireAvailable(settings.sessionStore());
         } catch (ConfigurationException e) {
@@ -89,17 +89,17 @@ public final class StartCheck {
     /** Checks every node, then the settings against their chain. Returns that chain; null if it remains unknown. */
     @Nullable
     Network ofEveryNode() {
-        return ofChain(coin.checkEveryNode());
+        return checkChain(coin.checkEveryNode());
     }
 
     /** Checks addresses, wallets, merged coins and plug-ins against the chain that the nodes have reported, if any. */
-    private @Nullable Network ofChain(@Nullable Network reported) {
+    private @Nullable Network checkChain(@Nullable Network reported) {
         Network network = settings.isWithoutNodes() ? settings.upstreams().chainWithoutNodes() : reported;
-        problems.addFurther(settings.problems(network));
+        problems.addForNewKeys(settings.problems(network));
         if (network != null && settings.algorithmName() == null) {
             problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
         }
-        ofLaterWork(network);
+        checkLatentProblems(network);
         OpenPlugins.check(settings, network, problems, hints);
         return network;
     }
@@ -119,11 +119,11 @@ public final class StartCheck {
      *
      * @param network that the daemons are on; null when none has told
      */
-    public void ofLaterWork(@Nullable Network network) {
-        new ListenCheck(settings).findLoopbackNames(hints);
+    public void checkLatentProblems(@Nullable Network network) {
+        new ListenCheck(settings).checkLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
         if (settings.data() != null) {
-            hints.tryOut(
+            hints.tryStep(
                     "data",
                     SqliteStore::requireLibrary,
                     "Until this is fixed the dashboard shows no history of miners and payments");
@@ -134,7 +134,7 @@ public final class StartCheck {
         AmountsCheck amounts = new AmountsCheck(settings, hints);
         amounts.checkReserve(network, coin::nextSubsidy);
         coin.checkWallet(network);
-        findMissingWallets();
+        checkMissingWallets();
         IgnoredLedger.addHint(settings, hints);
         settings.merged().forEach(merged -> new MergedCheck(merged, problems, hints).check());
         coin.checkConnections(network);
@@ -145,7 +145,7 @@ public final class StartCheck {
      * Warns about missing wallets. Only a scheme that pays the block's finder in the coinbase needs none, because only
      * then does every payee fit into the coinbase.
      */
-    private void findMissingWallets() {
+    private void checkMissingWallets() {
         PayoutTerms terms = settings.payout();
         if (terms == null || settings.engine().manualPayments()) {
             return;

@@ -67,12 +67,12 @@ public final class UpstreamCheck {
      * Logs in up to twice, because a Stratum V2 pool may grant exactly the size requested.
      */
     public static int extranonceBytes(StratumUpstream login, Network chain) {
-        int usual = WorkSources.DEFAULT_EXTRANONCE_BYTES;
-        UpstreamTrial modest = trial(login, chain, WorkSources.MIN_EXTRANONCE_BYTES);
-        boolean grantsLess = modest.problem() == null
-                && modest.extranonceBytes() < usual
-                && trial(login, chain, usual).problem() != null;
-        return grantsLess ? modest.extranonceBytes() : usual;
+        int defaultBytes = WorkSources.DEFAULT_EXTRANONCE_BYTES;
+        UpstreamTrial minimalTrial = trial(login, chain, WorkSources.MIN_EXTRANONCE_BYTES);
+        boolean grantsLess = minimalTrial.problem() == null
+                && minimalTrial.extranonceBytes() < defaultBytes
+                && trial(login, chain, defaultBytes).problem() != null;
+        return grantsLess ? minimalTrial.extranonceBytes() : defaultBytes;
     }
 
     private static UpstreamTrial trial(StratumUpstream login, Network chain, int extranonceBytes) {

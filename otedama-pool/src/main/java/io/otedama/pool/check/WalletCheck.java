@@ -54,60 +54,60 @@ final class WalletCheck {
     /**
      * Checks the wallet and its node.
      *
-     * @param mined the pool's chain; null if no node has reported it
+     * @param network the pool's chain; null if no node has reported it
      * @param address the address that block rewards go to; null if the pool mines only at upstream pools
-     * @param told the version warnings already reported for the pool's nodes; the wallet is usually on one of them, so
+     * @param reportedWarnings the version warnings already reported for the pool's nodes; the wallet is usually on one of them, so
      *     these are not repeated
      */
-    void check(@Nullable Network mined, @Nullable String address, List<DaemonAge.Doubt> told) {
+    void check(@Nullable Network network, @Nullable String address, List<DaemonAge.Doubt> reportedWarnings) {
         String name = wallet.endpoint().name();
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
             Hash256 genesis = new CoinRpc(client).genesis();
-            if (mined != null && !genesis.equals(mined.genesis())) {
+            if (network != null && !genesis.equals(network.genesis())) {
                 String found = Network.ofGenesis(genesis).map(Network::name).orElse("an unknown chain");
                 problems.add(
                         WALLET,
-                        "its node " + name + " is on " + found + ", the pool mines " + mined.name(),
-                        "Use the wallet of a node on " + mined.name());
+                        "its node " + name + " is on " + found + ", the pool mines " + network.name(),
+                        "Use the wallet of a node on " + network.name());
                 return;
             }
-            DaemonAge.Doubt age = mined == null ? null : DaemonAge.doubt(new CoinRpc(client), mined);
-            if (age != null && !told.contains(age)) {
-                NodeReport.addAge(age, WALLET, "its node " + name, hints, hints);
+            DaemonAge.Doubt versionWarning = network == null ? null : DaemonAge.doubt(new CoinRpc(client), network);
+            if (versionWarning != null && !reportedWarnings.contains(versionWarning)) {
+                NodeReport.addVersionWarning(versionWarning, WALLET, "its node " + name, hints, hints);
             }
-            ask(client, mined, address);
+            checkWalletInfo(client, network, address);
         } catch (NodeException e) {
             problems.add(WALLET, e.problem(), e.remedy());
         }
     }
 
-    private void ask(JsonRpcClient client, @Nullable Network mined, @Nullable String address) {
-        JsonNode about;
+    private void checkWalletInfo(JsonRpcClient client, @Nullable Network network, @Nullable String address) {
+        JsonNode walletInfo;
         try {
-            about = client.ask("getwalletinfo");
+            walletInfo = client.ask("getwalletinfo");
         } catch (RpcException e) {
-            explain(client, e);
+            reportWalletError(client, e);
             return;
         }
-        if (!about.path("private_keys_enabled").asBoolean(true)) {
+        if (!walletInfo.path("private_keys_enabled").asBoolean(true)) {
             problems.add(WALLET, "is watch-only and cannot sign payments", "Name a wallet that has private keys");
         }
-        if (about.has("unlocked_until")) {
-            checkPassphrase(client, about.path("unlocked_until").asLong() == 0);
+        if (walletInfo.has("unlocked_until")) {
+            checkPassphrase(client, walletInfo.path("unlocked_until").asLong() == 0);
         }
-        if (mined != null) {
-            tryToPay(mined);
+        if (network != null) {
+            checkCanPay(network);
         }
         if (address == null) {
             return;
         }
-        if (new ReplacementCheck(client).isRefused(address)) {
+        if (new ReplacementCheck(client).rejectsReplacements(address)) {
             hints.add(
                     WALLET,
                     "its node does not accept replace-by-fee, so the fee of a stuck payment cannot be bumped",
                     "Start it with mempoolreplacement=1 (litecoin.conf)");
         }
-        if (!isOwn(client, address)) {
+        if (!ownsAddress(client, address)) {
             hints.add(
                     "address",
                     "does not belong to the payout wallet, so block rewards do not fund payments",
@@ -123,7 +123,7 @@ final class WalletCheck {
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
             for (int i = 0; i < upstreams.size(); i++) {
                 String paysTo = upstreams.get(i).paysTo();
-                if (!paysTo.isEmpty() && !isOwn(client, paysTo)) {
+                if (!paysTo.isEmpty() && !ownsAddress(client, paysTo)) {
                     problems.add(
                             "upstreams[" + i + "].paysTo",
                             "does not belong to the payout wallet, so payments to it would never be shared",
@@ -158,11 +158,13 @@ final class WalletCheck {
     }
 
     /** Queries the wallet as a payout run would, because an old node may lack what a payment needs. */
-    private void tryToPay(Network mined) {
-        try (CoreWallet payer = wallet.open(null, mined)) {
-            var unused = payer.spendable();
-            payer.lag(null, 0)
-                    .ifPresent(why -> hints.add(WALLET, why, "Payments start automatically once the wallet is ready"));
+    private void checkCanPay(Network network) {
+        try (CoreWallet coreWallet = wallet.open(null, network)) {
+            var unused = coreWallet.spendable();
+            coreWallet
+                    .lag(null, 0)
+                    .ifPresent(reason ->
+                            hints.add(WALLET, reason, "Payments start automatically once the wallet is ready"));
         } catch (WalletException e) {
             if (e.reason() == Reason.NOT_ASKED) {
                 hints.add(
@@ -179,7 +181,7 @@ final class WalletCheck {
         }
     }
 
-    private static boolean isOwn(JsonRpcClient client, String address) {
+    private static boolean ownsAddress(JsonRpcClient client, String address) {
         for (String method : List.of("getaddressinfo", "validateaddress")) { // Older nodes have only the second method.
             try {
                 return client.ask(method, address).path("ismine").asBoolean(true);
@@ -191,50 +193,51 @@ final class WalletCheck {
     }
 
     /** Reports why {@code getwalletinfo} failed, usually because the node does not know the wallet. */
-    private void explain(JsonRpcClient client, RpcException refusal) {
-        if (refusal.isTransient()) {
-            hints.add(WALLET, String.valueOf(refusal.getMessage()), "Run check again when the node is ready");
+    private void reportWalletError(JsonRpcClient client, RpcException error) {
+        if (error.isTransient()) {
+            hints.add(WALLET, String.valueOf(error.getMessage()), "Run check again when the node is ready");
             return;
         }
-        List<String> loaded = names(client, "listwallets", "");
-        List<String> there = names(client, "listwalletdir", "wallets");
-        String wanted = wallet.endpoint().walletName();
-        if (refusal.code() == NOT_SPECIFIED) {
+        List<String> loaded = walletNames(client, "listwallets", "");
+        List<String> available = walletNames(client, "listwalletdir", "wallets");
+        String walletName = wallet.endpoint().walletName();
+        if (error.code() == NOT_SPECIFIED) {
             problems.add(
                     WALLET,
                     "does not name a wallet, and the node has several loaded",
-                    "Add /wallet/NAME to the URL. Loaded wallets: " + list(loaded));
-        } else if (refusal.code() == RpcException.UNKNOWN_METHOD && loaded.isEmpty() && there.isEmpty()) {
+                    "Add /wallet/NAME to the URL. Loaded wallets: " + quoteNames(loaded));
+        } else if (error.code() == RpcException.UNKNOWN_METHOD && loaded.isEmpty() && available.isEmpty()) {
             problems.add(WALLET, "the node has no wallet", "Start it without disablewallet=1, then: createwallet NAME");
-        } else if (refusal.code() != NOT_FOUND && refusal.code() != RpcException.UNKNOWN_METHOD) {
-            problems.add(WALLET, String.valueOf(refusal.getMessage()), refusal.remedy());
-        } else if (there.contains(wanted)) {
+        } else if (error.code() != NOT_FOUND && error.code() != RpcException.UNKNOWN_METHOD) {
+            problems.add(WALLET, String.valueOf(error.getMessage()), error.remedy());
+        } else if (available.contains(walletName)) {
             problems.add(
                     WALLET,
-                    "'" + wanted + "' is not loaded",
-                    "Load it, also at every node start, with the RPC call: loadwallet \"" + wanted + "\" true");
+                    "'" + walletName + "' is not loaded",
+                    "Load it, also at every node start, with the RPC call: loadwallet \"" + walletName + "\" true");
         } else {
             problems.add(
                     WALLET,
-                    "there is no wallet '" + wanted + "'",
-                    "Name one that exists: " + list(there) + ". Or create it with the RPC call: createwallet \""
-                            + wanted + "\"");
+                    "there is no wallet '" + walletName + "'",
+                    "Name one that exists: " + quoteNames(available)
+                            + ". Or create it with the RPC call: createwallet \"" + walletName + "\"");
         }
     }
 
-    private static List<String> names(JsonRpcClient client, String method, String field) {
+    private static List<String> walletNames(JsonRpcClient client, String method, String field) {
         try {
-            JsonNode answer = client.ask(method);
-            return StreamSupport.stream((field.isEmpty() ? answer : answer.path(field)).spliterator(), false)
-                    .map(one ->
-                            one.isTextual() ? one.asText() : one.path("name").asText())
+            JsonNode response = client.ask(method);
+            return StreamSupport.stream((field.isEmpty() ? response : response.path(field)).spliterator(), false)
+                    .map(entry -> entry.isTextual()
+                            ? entry.asText()
+                            : entry.path("name").asText())
                     .toList();
         } catch (RpcException | ForbiddenException e) {
             return List.of();
         }
     }
 
-    private static String list(List<String> names) {
+    private static String quoteNames(List<String> names) {
         return names.isEmpty() ? "none" : "'" + String.join("', '", names) + "'";
     }
 }

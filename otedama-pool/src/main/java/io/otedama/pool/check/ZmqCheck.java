@@ -62,17 +62,17 @@ final class ZmqCheck {
                 .filter(publisher -> address.equals("tcp://" + publisher.node() + port))
                 .toList();
         // A host can have several names, so fall back to matching by port alone.
-        List<Publisher> meant = onHost.isEmpty() ? onPort : onHost;
-        if (!meant.isEmpty()
-                && meant.stream().noneMatch(publisher -> publisher.type().equals(HASHBLOCK))) {
-            String options = meant.stream()
+        List<Publisher> candidates = onHost.isEmpty() ? onPort : onHost;
+        if (!candidates.isEmpty()
+                && candidates.stream().noneMatch(publisher -> publisher.type().equals(HASHBLOCK))) {
+            String options = candidates.stream()
                     .map(publisher -> "zmq" + publisher.type())
                     .distinct()
                     .collect(Collectors.joining(", "));
             problems.add(
                     "zmq",
                     address + " is the node's " + options + " port and sends no hashblock notifications",
-                    "Add zmqpubhashblock=" + meant.get(0).address()
+                    "Add zmqpubhashblock=" + candidates.get(0).address()
                             + " to the node's configuration; topics can share a port");
         }
     }

@@ -26,34 +26,34 @@ public final class CommandOutput {
     private static final String OVERWRITE = "\r";
     private static final String CLEAR_REST = "\u001b[K";
 
-    private final AtomicBoolean live = new AtomicBoolean();
+    private final AtomicBoolean statusLineActive = new AtomicBoolean();
     private final PrintStream out;
     private final PrintStream err;
     private final boolean terminal;
-    private final String speaker;
+    private final String prefix;
 
     /** @param terminal whether {@code err} is a terminal, so that a line may be overwritten */
     public CommandOutput(PrintStream out, PrintStream err, boolean terminal) {
         this(out, err, terminal, "");
     }
 
-    private CommandOutput(PrintStream out, PrintStream err, boolean terminal, String speaker) {
+    private CommandOutput(PrintStream out, PrintStream err, boolean terminal, String prefix) {
         this.out = out;
         this.err = err;
         this.terminal = terminal;
-        this.speaker = speaker;
+        this.prefix = prefix;
     }
 
     /** Returns an output on this process's standard streams. */
     public static CommandOutput ofProcess() {
-        return new CommandOutput(System.out, System.err, isWatched());
+        return new CommandOutput(System.out, System.err, isStderrTerminal());
     }
 
     /** Returns whether standard error is a terminal. Java's own test covers only all three streams together. */
     @SuppressWarnings(
             "SystemConsoleNull") // System.console() is only called on Java versions where null means that there is no
-                                 // terminal.
-    private static boolean isWatched() {
+    // terminal.
+    private static boolean isStderrTerminal() {
         if (Files.isSymbolicLink(STDERR)) {
             try {
                 String target = Files.readSymbolicLink(STDERR).toString();
@@ -70,7 +70,7 @@ public final class CommandOutput {
      * Returns the output for one of several pools in a process: messages are prefixed with the pool's name, and
      * standard output is discarded.
      */
-    public CommandOutput ofOneAmongSeveral(String name) {
+    public CommandOutput withPoolName(String name) {
         return new CommandOutput(new PrintStream(OutputStream.nullOutputStream()), err, terminal, name + ": ");
     }
 
@@ -90,26 +90,26 @@ public final class CommandOutput {
      * Prints and flushes a line that scripts may parse. Control characters are escaped, so user input cannot add
      * lines.
      */
-    public void contract(String line) {
-        endLive();
+    public void printResult(String line) {
+        endStatusLine();
         out.println(CONTROL.matcher(line)
-                .replaceAll(found -> String.format(
-                        Locale.ROOT, "\\\\u%04x", (int) found.group().charAt(0))));
+                .replaceAll(match -> String.format(
+                        Locale.ROOT, "\\\\u%04x", (int) match.group().charAt(0))));
         out.flush();
     }
 
-    /** Prints a table on standard output, line by line through {@link #contract}. */
+    /** Prints a table on standard output, line by line through {@link #printResult}. */
     public void table(TextTable table) {
-        table.lines().forEach(this::contract);
+        table.lines().forEach(this::printResult);
     }
 
     /** Prints an object as one line of JSON. */
     public void json(Object object) {
-        contract(Json.line(object));
+        printResult(Json.line(object));
     }
 
     /** Prints a message on standard error, prefixed with the program's name. */
-    public void tell(String message) {
+    public void printMessage(String message) {
         note("otedama-pool: " + message);
     }
 
@@ -117,17 +117,17 @@ public final class CommandOutput {
      * Draws a status line that overwrites the previous one. Does nothing unless standard error is a terminal. Any other
      * output ends the status line.
      */
-    public void live(String text) {
+    public void showStatusLine(String text) {
         if (terminal) {
             err.print(OVERWRITE + text + CLEAR_REST);
             err.flush();
-            live.set(true);
+            statusLineActive.set(true);
         }
     }
 
     /** Ends the status line, if any, so that the next output starts on a new line. */
-    public void endLive() {
-        if (live.getAndSet(false)) {
+    public void endStatusLine() {
+        if (statusLineActive.getAndSet(false)) {
             err.println();
             err.flush();
         }
@@ -135,8 +135,8 @@ public final class CommandOutput {
 
     /** Prints a line on standard error. */
     public void note(String line) {
-        endLive();
-        err.println(speaker + line);
+        endStatusLine();
+        err.println(prefix + line);
         err.flush();
     }
 }

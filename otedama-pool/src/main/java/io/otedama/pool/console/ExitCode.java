@@ -12,7 +12,7 @@ public final class ExitCode {
     public static final int CONFIGURATION = 2;
 
     /** The ledger does not match the journal. */
-    public static final int DIFFERS = 1;
+    public static final int LEDGER_MISMATCH = 1;
 
     /** The journal is missing or cannot be read. */
     public static final int UNREADABLE = 2;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Formats command results as single-line JSON or as {@code key=value} pairs. Thread-safe. */
 public final class Json {
     /** Maps component names of the engine's records to the field names used in the output. */
-    private static final Map<String, String> NAMES = Map.of(
+    private static final Map<String, String> FIELD_NAMES = Map.of(
             "sinceMillis", "since",
             "untilMillis", "until",
             "epochMillis", "time",
@@ -22,20 +22,20 @@ public final class Json {
             "lastSequence", "last");
 
     private static final ObjectMapper MAPPER = new ObjectMapper()
-            .setPropertyNamingStrategy(new Names())
+            .setPropertyNamingStrategy(new FieldNaming())
             .registerModule(new SimpleModule()
                     .addSerializer(
                             BigInteger.class,
                             ToStringSerializer
                                     .instance) // Written as a string, because other JSON parsers keep only 53 bits of a
-                                               // number.
+                    // number.
                     .addSerializer(Instant.class, ToStringSerializer.instance));
 
     @SuppressWarnings("serial") // Never serialised.
-    private static final class Names extends PropertyNamingStrategies.NamingBase {
+    private static final class FieldNaming extends PropertyNamingStrategies.NamingBase {
         @Override
         public String translate(String name) {
-            return NAMES.getOrDefault(name, name);
+            return FIELD_NAMES.getOrDefault(name, name);
         }
     }
 

@@ -35,9 +35,9 @@ public enum LogFormat {
 
     /** Parses the option's value. Blank text, as from an empty environment variable, selects the default. */
     public static LogFormat ofOption(String text) {
-        String word = text.isBlank() ? TEXT.name() : text.strip();
+        String name = text.isBlank() ? TEXT.name() : text.strip();
         for (LogFormat format : values()) {
-            if (format.name().equalsIgnoreCase(word)) {
+            if (format.name().equalsIgnoreCase(name)) {
                 return format;
             }
         }
@@ -50,9 +50,9 @@ public enum LogFormat {
      * logging configuration.
      */
     public void apply(LoggerContext context) {
-        Appender<ILoggingEvent> known =
+        Appender<ILoggingEvent> existing =
                 context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER);
-        if (this == JSON && known instanceof OutputStreamAppender<ILoggingEvent> appender) {
+        if (this == JSON && existing instanceof OutputStreamAppender<ILoggingEvent> appender) {
             LogstashEncoder encoder = new LogstashEncoder();
             encoder.setContext(context);
             encoder.setJsonFactoryDecorator(new TextValues());
@@ -71,10 +71,10 @@ public enum LogFormat {
             module.setSerializerModifier(new BeanSerializerModifier() {
                 @Override
                 public JsonSerializer<?> modifySerializer(
-                        SerializationConfig config, BeanDescription type, JsonSerializer<?> usual) {
-                    return usual instanceof BeanSerializerBase || usual instanceof UnknownSerializer
+                        SerializationConfig config, BeanDescription type, JsonSerializer<?> serializer) {
+                    return serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer
                             ? ToStringSerializer.instance
-                            : usual;
+                            : serializer;
                 }
             });
             ((ObjectMapper) factory.getCodec()).registerModule(module);

@@ -20,20 +20,21 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     /**
      * The start of the log pattern. If several pools run in one process, it ends with the name of the pool that logs.
      */
-    private static final String HEAD = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %replace(%X{"
+    private static final String PREFIX_PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %replace(%X{"
             + PoolLogName.KEY + "}: ){'^: $', ''}";
 
     /**
      * The message pattern. Line breaks and terminal control characters become '?', so an event stays on one line
      * whatever a miner sent.
      */
-    private static final String MESSAGE = "%replace(%replace(%fields){'[\\p{C}\\p{Zl}\\p{Zp}]', '?'}){' +$', ''}%n";
+    private static final String MESSAGE_PATTERN =
+            "%replace(%replace(%fields){'[\\p{C}\\p{Zl}\\p{Zp}]', '?'}){' +$', ''}%n";
 
     /**
      * The exception pattern. An exception's message is indented after its class name, so that it cannot forge a log
      * line.
      */
-    private static final String EXCEPTION =
+    private static final String EXCEPTION_PATTERN =
             "%replace(%replace(%ex){'[\\p{C}\\p{Zl}\\p{Zp}&&[^\\n\\t]]', '?'}){'\\n(?=[^\\t])', '$0    '}%nopex";
 
     @Override
@@ -75,7 +76,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         PatternLayout layout = new PatternLayout();
         layout.setContext(context);
         layout.getInstanceConverterMap().put("fields", LogFields::new);
-        layout.setPattern(HEAD + MESSAGE + EXCEPTION);
+        layout.setPattern(PREFIX_PATTERN + MESSAGE_PATTERN + EXCEPTION_PATTERN);
         layout.start();
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);

@@ -19,13 +19,13 @@ public abstract class PoolCommand implements Callable<Integer> {
     }
 
     /** Returns the signal that asks the command to stop. */
-    protected StopSignal stop() {
-        return Objects.requireNonNull(parent).stop();
+    protected StopSignal stopSignal() {
+        return Objects.requireNonNull(parent).stopSignal();
     }
 
     /** Prints why the command failed, and returns the given exit code. */
-    protected final int fail(int exitCode, @Nullable String why) {
-        output().tell(String.valueOf(why));
+    protected final int fail(int exitCode, @Nullable String message) {
+        output().printMessage(String.valueOf(message));
         return exitCode;
     }
 }

@@ -19,7 +19,7 @@ public final class PoolLogName extends TurboFilter {
     /** The MDC key. {@link LogSetup} prints its value before the message; in JSON it is a field. */
     static final String KEY = "pool";
 
-    private static final InheritableThreadLocal<@Nullable String> SPEAKER = new InheritableThreadLocal<>();
+    private static final InheritableThreadLocal<@Nullable String> POOL_NAME = new InheritableThreadLocal<>();
 
     private PoolLogName() {}
 
@@ -27,7 +27,7 @@ public final class PoolLogName extends TurboFilter {
      * Installs the filter, so that later log lines carry pool names. Does nothing if the logging back end is not
      * Logback.
      */
-    public static void begin() {
+    public static void install() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && context.getTurboFilterList().stream().noneMatch(PoolLogName.class::isInstance)) {
             context.addTurboFilter(new PoolLogName());
@@ -35,13 +35,13 @@ public final class PoolLogName extends TurboFilter {
     }
 
     /** Runs an action so that its log lines, and those of the threads it starts, are tagged with a pool's name. */
-    public static <T> T as(String pool, Supplier<T> work) {
-        String before = SPEAKER.get();
-        SPEAKER.set(pool);
+    public static <T> T callAs(String pool, Supplier<T> action) {
+        String previous = POOL_NAME.get();
+        POOL_NAME.set(pool);
         try {
-            return work.get();
+            return action.get();
         } finally {
-            SPEAKER.set(before);
+            POOL_NAME.set(previous);
         }
     }
 
@@ -53,11 +53,11 @@ public final class PoolLogName extends TurboFilter {
             @Nullable String format,
             Object @Nullable [] values,
             @Nullable Throwable thrown) {
-        String speaker = SPEAKER.get();
-        if (speaker == null) {
+        String poolName = POOL_NAME.get();
+        if (poolName == null) {
             MDC.remove(KEY);
         } else {
-            MDC.put(KEY, speaker);
+            MDC.put(KEY, poolName);
         }
         return FilterReply.NEUTRAL;
     }

@@ -21,24 +21,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class StopSignal {
     /** The graceful shutdown timeout; slightly less than service managers wait before they kill a pool. */
-    private static final long DRAIN_SECONDS = 55;
+    private static final long DRAIN_TIMEOUT_SECONDS = 55;
 
     /** The signals that request a stop, each with the exit code that a shell expects for it. */
     private static final Map<String, Integer> SIGNALS = Map.of("INT", 130, "TERM", 143);
 
     private final CompletableFuture<Void> requested = new CompletableFuture<>();
     private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
-    private volatile boolean onlyReads;
+    private volatile boolean readOnly;
 
     /**
      * Creates a stop signal that is triggered by this process's signals.
      *
-     * @param last the cleanup to run just before the JVM is halted, which skips the JVM's own exit actions
+     * @param cleanup the cleanup to run just before the JVM is halted, which skips the JVM's own exit actions
      */
-    public static StopSignal ofProcess(Runnable last) {
+    public static StopSignal ofProcess(Runnable cleanup) {
         StopSignal signal = new StopSignal();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> signal.drainAndHalt(last), "otedama-stop"));
-        endAtTheSecond();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> signal.drainAndHalt(cleanup), "otedama-stop"));
+        haltOnSecondSignal();
         return signal;
     }
 
@@ -46,22 +46,22 @@ public final class StopSignal {
      * Installs handlers that halt the process on a second signal, which the JVM would otherwise ignore. Uses reflection
      * because {@code sun.misc.Signal} is not a standard API and may be missing.
      */
-    private static void endAtTheSecond() {
-        AtomicBoolean asked = new AtomicBoolean();
+    private static void haltOnSecondSignal() {
+        AtomicBoolean signalled = new AtomicBoolean();
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            for (Map.Entry<String, Integer> one : SIGNALS.entrySet()) {
-                Object ours = Proxy.newProxyInstance(
+            for (Map.Entry<String, Integer> entry : SIGNALS.entrySet()) {
+                Object signalHandler = Proxy.newProxyInstance(
                         StopSignal.class.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
-                            if (asked.getAndSet(true)) {
-                                Runtime.getRuntime().halt(one.getValue());
+                            if (signalled.getAndSet(true)) {
+                                Runtime.getRuntime().halt(entry.getValue());
                             }
-                            System.exit(one.getValue());
+                            System.exit(entry.getValue());
                             return null;
                         });
                 signal.getMethod("handle", signal, handler)
-                        .invoke(null, signal.getConstructor(String.class).newInstance(one.getKey()), ours);
+                        .invoke(null, signal.getConstructor(String.class).newInstance(entry.getKey()), signalHandler);
             }
         } catch (ReflectiveOperationException e) {
             return; // Without the handlers, a second signal is ignored and the graceful shutdown continues.
@@ -83,9 +83,9 @@ public final class StopSignal {
     }
 
     /** Waits for a stop request. Returns true as soon as there is one, or false after the timeout. */
-    public boolean isRequestedWithin(Duration time) throws InterruptedException {
+    public boolean isRequestedWithin(Duration timeout) throws InterruptedException {
         try {
-            requested.get(time.toMillis(), TimeUnit.MILLISECONDS);
+            requested.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             return false;
@@ -96,9 +96,9 @@ public final class StopSignal {
      * Like {@link #isRequestedWithin}, but treats an interrupt as a stop request and keeps the thread's interrupt flag
      * set.
      */
-    public boolean endsWithin(Duration time) {
+    public boolean awaitStopOrInterrupt(Duration timeout) {
         try {
-            return isRequestedWithin(time);
+            return isRequestedWithin(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
@@ -106,8 +106,8 @@ public final class StopSignal {
     }
 
     /** Marks the command that is starting as read-only, so that it needs no graceful shutdown. */
-    public void onlyReads() {
-        onlyReads = true;
+    public void markReadOnly() {
+        readOnly = true;
     }
 
     /** Records the exit code of the finished command. */
@@ -119,23 +119,24 @@ public final class StopSignal {
      * Waits for the command to finish, then halts the JVM with its exit code. The JVM would report the signal as exit
      * code 143, although a pool that drained has stopped cleanly.
      */
-    private void drainAndHalt(Runnable last) {
+    private void drainAndHalt(Runnable cleanup) {
         request();
-        if (onlyReads && !exitCode.isDone()) {
-            last.run();
+        if (readOnly && !exitCode.isDone()) {
+            cleanup.run();
             return;
         }
         int code;
         try {
-            code = exitCode.get(DRAIN_SECONDS, TimeUnit.SECONDS);
+            code = exitCode.get(DRAIN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            System.err.println("Graceful shutdown did not finish within " + DRAIN_SECONDS + " s; exiting anyway");
+            System.err.println(
+                    "Graceful shutdown did not finish within " + DRAIN_TIMEOUT_SECONDS + " s; exiting anyway");
             code = ExitCode.FAILURE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             code = ExitCode.FAILURE;
         }
-        last.run();
+        cleanup.run();
         System.out.flush();
         System.err.flush();
         Runtime.getRuntime().halt(code);

@@ -8,13 +8,17 @@ import java.util.stream.Stream;
 
 /** Formats rows as a plain-text table whose columns are as wide as their content. Not thread-safe. */
 public final class TextTable {
-    private final String sides;
+    private final String alignments;
     private final List<List<String>> rows = new ArrayList<>();
 
     /** @param heads the column headings; a leading {@code >} aligns the column to the right */
-    public TextTable(String... heads) {
-        sides = Stream.of(heads).map(head -> head.startsWith(">") ? "r" : "l").collect(Collectors.joining());
-        rows.add(Stream.of(heads).map(head -> head.replaceFirst("^>", "")).toList());
+    public TextTable(String... headings) {
+        alignments = Stream.of(headings)
+                .map(heading -> heading.startsWith(">") ? "r" : "l")
+                .collect(Collectors.joining());
+        rows.add(Stream.of(headings)
+                .map(heading -> heading.replaceFirst("^>", ""))
+                .toList());
     }
 
     public void row(Object... cells) {
@@ -23,6 +27,6 @@ public final class TextTable {
 
     /** Returns the formatted lines, without trailing spaces. */
     public List<String> lines() {
-        return Columns.align(rows, sides);
+        return Columns.align(rows, alignments);
     }
 }

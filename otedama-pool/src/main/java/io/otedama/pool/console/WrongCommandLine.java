@@ -13,15 +13,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class WrongCommandLine implements IParameterExceptionHandler {
     @Override
-    public int handleParseException(ParameterException wrong, String[] args) {
-        CommandLine command = wrong.getCommandLine();
+    public int handleParseException(ParameterException exception, String[] args) {
+        CommandLine command = exception.getCommandLine();
         PrintWriter err = command.getErr();
-        if (wrong instanceof UnmatchedArgumentException unmatched) {
+        if (exception instanceof UnmatchedArgumentException unmatched) {
             err.println(problem(unmatched, List.of(args)));
-            UnmatchedArgumentException.printSuggestions(wrong, err);
+            UnmatchedArgumentException.printSuggestions(exception, err);
         } else {
-            err.println(wrong.getMessage());
-            if (wrong instanceof CommandGroup.MissingCommandException) {
+            err.println(exception.getMessage());
+            if (exception instanceof CommandGroup.MissingCommandException) {
                 command.usage(err);
                 return ExitCode.CONFIGURATION;
             }
@@ -30,8 +30,8 @@ public final class WrongCommandLine implements IParameterExceptionHandler {
         return ExitCode.CONFIGURATION;
     }
 
-    private static String problem(UnmatchedArgumentException wrong, List<String> args) {
-        String first = wrong.getUnmatched().get(0);
+    private static String problem(UnmatchedArgumentException exception, List<String> args) {
+        String first = exception.getUnmatched().get(0);
         if (args.contains("=")) {
             return "There is a space before or after '='. Write --option=value or --option value";
         }

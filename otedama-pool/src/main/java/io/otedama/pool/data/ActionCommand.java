@@ -49,13 +49,13 @@ public abstract class ActionCommand<R> extends StoppedPoolCommand {
         }
         R report = new RequestSender(data())
                 .send(chain, action(chain), reportType)
-                .orElseThrow(() -> new JournalException("journal " + directory + " is in use: " + instead()));
+                .orElseThrow(() -> new JournalException("journal " + directory + " is in use: " + runningPoolRemedy()));
         print(report, chain);
         return ExitCode.OK;
     }
 
     @Override
-    protected final String instead() {
+    protected final String runningPoolRemedy() {
         return "no pool took the request, and nothing was written. If the pool is starting or busy, repeat the command."
                 + " In a cluster, run it on the leader's host. Or use POST /api/v1/admin/" + route();
     }

@@ -41,7 +41,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
      * File names that are never backed up, in any directory: files that a start recreates, files that belong to a
      * running process, and the admin key that is handed over only once.
      */
-    private static final Pattern LEFT_OUT = Pattern.compile(
+    private static final Pattern EXCLUDED_FILES = Pattern.compile(
             "store(-.*)?\\.db.*|reserve|LOCK|.*\\.(locks?|new|part)|" + Pattern.quote(DataDirectory.FIRST_ADMIN_KEY));
 
     @Parameters(index = "0", paramLabel = TARGET, description = "A directory used only for this pool's backups.")
@@ -59,8 +59,8 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                         TARGET, target + " is in the data directory", "Choose a location on another disk");
             }
             BackupFolder folder = folder(data);
-            NioDisk before = folder.newest().orElse(null);
-            requireSame(journal, before);
+            NioDisk previous = folder.newest().orElse(null);
+            requireSameHistory(journal, previous);
             folder.disk().makeDirectory();
             try (FileChannel file = FileChannel.open(
                             target.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -68,7 +68,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 if (lock == null) {
                     throw new JournalException("another backup to " + target + " is running; wait for it to finish");
                 }
-                back(data, journal, folder);
+                backUp(data, journal, folder);
                 return ExitCode.OK;
             }
         } catch (IOException e) {
@@ -79,26 +79,26 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
     }
 
     private BackupFolder folder(Path data) throws IOException {
-        if (key.isToBeMade()) {
+        if (key.needsKeyFile()) {
             // Fails if the existing backup is encrypted, so that no new key is created for it.
             var unused = new BackupFolder(new NioDisk(target)).newest();
-            key.make(data, target, output());
+            key.createKeyFile(data, target, output());
         }
         return new BackupFolder(key.disk(target));
     }
 
-    private void back(Path data, JournalReader journal, BackupFolder folder) throws IOException {
-        NioDisk before = folder.newest().orElse(null);
-        NioDisk copy = folder.begin();
-        NioDisk pool = new NioDisk(data);
+    private void backUp(Path data, JournalReader journal, BackupFolder folder) throws IOException {
+        NioDisk previous = folder.newest().orElse(null);
+        NioDisk copy = folder.startBackup();
+        NioDisk source = new NioDisk(data);
         JournalCopy records = new JournalCopy(
-                BackupFolder.journal(pool),
+                BackupFolder.journal(source),
                 BackupFolder.journal(copy),
-                before == null ? null : BackupFolder.journal(before));
-        FileTree files = new FileTree(pool, copy, before);
+                previous == null ? null : BackupFolder.journal(previous));
+        FileTree files = new FileTree(source, copy, previous);
         LongConsumer progress = progress(journal);
         records.copyClosed(progress); // This takes a long time on the first run.
-        files.copy(name -> isBesideJournal(name) && !isDemoChain(name));
+        files.copy(name -> isAuxiliaryFile(name) && !isDemoChain(name));
         if (journal.firstSequence() > 1) {
             files.copyStores(); // The stores hold the only copy of the data from deleted journal records.
         }
@@ -119,21 +119,21 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
      * Requires the journal to continue the previous backup. Otherwise this would overwrite another pool's backup, or
      * one that is ahead of a restored pool.
      */
-    private void requireSame(JournalReader journal, @Nullable NioDisk before) {
-        if (before == null) {
+    private void requireSameHistory(JournalReader journal, @Nullable NioDisk previous) {
+        if (previous == null) {
             return;
         }
         long last = journal.lastSequence();
-        List<JournalSegment> own = journal.segments();
-        String remedy = "Name an empty directory, or delete " + before.path();
-        try (JournalReader copied = JournalReader.open(BackupFolder.journal(before))) {
+        List<JournalSegment> ownSegments = journal.segments();
+        String remedy = "Name an empty directory, or delete " + previous.path();
+        try (JournalReader copied = JournalReader.open(BackupFolder.journal(previous))) {
             List<JournalSegment> segments = copied.segments();
             JournalSegment newest = segments.get(segments.size() - 1);
-            boolean goesOn = last >= copied.lastSequence()
-                    && own.stream()
+            boolean continuesBackup = last >= copied.lastSequence()
+                    && ownSegments.stream()
                             .anyMatch(segment -> segment.firstSequence() == newest.firstSequence()
                                     && segment.created().equals(newest.created()));
-            if (!goesOn) {
+            if (!continuesBackup) {
                 throw new ConfigurationException(
                         TARGET,
                         target + " has a backup up to record " + copied.lastSequence()
@@ -145,12 +145,12 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         }
     }
 
-    private static boolean isBesideJournal(Path name) {
-        Path none = Path.of("");
-        return !name.startsWith(DataDirectory.JOURNAL.in(none))
-                && !name.startsWith(DataDirectory.REPLICA.in(none)) // Restoring an old Raft vote could lose shares.
-                && !name.startsWith(DataDirectory.REQUESTS.in(none))
-                && !LEFT_OUT.matcher(name.getFileName().toString()).matches();
+    private static boolean isAuxiliaryFile(Path name) {
+        Path root = Path.of("");
+        return !name.startsWith(DataDirectory.JOURNAL.in(root))
+                && !name.startsWith(DataDirectory.REPLICA.in(root)) // Restoring an old Raft vote could lose shares.
+                && !name.startsWith(DataDirectory.REQUESTS.in(root))
+                && !EXCLUDED_FILES.matcher(name.getFileName().toString()).matches();
     }
 
     /**
@@ -158,8 +158,8 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
      * behind it.
      */
     private static boolean isDemoChain(Path name) {
-        Path none = Path.of("");
-        return name.startsWith(DataDirectory.CHAIN.in(none)) || name.startsWith(DataDirectory.MERGED_CHAIN.in(none));
+        Path root = Path.of("");
+        return name.startsWith(DataDirectory.CHAIN.in(root)) || name.startsWith(DataDirectory.MERGED_CHAIN.in(root));
     }
 
     /**

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  */
 final class BackupFolder {
     private static final Pattern NAME = Pattern.compile("backup-([0-9]{1,9})");
-    private static final String UNFINISHED = ".new";
+    private static final String UNFINISHED_SUFFIX = ".new";
 
     private final NioDisk disk;
 
@@ -43,12 +43,12 @@ final class BackupFolder {
      * @throws ConfigurationException if it is encrypted and this folder does not have its key
      */
     Optional<NioDisk> newest() throws IOException {
-        List<String> whole = whole();
-        return whole.isEmpty() ? Optional.empty() : Optional.of(opened(disk.below(whole.get(whole.size() - 1))));
+        List<String> complete = completeBackups();
+        return complete.isEmpty() ? Optional.empty() : Optional.of(open(disk.below(complete.get(complete.size() - 1))));
     }
 
     /** Returns the names of the complete backups, oldest first. */
-    private List<String> whole() throws IOException {
+    private List<String> completeBackups() throws IOException {
         return disk.list().stream()
                 .filter(name -> number(name) > 0)
                 .sorted(Comparator.comparingInt(BackupFolder::number))
@@ -62,13 +62,13 @@ final class BackupFolder {
     }
 
     /** Opens a backup as it is stored: one that was made before there was a key is not encrypted. */
-    private static NioDisk opened(NioDisk backup) throws IOException {
+    private static NioDisk open(NioDisk backup) throws IOException {
         NioDisk journal = journal(backup);
-        Optional<String> any = journal.list().stream().findAny();
-        if (any.isEmpty() || isReadable(journal, any.get())) {
+        Optional<String> anyFile = journal.list().stream().findAny();
+        if (anyFile.isEmpty() || isReadable(journal, anyFile.get())) {
             return backup;
         }
-        if (!EncryptedDisk.isEncrypted(journal, any.get())) {
+        if (!EncryptedDisk.isEncrypted(journal, anyFile.get())) {
             return new NioDisk(backup.path());
         }
         throw backup instanceof EncryptedDisk
@@ -93,10 +93,10 @@ final class BackupFolder {
     }
 
     /** Returns the directory for the next backup. If an interrupted backup is there, only its journal is kept. */
-    NioDisk begin() throws IOException {
-        List<String> whole = whole();
-        int next = whole.isEmpty() ? 1 : number(whole.get(whole.size() - 1)) + 1;
-        NioDisk unfinished = disk.below("backup-" + next + UNFINISHED);
+    NioDisk startBackup() throws IOException {
+        List<String> complete = completeBackups();
+        int next = complete.isEmpty() ? 1 : number(complete.get(complete.size() - 1)) + 1;
+        NioDisk unfinished = disk.below("backup-" + next + UNFINISHED_SUFFIX);
         unfinished.makeDirectory();
         NioDisk journal = journal(unfinished);
         for (String name : unfinished.list()) {
@@ -114,9 +114,9 @@ final class BackupFolder {
 
     /** Makes this backup the newest one, and deletes the older ones. */
     void finish(NioDisk unfinished) throws IOException {
-        List<String> old = whole();
+        List<String> old = completeBackups();
         String name = unfinished.path().getFileName().toString();
-        disk.rename(name, name.substring(0, name.length() - UNFINISHED.length()));
+        disk.rename(name, name.substring(0, name.length() - UNFINISHED_SUFFIX.length()));
         disk.forceDirectory();
         for (String backup : old) {
             Directories.delete(disk.path().resolve(backup));
@@ -128,16 +128,16 @@ final class BackupFolder {
      *
      * @throws ConfigurationException if there is no backup, or the key does not match
      */
-    static NioDisk named(NioDisk typed) throws IOException {
-        NioDisk found = Files.isDirectory(DataDirectory.JOURNAL.in(typed.path()))
-                ? opened(typed)
-                : new BackupFolder(typed)
+    static NioDisk resolve(NioDisk location) throws IOException {
+        NioDisk found = Files.isDirectory(DataDirectory.JOURNAL.in(location.path()))
+                ? open(location)
+                : new BackupFolder(location)
                         .newest()
                         .orElseThrow(() -> new ConfigurationException(
                                 "BACKUP",
-                                "there is no backup in " + typed.path(),
+                                "there is no backup in " + location.path(),
                                 "Name the target directory of the backup command"));
-        if (typed instanceof EncryptedDisk && !(found instanceof EncryptedDisk)) {
+        if (location instanceof EncryptedDisk && !(found instanceof EncryptedDisk)) {
             throw new ConfigurationException(
                     BackupKey.OPTION, found.path() + " is not encrypted", "If that is expected, leave the key out");
         }

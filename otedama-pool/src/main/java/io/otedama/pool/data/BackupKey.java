@@ -27,9 +27,9 @@ import picocli.CommandLine.Option;
 /** The {@code --key} option: the encryption key of a backup, from a file or from the environment. */
 final class BackupKey {
     static final String OPTION = "--key";
-    private static final String WHAT = "backup key file";
+    private static final String FILE_DESCRIPTION = "backup key file";
     private static final int MAX_FILE_BYTES = 256;
-    private static final Pattern TEXT = Pattern.compile("[0-9a-fA-F]{" + 2 * KeySource.KEY_BYTES + "}");
+    private static final Pattern KEY_PATTERN = Pattern.compile("[0-9a-fA-F]{" + 2 * KeySource.KEY_BYTES + "}");
 
     @Option(
             names = OPTION,
@@ -41,16 +41,16 @@ final class BackupKey {
 
     /** Opens a directory, with encryption if a key is configured. */
     NioDisk disk(Path directory) throws IOException {
-        String text = file == null ? variable(System.getenv()) : read(file);
+        String text = file == null ? keyFromEnvironment(System.getenv()) : read(file);
         return text == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> Hex.decode(text));
     }
 
     private static String read(Path file) throws IOException {
         try {
-            String text = SavedText.decode(SecretFile.read(file, WHAT, MAX_FILE_BYTES))
+            String text = SavedText.decode(SecretFile.read(file, FILE_DESCRIPTION, MAX_FILE_BYTES))
                     .strip();
-            if (!TEXT.matcher(text).matches()) {
-                throw noKey(OPTION, file + " holds no key");
+            if (!KEY_PATTERN.matcher(text).matches()) {
+                throw invalidKey(OPTION, file + " holds no key");
             }
             return text;
         } catch (NoSuchFileException e) {
@@ -59,26 +59,26 @@ final class BackupKey {
         }
     }
 
-    private static ConfigurationException noKey(String where, String problem) {
+    private static ConfigurationException invalidKey(String source, String problem) {
         return new ConfigurationException(
-                where,
+                source,
                 problem,
                 "A key has " + 2 * KeySource.KEY_BYTES + " hex digits. If " + OPTION
                         + " names a file that does not exist, backup generates a key there");
     }
 
     /** Returns the key from the environment, or null if there is none. */
-    static @Nullable String variable(Map<String, String> environment) {
+    static @Nullable String keyFromEnvironment(Map<String, String> environment) {
         Section backup = EnvironmentSettings.section("backup.", Map.of(), environment, Set.of(), key -> key);
         String text = backup.text("key");
         backup.problems().throwIfAny();
-        if (text != null && !TEXT.matcher(text).matches()) {
-            throw noKey(backup.problems().written("backup.key"), "is not a valid key");
+        if (text != null && !KEY_PATTERN.matcher(text).matches()) {
+            throw invalidKey(backup.problems().displayKey("backup.key"), "is not a valid key");
         }
         return text;
     }
 
-    boolean isToBeMade() {
+    boolean needsKeyFile() {
         return file != null && Files.notExists(file);
     }
 
@@ -86,11 +86,11 @@ final class BackupKey {
      * Creates the key file. It must be outside the data and backup directories, or it would be lost with the pool or
      * exposed with the backup.
      */
-    void make(Path data, Path backups, CommandOutput output) throws IOException {
+    void createKeyFile(Path data, Path backups, CommandOutput output) throws IOException {
         Path key = Objects.requireNonNull(file);
-        Path place = key.toAbsolutePath().normalize();
-        if (place.startsWith(data.toAbsolutePath().normalize())
-                || place.startsWith(backups.toAbsolutePath().normalize())) {
+        Path absolutePath = key.toAbsolutePath().normalize();
+        if (absolutePath.startsWith(data.toAbsolutePath().normalize())
+                || absolutePath.startsWith(backups.toAbsolutePath().normalize())) {
             throw new ConfigurationException(
                     OPTION, key + " is inside the data or backup directory", "Name a file in another directory");
         }

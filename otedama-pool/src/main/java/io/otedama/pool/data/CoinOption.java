@@ -31,32 +31,34 @@ public final class CoinOption {
      * @throws ConfigurationException if the pool has no such coin; the message lists its coins
      */
     public OfflineCoin find(JournalSource journal, LedgerStore snapshots) {
-        String typed = name;
-        if (typed == null) {
+        String requested = name;
+        if (requested == null) {
             return OfflineCoin.OWN;
         }
-        Set<String> strange = new TreeSet<>();
-        List<OfflineCoin> coins = OfflineCoin.ofPool(journal, snapshots, strange::add);
+        Set<String> undefinedChains = new TreeSet<>();
+        List<OfflineCoin> coins = OfflineCoin.ofPool(journal, snapshots, undefinedChains::add);
         for (OfflineCoin coin : coins) {
             Optional<Network> chain = coin.network(journal, snapshots);
             // The primary coin knows only its chain name, so take the ticker from the chain definition.
-            boolean isMeant = chain.map(OfflineCoin::of).orElse(coin).isCalled(typed) || coin.isCalled(typed);
-            if (isMeant && !typed.isEmpty()) {
-                return chain.map(known -> coin).orElseThrow(() -> undefined(coin.chain()));
+            boolean matches = chain.map(OfflineCoin::of).orElse(coin).isCalled(requested) || coin.isCalled(requested);
+            if (matches && !requested.isEmpty()) {
+                return chain.map(network -> coin).orElseThrow(() -> undefinedChain(coin.chain()));
             }
         }
-        for (String chain : strange) {
-            if (typed.equalsIgnoreCase(chain)) {
-                throw undefined(chain);
+        for (String chain : undefinedChains) {
+            if (requested.equalsIgnoreCase(chain)) {
+                throw undefinedChain(chain);
             }
         }
-        List<String> others = coins.stream().skip(1).map(OfflineCoin::ticker).toList();
+        List<String> mergedTickers =
+                coins.stream().skip(1).map(OfflineCoin::ticker).toList();
         throw new ConfigurationException(
                 COIN,
-                "this pool has never merge-mined '" + typed + "'",
-                others.isEmpty()
+                "this pool has never merge-mined '" + requested + "'",
+                mergedTickers.isEmpty()
                         ? "Leave it out: the pool has only its primary coin"
-                        : "Use one of " + String.join(", ", others) + ", or leave it out for the pool's own coin");
+                        : "Use one of " + String.join(", ", mergedTickers)
+                                + ", or leave it out for the pool's own coin");
     }
 
     /** Returns the selected coin's chain, for a command that writes to its ledger. */
@@ -64,7 +66,7 @@ public final class CoinOption {
         return find(journal, snapshots).requireNetwork(journal, snapshots);
     }
 
-    private static ConfigurationException undefined(String chain) {
+    private static ConfigurationException undefinedChain(String chain) {
         return new ConfigurationException(
                 COIN,
                 "the chain definition for " + chain + " is missing",

@@ -59,12 +59,12 @@ public abstract class DirectoryCommand extends PoolCommand {
     /**
      * Requires the pool to be stopped, because a command must not write to files that a running pool is writing.
      *
-     * @param instead what the user should do about the running pool
+     * @param remedy what the user should do about the running pool
      * @throws JournalException if a pool is running in the data directory
      */
-    protected final void requireStopped(String instead) {
+    protected final void requireStopped(String remedy) {
         if (isInUse()) {
-            throw new JournalException("journal " + DataDirectory.JOURNAL.in(data()) + " is in use: " + instead);
+            throw new JournalException("journal " + DataDirectory.JOURNAL.in(data()) + " is in use: " + remedy);
         }
     }
 
@@ -80,7 +80,7 @@ public abstract class DirectoryCommand extends PoolCommand {
 
     /** Prints a record or map as one line, {@code head: a=1 b=2}, or as a JSON object with {@code --json}. */
     protected final void report(String head, Object fields) {
-        output().contract(json ? Json.line(fields) : head + ": " + Json.pairs(fields));
+        output().printResult(json ? Json.line(fields) : head + ": " + Json.pairs(fields));
     }
 
     /**

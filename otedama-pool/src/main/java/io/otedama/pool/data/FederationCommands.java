@@ -9,7 +9,7 @@ import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.TextTable;
-import io.otedama.pool.run.FederationNotes;
+import io.otedama.pool.run.FederationStatusFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.PoolLocation;
@@ -43,9 +43,9 @@ public final class FederationCommands extends CommandGroup {
                         "--data", data + " is not a directory", "Use the same data directory as for run");
             }
             boolean isNew = Files.notExists(file);
-            output().contract(FederationSettings.key(file));
+            output().printResult(FederationSettings.key(file));
             if (isNew) {
-                output().tell("created a new key in " + file + "; start the pool with the same --data");
+                output().printMessage("created a new key in " + file + "; start the pool with the same --data");
             }
             return 0;
         }
@@ -79,7 +79,7 @@ public final class FederationCommands extends CommandGroup {
                                 : "no pool with a federation has run here, " + file.getFileName() + " cannot be read",
                         "List peer pools in federation.members and start this pool");
             }
-            boolean starting = notes.path(FederationNotes.STARTING).asBoolean();
+            boolean starting = notes.path(FederationStatusFile.STARTING).asBoolean();
             if (!isInUse()) {
                 output().note(
                                 starting
@@ -89,10 +89,10 @@ public final class FederationCommands extends CommandGroup {
                 output().note("the pool is starting: peers are listed once it accepts miners");
             }
             if (isJson()) {
-                output().contract(notes.toString());
+                output().printResult(notes.toString());
                 return ExitCode.OK;
             }
-            output().contract("key: " + notes.path("key").asText());
+            output().printResult("key: " + notes.path("key").asText());
             if (!starting) {
                 show(notes);
             }
@@ -100,17 +100,17 @@ public final class FederationCommands extends CommandGroup {
         }
 
         private void show(JsonNode notes) {
-            output().contract("listens: " + notes.path("listen").asText("nowhere"));
+            output().printResult("listens: " + notes.path("listen").asText("nowhere"));
             TextTable table = new TextTable("member", "address", "linked", ">height", "state");
-            for (JsonNode member : notes.path("members")) {
-                int height = member.path("height").asInt(-1);
-                String address = member.path("address").asText();
+            for (JsonNode peer : notes.path("members")) {
+                int height = peer.path("height").asInt(-1);
+                String address = peer.path("address").asText();
                 table.row(
-                        member.path("key").asText(),
+                        peer.path("key").asText(),
                         address.isEmpty() ? "-" : address,
-                        member.path("linked").asBoolean() ? "yes" : "no",
+                        peer.path("linked").asBoolean() ? "yes" : "no",
                         height < 0 ? "-" : height,
-                        member.path("detail").asText());
+                        peer.path("detail").asText());
             }
             output().table(table);
         }

@@ -30,28 +30,28 @@ import org.jspecify.annotations.Nullable;
 final class FileTree extends SimpleFileVisitor<Path> {
     private final NioDisk from;
     private final NioDisk to;
-    private final @Nullable NioDisk earlier;
-    private Predicate<Path> wanted = path -> true;
+    private final @Nullable NioDisk previous;
+    private Predicate<Path> filter = path -> true;
     private int files;
     private long bytes;
 
     /**
      * @param to the target directory, which must exist
-     * @param earlier a previous copy to hard-link from; null if there is none
+     * @param previous a previous copy to hard-link from; null if there is none
      */
-    FileTree(NioDisk from, NioDisk to, @Nullable NioDisk earlier) {
+    FileTree(NioDisk from, NioDisk to, @Nullable NioDisk previous) {
         this.from = from;
         this.to = to;
-        this.earlier = earlier;
+        this.previous = previous;
     }
 
     /**
      * Copies the selected files.
      *
-     * @param which selects files and directories by their path relative to the source directory
+     * @param filter selects files and directories by their path relative to the source directory
      */
-    void copy(Predicate<Path> which) throws IOException {
-        wanted = which;
+    void copy(Predicate<Path> filter) throws IOException {
+        this.filter = filter;
         Files.walkFileTree(from.path(), EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, this);
     }
 
@@ -61,7 +61,7 @@ final class FileTree extends SimpleFileVisitor<Path> {
             return FileVisitResult.CONTINUE;
         }
         Path name = from.path().relativize(directory);
-        if (!wanted.test(name)) {
+        if (!filter.test(name)) {
             return FileVisitResult.SKIP_SUBTREE;
         }
         if (!Files.isDirectory(to.path().resolve(name))) {
@@ -73,28 +73,28 @@ final class FileTree extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
         Path name = from.path().relativize(file);
-        if (wanted.test(name) && !isLinked(name, attributes)) {
+        if (filter.test(name) && !tryLink(name, attributes)) {
             copy(name);
         }
         return FileVisitResult.CONTINUE;
     }
 
-    private boolean isLinked(Path name, BasicFileAttributes attributes) throws IOException {
-        if (earlier == null || !Files.isRegularFile(earlier.path().resolve(name))) {
+    private boolean tryLink(Path name, BasicFileAttributes attributes) throws IOException {
+        if (previous == null || !Files.isRegularFile(previous.path().resolve(name))) {
             return false;
         }
-        NioDisk known = directoryOf(name, earlier);
+        NioDisk previousDirectory = directoryOf(name, previous);
         String file = name.getFileName().toString();
         long size;
-        try (JournalFile content = known.open(file, false)) {
+        try (JournalFile content = previousDirectory.open(file, false)) {
             size = content.size();
         } catch (IOException e) {
             return false; // The earlier copy is damaged, so copy the file again.
         }
         return size == attributes.size()
-                && micros(Files.getLastModifiedTime(known.path().resolve(file)))
+                && micros(Files.getLastModifiedTime(previousDirectory.path().resolve(file)))
                         == micros(attributes.lastModifiedTime())
-                && directoryOf(name, to).linkFrom(known, file);
+                && directoryOf(name, to).linkFrom(previousDirectory, file);
     }
 
     private static NioDisk directoryOf(Path name, NioDisk root) {
@@ -118,8 +118,8 @@ final class FileTree extends SimpleFileVisitor<Path> {
     }
 
     private void force(Path copy) throws IOException {
-        try (FileChannel whole = FileChannel.open(copy, StandardOpenOption.READ)) {
-            whole.force(true);
+        try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.READ)) {
+            channel.force(true);
             files++;
         }
     }
@@ -132,15 +132,15 @@ final class FileTree extends SimpleFileVisitor<Path> {
         try (DirectoryStream<Path> stores = Files.newDirectoryStream(from.path(), "store*.db")) {
             for (Path store : stores) {
                 String name = store.getFileName().toString();
-                NioDisk place = to instanceof EncryptedDisk ? from : to;
-                Path part = place.path().resolve(name + ".part");
-                Files.deleteIfExists(part);
+                NioDisk staging = to instanceof EncryptedDisk ? from : to;
+                Path partialFile = staging.path().resolve(name + ".part");
+                Files.deleteIfExists(partialFile);
                 try {
-                    SqliteStore.copy(store, part);
-                    bytes += to.copyFrom(place, part.getFileName().toString(), name);
+                    SqliteStore.copy(store, partialFile);
+                    bytes += to.copyFrom(staging, partialFile.getFileName().toString(), name);
                     force(to.path().resolve(name));
                 } finally {
-                    Files.deleteIfExists(part);
+                    Files.deleteIfExists(partialFile);
                 }
             }
         } catch (StoreException e) {

@@ -37,7 +37,7 @@ public final class GuardCommands extends CommandGroup {
     /**
      * The base class of commands that read the bans and reputation scores saved in a data directory.
      */
-    abstract static class OfRecords extends DataCommand {
+    abstract static class GuardRecordsCommand extends DataCommand {
         @Override
         protected final int read(JournalReader journal) {
             try {
@@ -54,7 +54,7 @@ public final class GuardCommands extends CommandGroup {
          * Returns the canonical name of a worker, with or without its IP address in front, from any spelling that a
          * login accepts.
          */
-        protected final String spelled(String subject, JournalReader journal) {
+        protected final String canonicalSubject(String subject, JournalReader journal) {
             return OfflineCoin.OWN
                     .network(journal, snapshots())
                     .map(network -> WorkerNames.ofSubject(subject, network))
@@ -69,13 +69,13 @@ public final class GuardCommands extends CommandGroup {
         }
 
         /** Restores a guard from its saved records. */
-        static Guard guard(List<GuardRecord> records) {
+        static Guard restoreGuard(List<GuardRecord> records) {
             Guard guard = new Guard(GuardConfig.defaults(), PoolClock.system(), new InMemoryMetrics(), event -> {});
             guard.restore(records);
             return guard;
         }
 
-        static String time(long epochMillis) {
+        static String formatTime(long epochMillis) {
             return Instant.ofEpochMilli(epochMillis).toString();
         }
     }
@@ -90,7 +90,7 @@ public final class GuardCommands extends CommandGroup {
                         + " minutes.",
                 "Points are shown for the default settings. The exit code is 0 even if nothing is recorded."
             })
-    static final class Why extends OfRecords {
+    static final class Why extends GuardRecordsCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "ADDRESS|WORKER",
@@ -100,8 +100,9 @@ public final class GuardCommands extends CommandGroup {
 
         @Override
         protected int read(JournalReader journal, List<GuardRecord> records) {
-            Guard guard = guard(records);
-            Optional<Standing> standing = guard.standing(subject).or(() -> guard.standing(spelled(subject, journal)));
+            Guard guard = restoreGuard(records);
+            Optional<Standing> standing =
+                    guard.standing(subject).or(() -> guard.standing(canonicalSubject(subject, journal)));
             noteIfInUse();
             if (standing.isEmpty()) {
                 output().note("nothing is known of " + subject);
@@ -114,17 +115,18 @@ public final class GuardCommands extends CommandGroup {
         }
 
         private void show(Standing standing) {
-            output().contract(standing.subject() + ": score " + standing.score() + ", step " + standing.step());
+            output().printResult(standing.subject() + ": score " + standing.score() + ", step " + standing.step());
             Ban ban = standing.ban();
             if (ban != null) {
-                output().contract("banned from " + time(ban.sinceMillis()) + " to " + time(ban.untilMillis()) + " as "
+                output().printResult("banned from " + formatTime(ban.sinceMillis()) + " to "
+                        + formatTime(ban.untilMillis()) + " as "
                         + ban.network() + ", " + ban.times() + (ban.times() == 1 ? " time: " : " times: ")
                         + ban.reason());
             }
             if (!standing.events().isEmpty()) {
                 TextTable table = new TextTable("last", "what", ">times", ">points");
                 for (StandingEvent event : standing.events()) {
-                    table.row(time(event.epochMillis()), event.kind(), event.times(), event.points());
+                    table.row(formatTime(event.epochMillis()), event.kind(), event.times(), event.points());
                 }
                 output().table(table);
             }
@@ -141,7 +143,7 @@ public final class GuardCommands extends CommandGroup {
                         + " lasts twice as long as the previous one.",
                 "With --json one object per line: network, since, until (milliseconds since 1970), times, reason."
             })
-    static final class Bans extends OfRecords {
+    static final class Bans extends GuardRecordsCommand {
         @Override
         protected int read(JournalReader journal, List<GuardRecord> records) {
             long now = System.currentTimeMillis();
@@ -160,7 +162,7 @@ public final class GuardCommands extends CommandGroup {
                 output().note("nobody is banned");
             } else {
                 TextTable table = new TextTable("network", "until", ">times", "reason");
-                bans.forEach(ban -> table.row(ban.network(), time(ban.untilMillis()), ban.times(), ban.reason()));
+                bans.forEach(ban -> table.row(ban.network(), formatTime(ban.untilMillis()), ban.times(), ban.reason()));
                 output().table(table);
             }
             return ExitCode.OK;
@@ -176,7 +178,7 @@ public final class GuardCommands extends CommandGroup {
                 "Prints one line 'unbanned: NETWORK'. Exit code 0 if a ban was lifted, 1 if there was "
                         + "none or a pool is running in the directory, 2 if the guard store cannot be read."
             })
-    static final class Unban extends OfRecords {
+    static final class Unban extends GuardRecordsCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "NETWORK",
@@ -192,8 +194,8 @@ public final class GuardCommands extends CommandGroup {
                         "a pool runs in this directory and would overwrite the change; ask the running pool to unban,"
                                 + " or stop it first");
             }
-            Guard guard = guard(records);
-            Optional<String> banned = Stream.of(network, spelled(network, journal))
+            Guard guard = restoreGuard(records);
+            Optional<String> banned = Stream.of(network, canonicalSubject(network, journal))
                     .filter(guard::unban)
                     .findFirst();
             if (banned.isEmpty()) {
@@ -205,7 +207,7 @@ public final class GuardCommands extends CommandGroup {
                         .filter(record -> !record.subject().equals(subject))
                         .toList());
             }
-            output().contract(isJson() ? Json.line(Map.of("unbanned", subject)) : "unbanned: " + subject);
+            output().printResult(isJson() ? Json.line(Map.of("unbanned", subject)) : "unbanned: " + subject);
             return ExitCode.OK;
         }
     }

@@ -33,13 +33,13 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
     @Override
     protected int read(JournalReader journal) {
         List<JournalSegment> segments = journal.segments();
-        count(journal, segments);
+        countRecords(journal, segments);
         if (isJson()) {
             List<Damage> found = damage.stream()
-                    .map(one -> new Damage(one.segment(), one.offset(), one.what()))
+                    .map(error -> new Damage(error.segment(), error.offset(), error.what()))
                     .toList();
             output().json(new Report(
-                    journal().toString(),
+                    journalDirectory().toString(),
                     journal.isLive(),
                     segments,
                     journal.tornTail().orElse(null),
@@ -62,7 +62,8 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
     private record Damage(String file, long offset, String problem) {}
 
     private void show(JournalReader journal, List<JournalSegment> all) {
-        output().contract("journal " + journal() + (journal.isLive() ? ", a pool is writing" : ", no pool is writing"));
+        output().printResult("journal " + journalDirectory()
+                + (journal.isLive() ? ", a pool is writing" : ", no pool is writing"));
         TextTable segments = new TextTable("segment", ">first", ">last", ">bytes", "created", ">void from");
         for (JournalSegment segment : all) {
             segments.row(
@@ -75,20 +76,20 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
         }
         output().table(segments);
         journal.tornTail()
-                .ifPresent(torn -> output().contract("torn tail: " + torn.bytes() + " bytes at offset " + torn.offset()
-                        + " of " + torn.file() + ", never acknowledged; the next start cuts them off"));
+                .ifPresent(torn -> output().printResult("torn tail: " + torn.bytes() + " bytes at offset "
+                        + torn.offset() + " of " + torn.file() + ", never acknowledged; the next start cuts them off"));
         TextTable types = new TextTable("type", ">records");
         counts.forEach(types::row);
         output().table(types);
-        damage.forEach(one -> output().contract("damage: " + one.getMessage()));
+        damage.forEach(error -> output().printResult("damage: " + error.getMessage()));
     }
 
-    private Path journal() {
+    private Path journalDirectory() {
         return DataDirectory.JOURNAL.in(data());
     }
 
     /** Reads every record once, counting records by type and collecting errors. */
-    private void count(JournalReader journal, List<JournalSegment> segments) {
+    private void countRecords(JournalReader journal, List<JournalSegment> segments) {
         boolean endIsKnown = true;
         try {
             journal.lastSequence();
@@ -96,8 +97,8 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
             endIsKnown = false;
         }
         for (JournalSegment segment : segments) {
-            boolean last = segment.equals(segments.get(segments.size() - 1));
-            long end = last && !endIsKnown ? Long.MAX_VALUE : segment.lastSequence();
+            boolean isLast = segment.equals(segments.get(segments.size() - 1));
+            long end = isLast && !endIsKnown ? Long.MAX_VALUE : segment.lastSequence();
             try (JournalCursor cursor = journal.readFrom(segment.firstSequence())) {
                 for (long next = segment.firstSequence(); next <= end && cursor.next(); next++) {
                     counts.merge(RecordFields.type(cursor.record()), 1L, Long::sum);

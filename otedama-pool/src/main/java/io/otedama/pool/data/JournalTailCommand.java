@@ -30,7 +30,7 @@ public final class JournalTailCommand extends DataCommand {
     /** The number of records shown without {@code --from}. */
     private static final long DEFAULT_RECORDS = 10;
 
-    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Option(
             names = "--from",
@@ -44,20 +44,20 @@ public final class JournalTailCommand extends DataCommand {
 
     @Override
     protected int read(JournalReader journal) {
-        try (JournalCursor cursor = journal.readFrom(begin(journal))) {
-            boolean wanted = true;
-            while (wanted) {
-                while (wanted && cursor.next()) {
-                    output().contract(line(cursor.record()));
-                    wanted = !stop().isRequested() && !output().out().checkError();
+        try (JournalCursor cursor = journal.readFrom(startSequence(journal))) {
+            boolean running = true;
+            while (running) {
+                while (running && cursor.next()) {
+                    output().printResult(formatRecord(cursor.record()));
+                    running = !stopSignal().isRequested() && !output().out().checkError();
                 }
-                wanted = wanted && follow && !stop().endsWithin(POLL);
+                running = running && follow && !stopSignal().awaitStopOrInterrupt(POLL_INTERVAL);
             }
         }
         return ExitCode.OK;
     }
 
-    private long begin(JournalReader journal) {
+    private long startSequence(JournalReader journal) {
         long first = journal.firstSequence();
         if (from == null) {
             return Math.max(first, journal.lastSequence() - DEFAULT_RECORDS + 1);
@@ -68,7 +68,7 @@ public final class JournalTailCommand extends DataCommand {
         return from;
     }
 
-    private String line(RecordView record) {
+    private String formatRecord(RecordView record) {
         String time = Instant.ofEpochMilli(record.epochMillis()).toString();
         Map<String, Object> fields = RecordFields.of(record);
         if (isJson()) {
@@ -81,12 +81,12 @@ public final class JournalTailCommand extends DataCommand {
         }
         return record.sequence() + " " + time + " " + RecordFields.type(record) + " "
                 + fields.entrySet().stream()
-                        .map(field -> field.getKey() + "=" + plain(String.valueOf(field.getValue())))
+                        .map(field -> field.getKey() + "=" + quoteIfNeeded(String.valueOf(field.getValue())))
                         .collect(Collectors.joining(" "));
     }
 
     /** Quotes a value if it is empty or contains a space, a quote or a control character. */
-    private static String plain(String value) {
+    private static String quoteIfNeeded(String value) {
         boolean simple = !value.isEmpty() && value.chars().noneMatch(c -> c == ' ' || c == '"' || c < ' ');
         return simple ? value : '"' + value.replace("\"", "\\\"") + '"';
     }

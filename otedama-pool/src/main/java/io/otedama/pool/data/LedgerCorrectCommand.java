@@ -67,7 +67,7 @@ public final class LedgerCorrectCommand extends BookingCommand<CorrectionReport>
         row(table, unit, report.from());
         row(table, unit, report.to());
         output().table(table);
-        output().contract("correction: amount=" + report.amount() + " record="
+        output().printResult("correction: amount=" + report.amount() + " record="
                 + (report.record() == 0 ? "none" : report.record()) + " alreadyPaid=" + report.alreadyPaid());
         AlreadyPaidText.print(output(), report.alreadyPaid(), unit);
     }

@@ -14,17 +14,17 @@ import picocli.CommandLine.Mixin;
 /** The base of read-only commands that recompute one coin's ledger from the journal. */
 public abstract class LedgerDataCommand extends DataCommand implements ReadingCommand {
     @Mixin
-    private final CoinOption option = new CoinOption();
+    private final CoinOption coinOption = new CoinOption();
 
     private OfflineCoin coin = OfflineCoin.OWN;
 
     @Override
     protected final int read(JournalReader journal) {
         try {
-            coin = option.find(journal, snapshots());
-            return ask(journal);
+            coin = coinOption.find(journal, snapshots());
+            return execute(journal);
         } catch (IllegalStateException | ArithmeticException e) {
-            return differs(String.valueOf(e.getMessage()));
+            return reportMismatch(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return fail(
                     ExitCode.UNREADABLE,
@@ -35,21 +35,21 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
     }
 
     /** Returns the current ledger of the selected coin. */
-    protected final OfflineLedger books(JournalReader journal) {
+    protected final OfflineLedger loadLedger(JournalReader journal) {
         return OfflineLedger.latest(
                 coin.journal(journal), coin.snapshots(snapshots()), progress(journal), output()::note);
     }
 
     /** Runs the command for {@link #coin} and returns the exit code. */
-    protected abstract int ask(JournalReader journal);
+    protected abstract int execute(JournalReader journal);
 
     /**
      * Reports that the journal is inconsistent, and returns the exit code.
      *
      * @param difference the first difference found
      */
-    protected int differs(String difference) {
-        return fail(ExitCode.DIFFERS, "the ledger differs: " + difference);
+    protected int reportMismatch(String difference) {
+        return fail(ExitCode.LEDGER_MISMATCH, "the ledger differs: " + difference);
     }
 
     /** Returns the selected coin. */
@@ -58,12 +58,12 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
     }
 
     /** Returns the canonical account name for any spelling that a login accepts. */
-    protected final String account(OfflineLedger ledger, String typed) {
-        return ledger.balance(typed).isPresent()
-                ? typed
+    protected final String canonicalAccount(OfflineLedger ledger, String name) {
+        return ledger.balance(name).isPresent()
+                ? name
                 : coin.network(ledger)
-                        .map(network -> WorkerNames.canonical(typed, network))
-                        .orElse(typed);
+                        .map(network -> WorkerNames.canonical(name, network))
+                        .orElse(name);
     }
 
     /** Returns the unit in which tables show this coin's amounts. */
@@ -72,7 +72,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
     }
 
     /** Returns the name of the base unit. Scripts rely on this exact wording. */
-    protected final String unit(OfflineLedger ledger) {
+    protected final String unitName(OfflineLedger ledger) {
         // For compatibility, the "unit" field of --json has one form for the primary coin and another with --coin.
         if (!coin.isOwn()) {
 

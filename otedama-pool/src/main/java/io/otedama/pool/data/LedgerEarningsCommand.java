@@ -20,17 +20,17 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Tables are in coins; --json is in base units."})
 public final class LedgerEarningsCommand extends DataCommand implements ReadingCommand {
     @Mixin
-    private final CoinOption option = new CoinOption();
+    private final CoinOption coinOption = new CoinOption();
 
     @Override
     protected int read(JournalReader journal) {
-        Network chain = option.find(journal, snapshots()).requireNetwork(journal, snapshots());
+        Network chain = coinOption.find(journal, snapshots()).requireNetwork(journal, snapshots());
         EarningsReport report = new OfflineTreasury(chain, snapshots(), progress(journal)).earnings(journal);
         if (isJson()) {
             output().json(report);
             return ExitCode.OK;
         }
-        output().contract("earnings: accounts=" + report.accounts().size() + " receipts="
+        output().printResult("earnings: accounts=" + report.accounts().size() + " receipts="
                 + report.receipts().size() + " unassigned=" + report.unassigned());
         CoinUnit unit = CoinUnit.of(chain);
         printAccounts(report, unit);

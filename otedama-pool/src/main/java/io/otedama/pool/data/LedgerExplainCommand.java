@@ -44,37 +44,38 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
     private @Nullable String address;
 
     @Override
-    protected int ask(JournalReader journal) {
-        OfflineLedger ledger = books(journal);
-        List<BlockBook.Entry> asked =
-                ledger.blocks().stream().filter(this::isAskedFor).toList();
-        if (asked.isEmpty() && explainReceipt(journal, ledger)) {
+    protected int execute(JournalReader journal) {
+        OfflineLedger ledger = loadLedger(journal);
+        List<BlockBook.Entry> matching =
+                ledger.blocks().stream().filter(this::matchesArgument).toList();
+        if (matching.isEmpty() && explainReceipt(journal, ledger)) {
             return ExitCode.OK;
         }
-        if (asked.isEmpty()) {
+        if (matching.isEmpty()) {
             throw new ConfigurationException(
                     "BLOCK",
                     block + " is not a block of this pool up to record " + ledger.sequence(),
                     "Give the hash or height of a block that it found; 'journal tail --from 1' lists them as"
                             + " BLOCK records");
         }
-        for (BlockBook.Entry entry : asked) {
-            Optional<BlockStatement> why = OfflineLedger.explain(
+        for (BlockBook.Entry entry : matching) {
+            Optional<BlockStatement> statement = OfflineLedger.explain(
                     coin().journal(journal), coin().snapshots(snapshots()), entry.hash(), progress(journal));
-            if (why.isEmpty()) {
-                output().note("block " + entry.hash() + " at height " + entry.height() + " " + whyNothing(entry));
+            if (statement.isEmpty()) {
+                output().note("block " + entry.hash() + " at height " + entry.height() + " "
+                        + noStatementReason(entry));
                 continue;
             }
             StatementText text = new StatementText(
                     entry,
-                    why.get(),
-                    address == null ? null : account(ledger, address),
-                    unit(ledger),
+                    statement.get(),
+                    address == null ? null : canonicalAccount(ledger, address),
+                    unitName(ledger),
                     coinUnit(ledger));
             if (isJson()) {
-                output().json(text.object());
+                output().json(text.toJsonFields());
             } else {
-                text.lines().forEach(output()::contract);
+                text.lines().forEach(output()::printResult);
             }
         }
         return ExitCode.OK;
@@ -88,24 +89,28 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
             return false;
         }
         OfflineTreasury treasury = new OfflineTreasury(chain, snapshots(), progress(journal));
-        List<EarningsReport.Receipt> booked = treasury.earnings(journal).receipts().stream()
+        List<EarningsReport.Receipt> receipts = treasury.earnings(journal).receipts().stream()
                 .filter(receipt -> receipt.txid().equals(txid.toString()))
                 .toList();
-        if (booked.isEmpty()) {
+        if (receipts.isEmpty()) {
             return false;
         }
         List<ReceiptStatement> statements = treasury.explain(journal, txid);
-        String only = address == null ? null : account(ledger, address);
+        String accountFilter = address == null ? null : canonicalAccount(ledger, address);
         for (ReceiptStatement statement : statements) {
             if (isJson()) {
                 output().json(statement);
             } else {
-                ReceiptText.print(output(), statement, CoinUnit.of(chain), name -> only == null || only.equals(name));
+                ReceiptText.print(
+                        output(),
+                        statement,
+                        CoinUnit.of(chain),
+                        name -> accountFilter == null || accountFilter.equals(name));
             }
         }
-        booked.stream()
-                .filter(receipt ->
-                        statements.stream().noneMatch(one -> one.address().equals(receipt.address())))
+        receipts.stream()
+                .filter(receipt -> statements.stream()
+                        .noneMatch(candidate -> candidate.address().equals(receipt.address())))
                 .forEach(receipt -> output().note("the payment to " + receipt.address()
                         + (receipt.shared()
                                 ? " was shared before the oldest journal record, so its division is no longer available"
@@ -113,14 +118,14 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
         return true;
     }
 
-    private static String whyNothing(BlockBook.Entry entry) {
+    private static String noStatementReason(BlockBook.Entry entry) {
         return entry.status() == Status.MATURE || entry.status() == Status.LOST
                 ? "was already mature when the pool first saw it, or before the oldest journal record, so its"
                         + " division is no longer available"
                 : "was never in the chain: nothing was shared";
     }
 
-    private boolean isAskedFor(BlockBook.Entry entry) {
+    private boolean matchesArgument(BlockBook.Entry entry) {
         return block.length() == 2 * Hash256.BYTES
                 ? entry.hash().toString().equalsIgnoreCase(block)
                 : Integer.toString(entry.height()).equals(block);

@@ -45,7 +45,7 @@ public final class LedgerReverseCommand extends BookingCommand<Reversal.Report> 
         if (isJson()) {
             output().json(report);
         } else {
-            output().contract("reversal: reversed=" + report.reversed() + " alreadyPaid=" + report.alreadyPaid()
+            output().printResult("reversal: reversed=" + report.reversed() + " alreadyPaid=" + report.alreadyPaid()
                     + " miners=" + report.miners() + " record=" + Objects.toString(report.record(), "none"));
         }
     }

@@ -29,12 +29,12 @@ public final class LedgerShowCommand extends LedgerDataCommand {
     private @Nullable String address;
 
     @Override
-    protected int ask(JournalReader journal) {
-        OfflineLedger ledger = books(journal);
+    protected int execute(JournalReader journal) {
+        OfflineLedger ledger = loadLedger(journal);
         if (address == null) {
             show(ledger, ledger.balances());
         } else {
-            show(ledger, account(ledger, address));
+            show(ledger, canonicalAccount(ledger, address));
         }
         return ExitCode.OK;
     }
@@ -46,7 +46,7 @@ public final class LedgerShowCommand extends LedgerDataCommand {
             balance = new Balance(account, true, 0, 0, 0, 0);
         }
         if (isJson()) {
-            output().json(new One(account, unit(ledger), Amounts.of(balance, ledger), ledger.sequence()));
+            output().json(new AccountResult(account, unitName(ledger), Amounts.of(balance, ledger), ledger.sequence()));
         } else {
             show(ledger, List.of(balance));
         }
@@ -54,32 +54,32 @@ public final class LedgerShowCommand extends LedgerDataCommand {
 
     private void show(OfflineLedger ledger, List<Balance> balances) {
         List<Row> rows = balances.stream()
-                .map(one -> new Row(one.account(), one.miner(), Amounts.of(one, ledger)))
+                .map(balance -> new Row(balance.account(), balance.miner(), Amounts.of(balance, ledger)))
                 .toList();
         if (isJson()) {
-            output().json(new All(unit(ledger), ledger.sequence(), rows));
+            output().json(new AllAccountsResult(unitName(ledger), ledger.sequence(), rows));
             return;
         }
-        CoinUnit coins = coinUnit(ledger);
+        CoinUnit coinUnit = coinUnit(ledger);
         TextTable table = new TextTable("account", ">immature", ">payable", ">paid");
         for (Row row : rows) {
             table.row(
                     row.account,
-                    coins.format(row.amounts.immature),
-                    coins.format(row.amounts.payable),
-                    coins.format(row.amounts.paid));
+                    coinUnit.format(row.amounts.immature),
+                    coinUnit.format(row.amounts.payable),
+                    coinUnit.format(row.amounts.paid));
         }
         output().table(table);
         rows.stream()
                 .filter(row -> row.amounts.advance > 0)
-                .forEach(row -> output().note(row.account + " has an advance of " + coins.format(row.amounts.advance)
+                .forEach(row -> output().note(row.account + " has an advance of " + coinUnit.format(row.amounts.advance)
                         + ", which coinbases paid beyond its balance and its next earnings repay"));
     }
 
-    private record One(
+    private record AccountResult(
             String address, String unit, @JsonUnwrapped Amounts amounts, long sequence) {}
 
-    private record All(String unit, long sequence, List<Row> accounts) {}
+    private record AllAccountsResult(String unit, long sequence, List<Row> accounts) {}
 
     private record Row(
             String account, boolean miner, @JsonUnwrapped Amounts amounts) {}

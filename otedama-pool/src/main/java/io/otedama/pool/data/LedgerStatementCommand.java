@@ -57,26 +57,26 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
     private final StoreOption store = new StoreOption();
 
     @Override
-    protected int ask(JournalReader journal) {
+    protected int execute(JournalReader journal) {
         if (csv && isJson()) {
             throw new ConfigurationException("--csv", "cannot be combined with --json", "Use one of them");
         }
-        long start = from == null ? 0 : time("--from", from);
+        long start = from == null ? 0 : parseTime("--from", from);
         long end = to == null
                 ? StoredWork.hourOf(PoolClock.system().epochMillis()) + StoredWork.HOUR_MILLIS
-                : time("--to", to);
+                : parseTime("--to", to);
         if (end < start) {
             throw new ConfigurationException(
                     "--from", "is after the end of the period", "Give an earlier date, or a later --to");
         }
-        OfflineLedger ledger = books(journal);
-        String account = ledger.balance(account(ledger, address.strip()))
+        OfflineLedger ledger = loadLedger(journal);
+        String account = ledger.balance(canonicalAccount(ledger, address.strip()))
                 .orElseThrow(() -> new ConfigurationException(
                         "ADDRESS",
                         "there is no account " + address,
                         "Copy it from 'ledger show'; a merged coin needs --coin"))
                 .account();
-        Statement statement = stored(journal, ledger.sequence(), account, start, end)
+        Statement statement = readFromStore(journal, ledger.sequence(), account, start, end)
                 .or(() -> OfflineStatements.replay(
                         coin().journal(journal), coin().snapshots(snapshots()), account, start, end, progress(journal)))
                 .orElseThrow();
@@ -89,7 +89,7 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         return ExitCode.OK;
     }
 
-    private static long time(String option, String text) {
+    private static long parseTime(String option, String text) {
         try {
             return StatementView.parseTime(text, option.equals("--to"));
         } catch (IllegalArgumentException e) {
@@ -101,12 +101,13 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
      * Reads the statement from the query store if possible. That avoids replaying the whole journal, and the store
      * still has the lines of deleted records.
      */
-    private Optional<Statement> stored(JournalReader journal, long sequence, String account, long start, long end) {
-        CoinStore copy = store.in(location()).ofCoin(coin());
+    private Optional<Statement> readFromStore(
+            JournalReader journal, long sequence, String account, long start, long end) {
+        CoinStore coinStore = store.resolve(location()).ofCoin(coin());
         try {
-            return !copy.exists()
+            return !coinStore.exists()
                     ? Optional.empty()
-                    : copy.query(query -> isCurrent(query.position().sequence(), sequence)
+                    : coinStore.query(query -> isCurrent(query.position().sequence(), sequence)
                             ? query.statement(account, start, end)
                                     .filter(found -> found.complete() || journal.firstSequence() > 1)
                             : Optional.empty());
@@ -120,8 +121,9 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
      * Returns whether the store is up to date. The store of a running pool is always slightly behind or ahead of what
      * this command has read, which is tolerated.
      */
-    private boolean isCurrent(long stored, long read) {
-        return stored == read || (isInUse() && read - stored < StoreProjector.MAX_BATCH_RECORDS);
+    private boolean isCurrent(long storeSequence, long journalSequence) {
+        return storeSequence == journalSequence
+                || (isInUse() && journalSequence - storeSequence < StoreProjector.MAX_BATCH_RECORDS);
     }
 
     private void print(StatementView statement) {
@@ -147,7 +149,7 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
                     item.reference());
         }
         output().table(lines);
-        output().contract("");
+        output().printResult("");
         TextTable totals = new TextTable(statement.account(), ">" + statement.ticker());
         totals.row("opening balance", unit.format(statement.opening()));
         totals.row("credits", unit.format(statement.credits()));
@@ -155,7 +157,7 @@ public final class LedgerStatementCommand extends LedgerDataCommand {
         totals.row("payments", unit.format(statement.payments()));
         totals.row("closing balance", unit.format(statement.closing()));
         output().table(totals);
-        output().contract("period: from=" + Instant.ofEpochMilli(statement.from()) + " to="
+        output().printResult("period: from=" + Instant.ofEpochMilli(statement.from()) + " to="
                 + Instant.ofEpochMilli(statement.to()));
     }
 }

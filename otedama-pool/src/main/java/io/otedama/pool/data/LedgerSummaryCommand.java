@@ -30,13 +30,13 @@ import picocli.CommandLine.Mixin;
         })
 public final class LedgerSummaryCommand extends DataCommand implements ReadingCommand {
     @Mixin
-    private final CoinOption option = new CoinOption();
+    private final CoinOption coinOption = new CoinOption();
 
     @Override
     protected int read(JournalReader journal) {
-        OfflineCoin coin = option.find(journal, snapshots());
+        OfflineCoin coin = coinOption.find(journal, snapshots());
         Network chain = coin.requireNetwork(journal, snapshots());
-        Long wallet = funds(coin, chain, journal);
+        Long wallet = walletFunds(coin, chain, journal);
         Finances finances = new OfflineTreasury(chain, snapshots(), progress(journal)).finances(journal);
         FinancesView view = FinancesView.of(chain.rules().ticker(), finances.withWallet(wallet));
         if (isJson()) {
@@ -45,16 +45,16 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         }
         CoinUnit unit = CoinUnit.of(chain);
         TextTable table = new TextTable("item", ">" + view.ticker());
-        table.row("fees earned", coins(unit, view.feesEarned()));
-        table.row("withdrawn", coins(unit, view.withdrawn()));
-        table.row("fee balance", coins(unit, view.fees()));
-        table.row("reserve", coins(unit, view.reserve()));
-        table.row("rounding", coins(unit, view.rounding()));
-        table.row("miners' immature credits", coins(unit, view.immature()));
-        table.row("owed to miners", coins(unit, view.owed()));
-        table.row("  in unconfirmed payments", coins(unit, view.paying()));
-        table.row("wallet funds", coins(unit, view.wallet()));
-        table.row("wallet after paying miners", coins(unit, view.surplus()));
+        table.row("fees earned", formatAmount(unit, view.feesEarned()));
+        table.row("withdrawn", formatAmount(unit, view.withdrawn()));
+        table.row("fee balance", formatAmount(unit, view.fees()));
+        table.row("reserve", formatAmount(unit, view.reserve()));
+        table.row("rounding", formatAmount(unit, view.rounding()));
+        table.row("miners' immature credits", formatAmount(unit, view.immature()));
+        table.row("owed to miners", formatAmount(unit, view.owed()));
+        table.row("  in unconfirmed payments", formatAmount(unit, view.paying()));
+        table.row("wallet funds", formatAmount(unit, view.wallet()));
+        table.row("wallet after paying miners", formatAmount(unit, view.surplus()));
         output().table(table);
         return ExitCode.OK;
     }
@@ -63,7 +63,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
      * Returns the wallet's funds, or null if they are unknown. An unreachable wallet only causes a message, because the
      * ledger's figures are useful without it.
      */
-    private @Nullable Long funds(OfflineCoin coin, Network chain, JournalReader journal) {
+    private @Nullable Long walletFunds(OfflineCoin coin, Network chain, JournalReader journal) {
         Wallet wallet = null;
         try {
             wallet = location()
@@ -85,7 +85,7 @@ public final class LedgerSummaryCommand extends DataCommand implements ReadingCo
         }
     }
 
-    private static String coins(CoinUnit unit, @Nullable Long units) {
+    private static String formatAmount(CoinUnit unit, @Nullable Long units) {
         return units == null ? "unknown" : unit.format(units);
     }
 }

@@ -45,29 +45,29 @@ import picocli.CommandLine.Mixin;
         })
 public final class LedgerVerifyCommand extends LedgerDataCommand {
     @Mixin
-    private final StoreOption option = new StoreOption();
+    private final StoreOption storeOption = new StoreOption();
 
-    private final Set<String> notes = new HashSet<>();
+    private final Set<String> printedNotes = new HashSet<>();
     private boolean isIncomplete;
 
     /** Prints a message once; the ledgers of several coins produce the same messages about their snapshots. */
     private void note(String text) {
-        if (notes.add(text)) {
+        if (printedNotes.add(text)) {
             output().note(text);
         }
     }
 
     private CoinVerdict audit(OfflineCoin coin, JournalReader journal) {
         StoreAudit store = readStore(coin, journal);
-        LedgerAudit done = LedgerAudit.run(
+        LedgerAudit audit = LedgerAudit.run(
                 coin.journal(journal), coin.snapshots(snapshots()), store, progress(journal), this::note);
-        return CoinVerdict.of(done, store);
+        return CoinVerdict.of(audit, store);
     }
 
     /** Reads the coin's query store; null if there is none or it cannot be compared. */
     private @Nullable StoreAudit readStore(OfflineCoin coin, JournalReader journal) {
         try {
-            CoinStore store = option.in(location()).ofCoin(coin);
+            CoinStore store = storeOption.resolve(location()).ofCoin(coin);
             if (!store.exists()) {
                 return null;
             }
@@ -84,47 +84,47 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     }
 
     @Override
-    protected int ask(JournalReader journal) {
-        CoinVerdict first = audit(coin(), journal);
+    protected int execute(JournalReader journal) {
+        CoinVerdict selected = audit(coin(), journal);
         if (isIncomplete) {
             return ExitCode.UNREADABLE;
         }
-        String difference = first.difference();
-        return difference == null ? show(first, journal) : differs(difference);
+        String difference = selected.difference();
+        return difference == null ? show(selected, journal) : reportMismatch(difference);
     }
 
     /**
      * Prints the results. Scripts rely on one "ledger:" line for the selected coin, and one "merged:" line for each
      * merge-mined coin in its journal.
      */
-    private int show(CoinVerdict first, JournalReader journal) {
-        Map<String, CoinVerdict> merged = merged(journal);
+    private int show(CoinVerdict selected, JournalReader journal) {
+        Map<String, CoinVerdict> merged = auditMergedCoins(journal);
         if (isJson()) {
-            Map<String, Object> all = first.object();
-            List<Map<String, Object>> others = new ArrayList<>();
+            Map<String, Object> all = selected.toJsonFields();
+            List<Map<String, Object>> mergedEntries = new ArrayList<>();
             merged.forEach((chain, verdict) -> {
-                Map<String, Object> one = verdict.object();
-                one.put("chain", chain);
-                others.add(one);
+                Map<String, Object> entry = verdict.toJsonFields();
+                entry.put("chain", chain);
+                mergedEntries.add(entry);
             });
-            if (!others.isEmpty()) {
-                all.put("merged", others);
+            if (!mergedEntries.isEmpty()) {
+                all.put("merged", mergedEntries);
             }
             output().json(all);
         } else {
-            output().contract("ledger: equal " + first.text());
-            merged.forEach((chain, verdict) -> output().contract("merged: " + (verdict.isEqual() ? "equal" : "differs")
-                    + " chain=" + chain + " " + verdict.text()));
-            first.lateLines("").forEach(output()::contract);
-            merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output()::contract));
+            output().printResult("ledger: equal " + selected.text());
+            merged.forEach((chain, verdict) -> output().printResult("merged: "
+                    + (verdict.isEqual() ? "equal" : "differs") + " chain=" + chain + " " + verdict.text()));
+            selected.lateLines("").forEach(output()::printResult);
+            merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output()::printResult));
         }
         if (!merged.values().stream().allMatch(CoinVerdict::isEqual)) {
-            return ExitCode.DIFFERS;
+            return ExitCode.LEDGER_MISMATCH;
         }
-        return isIncomplete || !first.isReadable() ? ExitCode.UNREADABLE : ExitCode.OK;
+        return isIncomplete || !selected.isReadable() ? ExitCode.UNREADABLE : ExitCode.OK;
     }
 
-    private Map<String, CoinVerdict> merged(JournalReader journal) {
+    private Map<String, CoinVerdict> auditMergedCoins(JournalReader journal) {
         Map<String, CoinVerdict> all = new TreeMap<>();
         List<OfflineCoin> coins = OfflineCoin.all(coin().journal(journal), coin().snapshots(snapshots()), chain -> {
             isIncomplete = true;
@@ -141,9 +141,9 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     }
 
     @Override
-    protected int differs(String difference) {
+    protected int reportMismatch(String difference) {
         CoinVerdict verdict = CoinVerdict.differs(difference);
-        output().contract(isJson() ? Json.line(verdict.object()) : "ledger: differs " + verdict.text());
-        return ExitCode.DIFFERS;
+        output().printResult(isJson() ? Json.line(verdict.toJsonFields()) : "ledger: differs " + verdict.text());
+        return ExitCode.LEDGER_MISMATCH;
     }
 }

@@ -44,7 +44,7 @@ public final class LedgerWithdrawCommand extends BookingCommand<Withdrawal.Repor
         if (isJson()) {
             output().json(report);
         } else {
-            output().contract("withdrawal: account=" + report.account() + " amount=" + report.amount() + " balance="
+            output().printResult("withdrawal: account=" + report.account() + " amount=" + report.amount() + " balance="
                     + report.after() + " record=" + Objects.toString(report.record(), "none"));
         }
     }

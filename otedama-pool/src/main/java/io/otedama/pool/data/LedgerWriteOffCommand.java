@@ -44,7 +44,7 @@ public final class LedgerWriteOffCommand extends BookingCommand<WriteOff.Report>
             output().json(report);
             return;
         }
-        output().contract("write-off: address=" + report.address() + " days="
+        output().printResult("write-off: address=" + report.address() + " days="
                 + report.days().size() + " expected=" + report.expected() + " record="
                 + Objects.toString(report.record(), "none"));
         CoinUnit unit = CoinUnit.of(chain);

@@ -36,7 +36,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
      * The name of the journal directory until the restore is complete. A pool started without a journal would create a
      * new, empty ledger.
      */
-    private static final String UNFINISHED = "journal.new";
+    private static final String UNFINISHED_JOURNAL = "journal.new";
 
     @Parameters(index = "0", paramLabel = "BACKUP", description = "The target directory of the backup command.")
     private Path backup = Path.of("");
@@ -51,7 +51,7 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
     public Integer call() {
         try {
             Path data = location.data();
-            NioDisk from = BackupFolder.named(key.disk(backup));
+            NioDisk from = BackupFolder.resolve(key.disk(backup));
             requireEmpty(data);
             restore(from, data);
             return ExitCode.OK;
@@ -66,7 +66,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
     private static void requireEmpty(Path data) throws IOException {
         new NioDisk(data).makeDirectory();
         try (Stream<Path> files = Files.list(data)) {
-            if (!Files.exists(data.resolve(UNFINISHED)) && files.findAny().isPresent()) {
+            if (!Files.exists(data.resolve(UNFINISHED_JOURNAL))
+                    && files.findAny().isPresent()) {
                 throw new ConfigurationException(
                         "--data",
                         data + " is not empty",
@@ -76,16 +77,16 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
     }
 
     private void restore(NioDisk from, Path data) throws IOException {
-        NioDisk place = new NioDisk(data);
-        JournalCopy records = new JournalCopy(BackupFolder.journal(from), place.below(UNFINISHED), null);
-        FileTree files = new FileTree(from, place, null);
+        NioDisk target = new NioDisk(data);
+        JournalCopy records = new JournalCopy(BackupFolder.journal(from), target.below(UNFINISHED_JOURNAL), null);
+        FileTree files = new FileTree(from, target, null);
         try (JournalReader journal = JournalReader.open(BackupFolder.journal(from))) {
             records.copyAll(new ReplayProgress(output(), journal.lastSequence()));
         }
         files.copy(name -> !name.startsWith(DataDirectory.JOURNAL.in(Path.of(""))));
-        Files.move(data.resolve(UNFINISHED), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
-        output().contract("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
-        output().tell("make sure that the original pool is no longer running, then start the pool on " + data
+        Files.move(data.resolve(UNFINISHED_JOURNAL), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
+        output().printResult("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
+        output().printMessage("make sure that the original pool is no longer running, then start the pool on " + data
                 + ". It holds payouts until every wallet transaction that its ledger lacks is booked or"
                 + " ignored");
     }

@@ -17,17 +17,17 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
 
     @Override
     protected int run() {
-        Path records = DataDirectory.existingJournal(data());
-        requireStopped(instead());
-        DataDirectory.requireAlone(data());
-        try (FileJournal journal = FileJournal.open(records, JournalConfig.defaults());
+        Path journalDirectory = DataDirectory.existingJournal(data());
+        requireStopped(runningPoolRemedy());
+        DataDirectory.requireStandalone(data());
+        try (FileJournal journal = FileJournal.open(journalDirectory, JournalConfig.defaults());
                 LedgerStore snapshots = snapshots()) {
             return write(journal, snapshots, new ReplayProgress(output(), journal.durableSequence()));
         }
     }
 
     /** Returns what the user should do if a pool is running in the data directory. */
-    protected String instead() {
+    protected String runningPoolRemedy() {
         return "stop that pool first";
     }
 

@@ -23,16 +23,16 @@ import picocli.CommandLine.Mixin;
         })
 public final class StoreRebuildCommand extends DataCommand {
     @Mixin
-    private final StoreOption option = new StoreOption();
+    private final StoreOption storeOption = new StoreOption();
 
     @Override
     protected int read(JournalReader journal) {
-        CoinStore pool = option.in(location());
-        requireStopped(pool.removal() + ", and the running pool rebuilds it, or stop the pool first");
-        long sequence = rebuild(journal, OfflineCoin.OWN, pool);
+        CoinStore primaryStore = storeOption.resolve(location());
+        requireStopped(primaryStore.removalHint() + ", and the running pool rebuilds it, or stop the pool first");
+        long sequence = rebuild(journal, OfflineCoin.OWN, primaryStore);
         for (OfflineCoin coin : OfflineCoin.all(journal, snapshots(), unknown -> {})) {
-            if (pool.ofCoin(coin).exists()) {
-                rebuild(journal, coin, pool);
+            if (primaryStore.ofCoin(coin).exists()) {
+                rebuild(journal, coin, primaryStore);
             }
         }
         report("store", Map.of("sequence", sequence));
@@ -40,8 +40,8 @@ public final class StoreRebuildCommand extends DataCommand {
     }
 
     /** Rebuilds one coin's store, and returns the sequence of the last record in it. */
-    private long rebuild(JournalReader journal, OfflineCoin coin, CoinStore pool) {
-        try (QueryStore store = pool.ofCoin(coin).open()) {
+    private long rebuild(JournalReader journal, OfflineCoin coin, CoinStore primaryStore) {
+        try (QueryStore store = primaryStore.ofCoin(coin).open()) {
             StoreProjector.rebuild(coin.journal(journal), store, progress(journal));
             return store.position().sequence();
         }

@@ -34,10 +34,10 @@ final class Demo extends DemoRun {
     /** The target block interval: slow enough to watch each block, and fast enough that three do not take long. */
     private static final long MILLIS_PER_BLOCK = 1_200;
 
-    private static final Duration SETTLE = Duration.ofSeconds(20);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(20);
 
     /** The merge-mined chains: Namecoin with Bitcoin, and Dogecoin with Litecoin. */
-    private static final List<String> MERGED = List.of("namecoin-regtest", "dogecoin-regtest");
+    private static final List<String> MERGED_CHAINS = List.of("namecoin-regtest", "dogecoin-regtest");
 
     Demo(DemoSettings settings, CommandOutput output, StopSignal stop) {
         super(settings, MILLIS_PER_BLOCK, output, stop);
@@ -45,12 +45,15 @@ final class Demo extends DemoRun {
 
     /** Runs the demo and returns the exit code. */
     int run() {
-        DemoChainParameters terms = terms(settings.pool().data(), settings.miners());
-        try (DemoChain chain = new DemoChain(settings, terms, gate);
-                DemoDaemon coin = settings.merged() ? openMerged(terms) : null) {
-            List<MergedSettings> coins = coin == null ? List.of() : List.of(settingsOf(coin));
+        DemoChainParameters parameters = chainParameters(settings.pool().data(), settings.miners());
+        try (DemoChain chain = new DemoChain(settings, parameters, gate);
+                DemoDaemon coin = settings.merged() ? openMerged(parameters) : null) {
+            List<MergedSettings> coins = coin == null ? List.of() : List.of(mergedSettings(coin));
             PoolRun run = new PoolRun(
-                    PoolAssembly.of(settings.on(chain, terms).merged(coins).build()), output, stop);
+                    PoolAssembly.of(
+                            settings.withChain(chain, parameters).merged(coins).build()),
+                    output,
+                    stop);
             List<MergedCoinStatus> merged = List.of();
             PoolSnapshot first = null;
             PoolSnapshot last = null;
@@ -67,32 +70,33 @@ final class Demo extends DemoRun {
                 }
             }
             if (first != null && last != null) {
-                table(last, chain);
-                for (MergedCoinStatus other : merged) {
-                    output.contract("merged: chain=" + other.chain() + " blocks="
-                            + other.blocks().size() + " paid=" + other.paid());
+                printSummary(last, chain);
+                for (MergedCoinStatus mergedCoin : merged) {
+                    output.printResult("merged: chain=" + mergedCoin.chain() + " blocks="
+                            + mergedCoin.blocks().size() + " paid=" + mergedCoin.paid());
                 }
                 long accepted = LiveLine.accepted(last) - LiveLine.accepted(first);
-                lastLine(chain.blocks(), accepted, LiveLine.rejected(last) - LiveLine.rejected(first), chain.paid());
+                printResultLine(
+                        chain.blocks(), accepted, LiveLine.rejected(last) - LiveLine.rejected(first), chain.paid());
             }
             return run.exitCode();
         }
     }
 
     /** Opens the merge-mined chain, with the same difficulty as the primary chain. */
-    private DemoDaemon openMerged(DemoChainParameters terms) {
-        Network coin = MERGED.stream()
+    private DemoDaemon openMerged(DemoChainParameters parameters) {
+        Network coin = MERGED_CHAINS.stream()
                 .map(name -> Network.named(name).orElseThrow())
                 .filter(network ->
                         network.algorithm().equals(settings.algorithm().name()))
                 .findFirst()
                 .orElseThrow();
         return DemoDaemon.open(
-                coin, settings.algorithm(), terms, settings.pool().data(), 0);
+                coin, settings.algorithm(), parameters, settings.pool().data(), 0);
     }
 
     /** Returns the merged-mining settings that {@code pool.yaml} would contain for this chain. */
-    private static MergedSettings settingsOf(DemoDaemon coin) {
+    private static MergedSettings mergedSettings(DemoDaemon coin) {
         Network network = coin.server().chain().network();
         return new MergedSettings("merged", network, List.of(coin.endpoint()), coin.newAddress(), coin.wallet());
     }
@@ -101,20 +105,21 @@ final class Demo extends DemoRun {
     private @Nullable PoolSnapshot mine(PoolRun run, DemoChain chain, String ticker) {
         try (DemoMiners miners = new DemoMiners(gate, settings, ticker, run.server())) {
             miners.start();
-            CompletableFuture<?> end = CompletableFuture.anyOf(run.ending(), chain.reached);
+            CompletableFuture<?> end = CompletableFuture.anyOf(run.shutdownTrigger(), chain.targetReached);
             while (!end.isDone() && !Thread.currentThread().isInterrupted()) {
-                pace.look(chain.height());
+                pace.update(chain.height());
                 if (output.isTerminal() && run.pool().state() == PoolState.RUNNING) {
                     long multiplier = settings.algorithm().shareMultiplier();
-                    output.live(LiveLine.text(run.pool().snapshot(), multiplier, chain.blocks(), chain.paid()));
+                    output.showStatusLine(
+                            LiveLine.text(run.pool().snapshot(), multiplier, chain.blocks(), chain.paid()));
                 }
-                DemoWaiting.await(REDRAW, end::isDone);
+                DemoWaiting.await(REDRAW_INTERVAL, end::isDone);
             }
             gate.close();
             miners.finish();
-            return settle(run.pool(), chain);
+            return awaitFinalSnapshot(run.pool(), chain);
         } finally {
-            output.endLive();
+            output.endStatusLine();
         }
     }
 
@@ -122,11 +127,11 @@ final class Demo extends DemoRun {
      * Waits until the pool has recorded its last block, which happens shortly after the chain accepts it, and returns a
      * snapshot.
      */
-    private @Nullable PoolSnapshot settle(Pool pool, DemoChain chain) {
+    private @Nullable PoolSnapshot awaitFinalSnapshot(Pool pool, DemoChain chain) {
         if (pool.state() != PoolState.RUNNING) {
             return null;
         }
-        if (!DemoWaiting.await(SETTLE, () -> pool.snapshot().earned() == chain.paidEver())) {
+        if (!DemoWaiting.await(SETTLE_TIMEOUT, () -> pool.snapshot().earned() == chain.paidEver())) {
             LOG.warn(
                     "The pool's earnings ({} base units) differ from the chain's block rewards ({})",
                     pool.snapshot().earned(),
@@ -136,7 +141,7 @@ final class Demo extends DemoRun {
     }
 
     /** Prints the summary table for the user. */
-    private void table(PoolSnapshot pool, DemoChain chain) {
+    private void printSummary(PoolSnapshot pool, DemoChain chain) {
         TextTable table = new TextTable("worker", ">accepted", ">rejected", ">hashrate");
         for (WorkerSnapshot worker : pool.workers()) {
             String hashrate = LiveLine.hashrate(worker.hashrate().oneMinute());

@@ -32,9 +32,9 @@ public final class DemoChain implements AutoCloseable {
     final String address;
 
     /** Completes when the chain has accepted the requested number of blocks. */
-    final CompletableFuture<Void> reached = new CompletableFuture<>();
+    final CompletableFuture<Void> targetReached = new CompletableFuture<>();
 
-    private final int goal;
+    private final int targetBlocks;
     private final MiningGate gate;
 
     private final long paidBefore;
@@ -47,29 +47,31 @@ public final class DemoChain implements AutoCloseable {
      *
      * @throws ConfigurationException if the directory holds another chain, is in use, or cannot be used
      */
-    DemoChain(DemoSettings settings, DemoChainParameters terms, MiningGate gate) {
+    DemoChain(DemoSettings settings, DemoChainParameters parameters, MiningGate gate) {
         Network network = network(settings.algorithm());
         this.daemon = DemoDaemon.open(
-                network, settings.algorithm(), terms, settings.pool().data(), settings.number());
+                network, settings.algorithm(), parameters, settings.pool().data(), settings.poolIndex());
         this.chain = daemon.server().chain();
-        this.goal = settings.blocks();
+        this.targetBlocks = settings.blocks();
         this.gate = gate;
         this.paidBefore = paidBetween(0, chain.height());
         chain.addListener(this::onTip);
-        String foreign = network.equals(Network.LITECOIN_REGTEST) ? LITECOIN_ADDRESS : BITCOIN_ADDRESS;
-        this.address = settings.pool().payout() == null ? foreign : SafeClose.onFailure(daemon, daemon::newAddress);
+        String externalAddress = network.equals(Network.LITECOIN_REGTEST) ? LITECOIN_ADDRESS : BITCOIN_ADDRESS;
+        this.address =
+                settings.pool().payout() == null ? externalAddress : SafeClose.onFailure(daemon, daemon::newAddress);
     }
 
     /** Returns Litecoin's regtest network for its algorithm, and a Bitcoin-like one for any other. */
     private static Network network(ProofOfWork algorithm) {
-        Network like = Network.BITCOIN_REGTEST;
+        Network template = Network.BITCOIN_REGTEST;
         return algorithm.name().equals(Network.LITECOIN_REGTEST.algorithm())
                 ? Network.LITECOIN_REGTEST
-                : DemoDaemon.like(like, algorithm.name(), like.subsidyHalvingInterval(), like.rules());
+                : DemoDaemon.derivedNetwork(
+                        template, algorithm.name(), template.subsidyHalvingInterval(), template.rules());
     }
 
     private synchronized void onTip(RegtestBlock tip, int height) {
-        if (goal != 0 && blocks >= goal) {
+        if (targetBlocks != 0 && blocks >= targetBlocks) {
             return;
         }
         long reward = tip.coinbase().outputValue();
@@ -77,9 +79,9 @@ public final class DemoChain implements AutoCloseable {
             blocks++;
             paid += reward;
         }
-        if (goal != 0 && blocks >= goal) {
+        if (targetBlocks != 0 && blocks >= targetBlocks) {
             gate.close();
-            reached.complete(null);
+            targetReached.complete(null);
         }
     }
 
@@ -102,8 +104,8 @@ public final class DemoChain implements AutoCloseable {
      * Returns the total reward of the best chain's blocks from height {@code afterHeight} (exclusive) to
      * {@code lastHeight} (inclusive).
      */
-    long paidBetween(int below, int last) {
-        return IntStream.rangeClosed(below + 1, last)
+    long paidBetween(int afterHeight, int lastHeight) {
+        return IntStream.rangeClosed(afterHeight + 1, lastHeight)
                 .mapToObj(height -> chain.blockAt(height).orElseThrow())
                 .mapToLong(block -> block.coinbase().outputValue())
                 .sum();

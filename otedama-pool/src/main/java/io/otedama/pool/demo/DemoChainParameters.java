@@ -36,21 +36,21 @@ public record DemoChainParameters(int bits, int maturity) {
      * @throws ConfigurationException if the directory cannot be used
      */
     public static DemoChainParameters of(@Nullable Path data, @Nullable Integer maturity, IntSupplier newBits) {
-        int wanted = maturity == null ? Network.COINBASE_MATURITY : maturity;
+        int effectiveMaturity = maturity == null ? Network.COINBASE_MATURITY : maturity;
         if (data == null) {
-            return new DemoChainParameters(newBits.getAsInt(), wanted);
+            return new DemoChainParameters(newBits.getAsInt(), effectiveMaturity);
         }
         Path file = DataDirectory.CHAIN_TERMS.in(data);
         try {
             WholeFile.makeDirectory(data);
             if (Files.exists(file)) {
-                DemoChainParameters known = read(file);
-                return maturity == null ? known : new DemoChainParameters(known.bits, maturity);
+                DemoChainParameters saved = read(file);
+                return maturity == null ? saved : new DemoChainParameters(saved.bits, maturity);
             }
-            DemoChainParameters fresh = new DemoChainParameters(newBits.getAsInt(), wanted);
+            DemoChainParameters created = new DemoChainParameters(newBits.getAsInt(), effectiveMaturity);
             WholeFile.writeUnforced(
-                    file, BITS + "=" + Hex.encode8(fresh.bits) + "\n" + MATURITY + "=" + fresh.maturity + "\n");
-            return fresh;
+                    file, BITS + "=" + Hex.encode8(created.bits) + "\n" + MATURITY + "=" + created.maturity + "\n");
+            return created;
         } catch (IOException e) {
             throw new ConfigurationException(
                     "--data",

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class DemoCluster extends DemoRun {
-    static final int LEAST = 3;
-    static final int MOST = 7;
+    static final int MIN_NODES = 3;
+    static final int MAX_NODES = 7;
 
     private static final long MILLIS_PER_BLOCK = 2_400;
 
     private final int count;
     private final @Nullable String payout;
 
-    private final List<DemoClusterNode> members = new ArrayList<>();
+    private final List<DemoClusterNode> nodes = new ArrayList<>();
     private volatile @Nullable InetSocketAddress leader;
     private @Nullable DemoMiners miners;
     private long accepted;
@@ -52,41 +52,43 @@ final class DemoCluster extends DemoRun {
     }
 
     private int run(Path home) throws IOException {
-        DemoChainParameters terms = terms(null, settings.miners());
-        try (DemoChain chain = new DemoChain(settings, terms, gate)) {
-            PoolSettings pool = settings.on(chain, terms).build();
-            members.addAll(DemoClusterNode.group(
+        DemoChainParameters parameters = chainParameters(null, settings.miners());
+        try (DemoChain chain = new DemoChain(settings, parameters, gate)) {
+            PoolSettings pool = settings.withChain(chain, parameters).build();
+            nodes.addAll(DemoClusterNode.createCluster(
                     home,
                     count,
                     name -> "127.0.0.1",
-                    place -> text(pool, settings.forPool(place).pool(), chain),
+                    index -> settingsYaml(pool, settings.forPool(index).pool(), chain),
                     this::onLine));
-            members.forEach(member -> announce(member, member.start()));
+            nodes.forEach(node -> announce(node, node.start()));
             try {
                 mine(chain);
             } finally {
-                output.endLive();
+                output.endStatusLine();
                 gate.close();
                 closeMiners();
             }
-            lastLine(chain.blocks(), accepted, rejected, chain.paid());
+            printResultLine(chain.blocks(), accepted, rejected, chain.paid());
             return ExitCode.OK;
         } finally {
-            members.forEach(DemoClusterNode::end);
-            members.forEach(DemoClusterNode::awaitEnd);
+            nodes.forEach(DemoClusterNode::requestStop);
+            nodes.forEach(DemoClusterNode::awaitExit);
         }
     }
 
-    private String text(PoolSettings pool, PoolSettings own, DemoChain chain) {
+    private String settingsYaml(PoolSettings pool, PoolSettings nodeSettings, DemoChain chain) {
         Difficulty fixed = pool.difficulty().fixed();
-        HttpPort http = own.http();
+        HttpPort http = nodeSettings.http();
         return "nodes: '" + chain.daemon.server().url() + "'\naddress: " + chain.address + "\nalgorithm: "
                 + settings.algorithm().name()
-                + "\nlisten: " + ListenAddress.show(own.listen(), own.listen().getPort())
+                + "\nlisten: "
+                + ListenAddress.format(
+                        nodeSettings.listen(), nodeSettings.listen().getPort())
                 + "\nhttp: "
                 + (http == null
                         ? "off"
-                        : ListenAddress.show(http.listen(), http.listen().getPort()))
+                        : ListenAddress.format(http.listen(), http.listen().getPort()))
                 + "\ndifficulty: "
                 + (fixed == null
                         ? "{ start: " + pool.difficulty().vardiff().startDifficulty() + ", interval: 1 }"
@@ -97,37 +99,38 @@ final class DemoCluster extends DemoRun {
                                 + chain.daemon.server().url() + "'\npayments: { interval: 0, confirmations: 1 }\n");
     }
 
-    private void announce(DemoClusterNode member, long process) {
-        output.contract("member " + member.name() + ": process=" + process);
+    private void announce(DemoClusterNode node, long pid) {
+        output.printResult("member " + node.name() + ": process=" + pid);
     }
 
     /** Handles a line of a node's standard output. Called on that node's reader thread. */
-    private void onLine(DemoClusterNode member, String line) {
-        if (line.startsWith(DemoClusterNode.STRATUM)) {
-            leader = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM.length()));
-        } else if (line.startsWith("replica: ") || line.startsWith(DemoClusterNode.HTTP)) {
-            output.contract("member " + member.name() + ": " + line);
+    private void onLine(DemoClusterNode node, String line) {
+        if (line.startsWith(DemoClusterNode.STRATUM_PREFIX)) {
+            leader = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM_PREFIX.length()));
+        } else if (line.startsWith("replica: ") || line.startsWith(DemoClusterNode.HTTP_PREFIX)) {
+            output.printResult("member " + node.name() + ": " + line);
         }
     }
 
     private void mine(DemoChain chain) throws IOException {
-        InetSocketAddress known = null;
-        while (!stop.isRequested() && !chain.reached.isDone()) {
-            InetSocketAddress now = leader;
-            if (now != null && !now.equals(known)) {
+        InetSocketAddress connectedLeader = null;
+        while (!stop.isRequested() && !chain.targetReached.isDone()) {
+            InetSocketAddress currentLeader = leader;
+            if (currentLeader != null && !currentLeader.equals(connectedLeader)) {
                 closeMiners();
-                miners = new DemoMiners(gate, settings, "", now, null);
+                miners = new DemoMiners(gate, settings, "", currentLeader, null);
                 miners.start();
-                known = now;
+                connectedLeader = currentLeader;
             }
-            for (DemoClusterNode member : members) {
-                if (!member.isAlive()) {
-                    announce(member, member.restart());
+            for (DemoClusterNode node : nodes) {
+                if (!node.isAlive()) {
+                    announce(node, node.restart());
                 }
             }
-            pace.look(chain.height());
-            output.live("block " + chain.height() + ", miners at " + (known == null ? "nobody yet" : known));
-            DemoWaiting.await(REDRAW, stop::isRequested);
+            pace.update(chain.height());
+            output.showStatusLine("block " + chain.height() + ", miners at "
+                    + (connectedLeader == null ? "nobody yet" : connectedLeader));
+            DemoWaiting.await(REDRAW_INTERVAL, stop::isRequested);
         }
     }
 

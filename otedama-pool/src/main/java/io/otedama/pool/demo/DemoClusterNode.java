@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** One cluster node of a demo or drill, running as a child process. One thread starts and stops it. */
 public final class DemoClusterNode {
     /** The prefixes of the lines in which a node reports its listen addresses. */
-    public static final String STRATUM = "stratum: listening on ";
+    public static final String STRATUM_PREFIX = "stratum: listening on ";
 
-    public static final String HTTP = "http: listening on ";
+    public static final String HTTP_PREFIX = "http: listening on ";
 
-    private static final long END_S = 20;
+    private static final long STOP_TIMEOUT_SECONDS = 20;
 
     /**
      * The number of failures after which a node is no longer restarted. The count is reset whenever it starts serving
@@ -37,7 +37,7 @@ public final class DemoClusterNode {
      */
     private static final int MAX_FAILURES = 3;
 
-    private static final int LAST_LINES = 5;
+    private static final int LOG_TAIL_LINES = 5;
 
     private final String name;
     private final int port;
@@ -63,7 +63,7 @@ public final class DemoClusterNode {
      *     {@code replica}
      * @param listener receives each line of a node's standard output, on that node's reader thread
      */
-    public static List<DemoClusterNode> group(
+    public static List<DemoClusterNode> createCluster(
             Path home,
             int count,
             UnaryOperator<String> hosts,
@@ -71,23 +71,23 @@ public final class DemoClusterNode {
             BiConsumer<DemoClusterNode, String> listener)
             throws IOException {
         ClusterKey key = ClusterKey.create();
-        List<DemoClusterNode> members = new ArrayList<>();
+        List<DemoClusterNode> nodes = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = String.valueOf((char) ('a' + i));
             try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                members.add(new DemoClusterNode(name, free.getLocalPort(), home.resolve(name + ".yaml"), listener));
+                nodes.add(new DemoClusterNode(name, free.getLocalPort(), home.resolve(name + ".yaml"), listener));
                 addresses.add(name + "@" + hosts.apply(name) + ":" + free.getLocalPort());
             }
         }
         for (int i = 0; i < count; i++) {
-            DemoClusterNode member = members.get(i);
-            key.keep(member.data(), i == 0);
-            String text = settings.apply(i) + "data: '" + member.data() + "'\nreplica: { name: " + member.name
+            DemoClusterNode node = nodes.get(i);
+            key.store(node.data(), i == 0);
+            String text = settings.apply(i) + "data: '" + node.data() + "'\nreplica: { name: " + node.name
                     + ", members: [" + String.join(", ", addresses) + "] }\n";
-            SecretFile.create(member.settings, text.getBytes(StandardCharsets.UTF_8));
+            SecretFile.create(node.settings, text.getBytes(StandardCharsets.UTF_8));
         }
-        return members;
+        return nodes;
     }
 
     public String name() {
@@ -127,10 +127,10 @@ public final class DemoClusterNode {
 
         try {
             Process started = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                    .redirectError(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                     .start();
             process = started;
-            reader = Threads.of("otedama-member-" + name, () -> read(started));
+            reader = Threads.of("otedama-member-" + name, () -> readOutput(started));
             reader.start();
             return started.pid();
         } catch (IOException e) {
@@ -147,24 +147,24 @@ public final class DemoClusterNode {
         int code = Objects.requireNonNull(process).exitValue();
         if (code == ExitCode.CONFIGURATION
                 || (code == ExitCode.FAILURE && failures.incrementAndGet() >= MAX_FAILURES)) {
-            List<String> lines = new String(Files.readAllBytes(log()), StandardCharsets.UTF_8)
+            List<String> lines = new String(Files.readAllBytes(logFile()), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+            List<String> last = lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size());
             throw new PoolException(
                     "cluster node " + name + " cannot run. The end of its log:\n" + String.join("\n", last));
         }
         return start();
     }
 
-    private Path log() {
+    private Path logFile() {
         return settings.resolveSibling(name + ".log");
     }
 
-    private void read(Process started) {
+    private void readOutput(Process started) {
         try (BufferedReader lines = started.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.startsWith(STRATUM)) {
+                if (line.startsWith(STRATUM_PREFIX)) {
                     failures.set(0);
                 }
                 listener.accept(this, line);
@@ -210,16 +210,16 @@ public final class DemoClusterNode {
         }
     }
 
-    /** Requests the process to stop; {@link #awaitEnd} waits for it. */
-    void end() {
+    /** Requests the process to stop; {@link #awaitExit} waits for it. */
+    void requestStop() {
         if (process != null) {
             process.toHandle().destroy();
         }
     }
 
-    void awaitEnd() {
+    void awaitExit() {
         try {
-            if (process != null && !process.waitFor(END_S, TimeUnit.SECONDS)) {
+            if (process != null && !process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

@@ -75,7 +75,7 @@ public final class DemoCommand extends PoolCommand {
             defaultValue = "1",
             description = "Run the pool as a high-availability cluster of N local processes, 3 to 7. Kill the "
                     + "leader to watch a failover. Default 1.")
-    private int members;
+    private int clusterNodes;
 
     @Option(
             names = "--merged",
@@ -87,14 +87,15 @@ public final class DemoCommand extends PoolCommand {
     public Integer call() {
         DemoSettings settings = settings();
         output().note("otedama-pool: starting a chain, a pool and miners; this takes a few seconds");
-        if (members > 1) {
+        if (clusterNodes > 1) {
             Object payout = options.options().get("payout");
-            return new DemoCluster(settings, members, payout == null ? null : payout.toString(), output(), stop())
+            return new DemoCluster(
+                            settings, clusterNodes, payout == null ? null : payout.toString(), output(), stopSignal())
                     .run();
         }
         return pools == 1
-                ? new Demo(settings, output(), stop()).run()
-                : new DemoFederation(settings, pools, output(), stop()).run();
+                ? new Demo(settings, output(), stopSignal()).run()
+                : new DemoFederation(settings, pools, output(), stopSignal()).run();
     }
 
     /** The demo's own default settings, where they differ from those of {@code run}. */
@@ -116,8 +117,8 @@ public final class DemoCommand extends PoolCommand {
         requireWithin(problems, "blocks", blocks, 1, MAX_BLOCKS);
         requireWithin(problems, "maturity", maturity, 1, Network.COINBASE_MATURITY);
         requireWithin(problems, "pools", pools, 1, DemoFederation.MAX_POOLS);
-        if (members != 1) {
-            requireWithin(problems, "members", members, DemoCluster.LEAST, DemoCluster.MOST);
+        if (clusterNodes != 1) {
+            requireWithin(problems, "members", clusterNodes, DemoCluster.MIN_NODES, DemoCluster.MAX_NODES);
             if (merged
                     || pools > 1
                     || Stream.of("data", "login", "listeners", "metrics").anyMatch(options.options()::containsKey)) {
@@ -146,7 +147,7 @@ public final class DemoCommand extends PoolCommand {
         Map<String, Object> document = options.options();
         document.put("nodes", "http://demo:demo@127.0.0.1:1");
         document.put("address", DemoChain.BITCOIN_ADDRESS);
-        if (document.containsKey("authorityKey") || Sv2Port.isPossible()) {
+        if (document.containsKey("authorityKey") || Sv2Port.isSupported()) {
             document.putIfAbsent("sv2", document.get("listen"));
         }
         if (merged) {
@@ -155,9 +156,9 @@ public final class DemoCommand extends PoolCommand {
         return document;
     }
 
-    private static void requireWithin(Problems problems, String key, @Nullable Integer value, int least, int most) {
-        if (value != null && (value < least || value > most)) {
-            problems.add(key, "is " + value, "Use " + least + " to " + most);
+    private static void requireWithin(Problems problems, String key, @Nullable Integer value, int min, int max) {
+        if (value != null && (value < min || value > max)) {
+            problems.add(key, "is " + value, "Use " + min + " to " + max);
         }
     }
 
@@ -166,7 +167,7 @@ public final class DemoCommand extends PoolCommand {
         HttpPort http = pool.http();
         Stream.of(pool.listen(), http == null ? null : http.listen(), sv2 == null ? null : sv2.listen())
                 .filter(Objects::nonNull)
-                .filter(address -> address.getPort() + Math.max(pools, members) - 1 > HostPorts.MAX_PORT)
+                .filter(address -> address.getPort() + Math.max(pools, clusterNodes) - 1 > HostPorts.MAX_PORT)
                 .findFirst()
                 .ifPresent(address -> problems.add(
                         "pools",

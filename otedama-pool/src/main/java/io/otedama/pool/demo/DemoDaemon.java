@@ -41,19 +41,23 @@ public final class DemoDaemon implements AutoCloseable {
      * merge-mined chain.
      *
      * @param data null to save nothing
-     * @param number the pool's index, from 0; each pool has its own wallet
+     * @param poolIndex the pool's index, from 0; each pool has its own wallet
      * @throws ConfigurationException if the directory holds another chain, is in use, or cannot be used
      */
     static DemoDaemon open(
-            Network network, ProofOfWork algorithm, DemoChainParameters terms, @Nullable Path data, int number) {
+            Network network,
+            ProofOfWork algorithm,
+            DemoChainParameters parameters,
+            @Nullable Path data,
+            int poolIndex) {
         OptionalInt mergedId = network.rules().chainId();
         RegtestChainBuilder builder = RegtestChain.builder()
-                .network(mergedId.isPresent() ? withMaturity(network, terms.maturity()) : network)
+                .network(mergedId.isPresent() ? withMaturity(network, parameters.maturity()) : network)
                 .proofOfWork(algorithm)
                 .mergedChainId(mergedId.orElse(0))
-                .coinbaseMaturity(terms.maturity())
-                .walletSeed(1L + number)
-                .bits(terms.bits());
+                .coinbaseMaturity(parameters.maturity())
+                .walletSeed(1L + poolIndex)
+                .bits(parameters.bits());
         if (data != null) {
             builder.directory(
                     mergedId.isPresent() ? DataDirectory.MERGED_CHAIN.in(data) : DataDirectory.CHAIN.in(data));
@@ -66,7 +70,7 @@ public final class DemoDaemon implements AutoCloseable {
     }
 
     /** Returns whether the data directory belongs to a demo. */
-    public static boolean isIn(Path data) {
+    public static boolean isDemoDirectory(Path data) {
         return Files.exists(DataDirectory.CHAIN_TERMS.in(data)) && Files.isDirectory(DataDirectory.CHAIN.in(data));
     }
 
@@ -77,15 +81,15 @@ public final class DemoDaemon implements AutoCloseable {
      * @throws ConfigurationException if the chain is in use or cannot be used
      */
     public static DemoDaemon ofStopped(Path data, Network network) {
-        DemoChainParameters terms = DemoChainParameters.of(data, null, () -> {
+        DemoChainParameters parameters = DemoChainParameters.of(data, null, () -> {
             throw new ConfigurationException("--data", "has no chain", "Use the same data directory as for demo");
         });
-        return open(network, ProofOfWorks.byName(network.algorithm()), terms, data, 0);
+        return open(network, ProofOfWorks.byName(network.algorithm()), parameters, data, 0);
     }
 
     /** Returns the network with another coinbase maturity, because a real chain's is too long for a demo. */
     public static Network withMaturity(Network coin, int maturity) {
-        return like(
+        return derivedNetwork(
                 coin,
                 coin.algorithm(),
                 coin.subsidyHalvingInterval(),
@@ -93,7 +97,7 @@ public final class DemoDaemon implements AutoCloseable {
     }
 
     /** Returns a network with the name, genesis block and address formats of another. */
-    public static Network like(Network other, String algorithm, int halvingInterval, ChainRules rules) {
+    public static Network derivedNetwork(Network other, String algorithm, int halvingInterval, ChainRules rules) {
         return new Network(
                 other.name(),
                 other.genesis(),
@@ -107,8 +111,8 @@ public final class DemoDaemon implements AutoCloseable {
     }
 
     /** Returns the policy with short intervals and one confirmation, so that the user sees payouts quickly. */
-    public static PaymentPolicy soon(PaymentPolicy usual) {
-        return usual.withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1)).withConfirmations(1);
+    public static PaymentPolicy withFastSchedule(PaymentPolicy policy) {
+        return policy.withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1)).withConfirmations(1);
     }
 
     public NodeEndpoint endpoint() {
@@ -117,7 +121,7 @@ public final class DemoDaemon implements AutoCloseable {
 
     /** Returns the wallet from which the demo pays its miners. */
     PayingWallet wallet() {
-        return new PayingWallet(endpoint(), soon(PaymentPolicy.defaults()));
+        return new PayingWallet(endpoint(), withFastSchedule(PaymentPolicy.defaults()));
     }
 
     /** Returns a new address of the demo's wallet. */

@@ -37,7 +37,7 @@ final class DemoFederation extends DemoRun {
     /** Twice the block interval of a single pool, so that the chains are in sync most of the time. */
     private static final long MILLIS_PER_BLOCK = 2_400;
 
-    private static final Duration SETTLE = Duration.ofSeconds(3);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(3);
 
     private final int count;
 
@@ -51,21 +51,27 @@ final class DemoFederation extends DemoRun {
 
     /** Runs the demo and returns the exit code. */
     int run() {
-        PoolLogName.begin();
+        PoolLogName.install();
         Path data = settings.pool().data();
         return data == null ? inTemporaryDirectory(this::run) : run(data);
     }
 
     private int run(Path home) {
         try {
-            DemoChainParameters common = terms(settings.forPool(0).pool().data(), settings.miners() * count);
+            DemoChainParameters common =
+                    chainParameters(settings.forPool(0).pool().data(), settings.miners() * count);
             for (int i = 0; i < count; i++) {
                 pools.add(new DemoPool(
-                        settings.forPool(i), termsOf(i, common), DataDirectory.demoPool(home, i), gate, output, stop));
+                        settings.forPool(i),
+                        parametersOf(i, common),
+                        DataDirectory.demoPool(home, i),
+                        gate,
+                        output,
+                        stop));
             }
-            int first = pools.get(0).chain.height();
+            int startHeight = pools.get(0).chain.height();
             if (pools.stream().allMatch(pool -> pool.start(pools))) {
-                mine(first);
+                mine(startHeight);
             }
         } finally {
             miners.forEach(DemoMiners::close);
@@ -78,83 +84,85 @@ final class DemoFederation extends DemoRun {
      * Returns a pool's chain parameters. They must match the other pools', or its blocks would be invalid on their
      * chains.
      */
-    private DemoChainParameters termsOf(int place, DemoChainParameters common) {
-        DemoChainParameters terms =
-                DemoChainParameters.of(settings.forPool(place).pool().data(), settings.maturity(), common::bits);
-        if (terms.bits() != common.bits()) {
+    private DemoChainParameters parametersOf(int index, DemoChainParameters common) {
+        DemoChainParameters parameters =
+                DemoChainParameters.of(settings.forPool(index).pool().data(), settings.maturity(), common::bits);
+        if (parameters.bits() != common.bits()) {
             throw new ConfigurationException(
                     "--data",
-                    "has chains of different difficulty for pool 1 and pool " + (place + 1),
+                    "has chains of different difficulty for pool 1 and pool " + (index + 1),
                     "Name another directory");
         }
-        return terms;
+        return parameters;
     }
 
-    private void mine(int first) {
+    private void mine(int startHeight) {
         pools.forEach(
                 pool -> miners.add(new DemoMiners(gate, settings, "", pool.run().server())));
         miners.forEach(DemoMiners::start);
         CompletableFuture<?> end = CompletableFuture.anyOf(
-                pools.stream().map(pool -> pool.run().ending()).toArray(CompletableFuture[]::new));
-        while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {
-            pace.look(pools.get(0).chain.height());
-            output.live(pools.stream()
+                pools.stream().map(pool -> pool.run().shutdownTrigger()).toArray(CompletableFuture[]::new));
+        while (!end.isDone()
+                && !Thread.currentThread().isInterrupted()
+                && !(hasEnoughBlocks(startHeight) && trySettle())) {
+            pace.update(pools.get(0).chain.height());
+            output.showStatusLine(pools.stream()
                     .map(pool -> pool.name() + " at block " + pool.chain.height())
                     .collect(Collectors.joining("   ")));
-            DemoWaiting.await(REDRAW, () -> end.isDone() || (isLongEnough(first) && isEqual()));
+            DemoWaiting.await(REDRAW_INTERVAL, () -> end.isDone() || (hasEnoughBlocks(startHeight) && tipsMatch()));
         }
-        output.endLive();
+        output.endStatusLine();
         gate.close();
         miners.forEach(DemoMiners::finish);
-        summary(first);
+        printSummary(startHeight);
     }
 
-    private boolean isLongEnough(int first) {
+    private boolean hasEnoughBlocks(int startHeight) {
         return settings.blocks() > 0
-                && pools.stream().allMatch(pool -> pool.chain.height() >= first + settings.blocks());
+                && pools.stream().allMatch(pool -> pool.chain.height() >= startHeight + settings.blocks());
     }
 
     /**
      * Pauses mining and returns whether the chains converge. Two blocks found at the same time leave them different
      * until the next block, so in that case mining resumes.
      */
-    private boolean isSettled() {
+    private boolean trySettle() {
         gate.close();
-        boolean settled =
-                DemoWaiting.await(SETTLE, () -> miners.stream().allMatch(DemoMiners::isAnswered) && isEqual());
+        boolean settled = DemoWaiting.await(
+                SETTLE_TIMEOUT, () -> miners.stream().allMatch(DemoMiners::hasAllResponses) && tipsMatch());
         if (!settled) {
             gate.open();
         }
         return settled;
     }
 
-    private boolean isEqual() {
+    private boolean tipsMatch() {
         return pools.stream().map(DemoPool::tip).distinct().count() == 1;
     }
 
-    private void summary(int first) {
+    private void printSummary(int startHeight) {
         TextTable table = new TextTable("", ">blocks found", ">height", ">newest block");
         long accepted = 0;
         long rejected = 0;
-        for (DemoPool one : pools) {
-            if (one.pool().state() != PoolState.RUNNING) {
+        for (DemoPool demoPool : pools) {
+            if (demoPool.pool().state() != PoolState.RUNNING) {
                 return;
             }
-            PoolSnapshot pool = one.pool().snapshot();
+            PoolSnapshot pool = demoPool.pool().snapshot();
             accepted += LiveLine.accepted(pool);
             rejected += LiveLine.rejected(pool);
             table.row(
-                    one.name(),
+                    demoPool.name(),
                     pool.blocks().stream()
                             .filter(block -> block.status() != BlockRecord.Status.ORPHANED)
                             .count(),
-                    one.chain.height(),
-                    "…" + one.tip().toString().substring(48));
+                    demoPool.chain.height(),
+                    "…" + demoPool.tip().toString().substring(48));
         }
         output.note("");
         table.lines().forEach(output::note);
         DemoChain chain = pools.get(0).chain;
         int height = chain.height();
-        lastLine(height - first, accepted, rejected, chain.paidBetween(first, height));
+        printResultLine(height - startHeight, accepted, rejected, chain.paidBetween(startHeight, height));
     }
 }

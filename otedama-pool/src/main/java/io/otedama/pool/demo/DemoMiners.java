@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * channel, V1 again, a V2 extended channel, and so on. Not thread-safe.
  */
 final class DemoMiners implements AutoCloseable {
-    private static final Duration ANSWERS = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final int EXTRANONCE_BYTES = 4;
 
     private final List<ReconnectingClient<?, ?>> clients = new ArrayList<>();
@@ -81,18 +81,18 @@ final class DemoMiners implements AutoCloseable {
     void start() {
         List<CompletableFuture<?>> connected = new ArrayList<>();
         clients.forEach(client -> connected.add(client.start()));
-        DemoWaiting.await(ANSWERS, () -> connected.stream().allMatch(CompletableFuture::isDone));
+        DemoWaiting.await(RESPONSE_TIMEOUT, () -> connected.stream().allMatch(CompletableFuture::isDone));
         miners.forEach(CpuMiner::start);
     }
 
     /** Stops hashing and waits for the responses to the submitted shares. */
     void finish() {
         miners.forEach(CpuMiner::close);
-        DemoWaiting.await(ANSWERS, this::isAnswered);
+        DemoWaiting.await(RESPONSE_TIMEOUT, this::hasAllResponses);
     }
 
     /** Returns whether the pool has responded to every submitted share. */
-    boolean isAnswered() {
+    boolean hasAllResponses() {
         return sum(MinerCounts::outstanding) == 0;
     }
 

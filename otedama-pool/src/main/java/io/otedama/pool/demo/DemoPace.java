@@ -11,45 +11,48 @@ import java.util.function.LongSupplier;
  */
 final class DemoPace {
     /** The number of blocks expected per measurement window; fewer would make the estimate unreliable. */
-    private static final int BLOCKS = 4;
+    private static final int BLOCKS_PER_WINDOW = 4;
 
     /** The speed ratio above which miners are throttled. Chance alone occasionally produces up to this ratio. */
-    private static final double TOO_FAST = 2;
+    private static final double MAX_SPEED_RATIO = 2;
 
-    private static final double SLOWEST = 1_000;
+    private static final double MAX_SLOWDOWN = 1_000;
 
     private final MiningGate gate;
-    private final long lookNs;
+    private final long windowNs;
     private final LongSupplier clock;
-    private long sinceNs;
-    private int height = -1;
+    private long windowStartNs;
+    private int windowStartHeight = -1;
 
     /** @param clock a monotonic clock in nanoseconds */
     DemoPace(MiningGate gate, long millisPerBlock, LongSupplier clock) {
         this.gate = gate;
-        this.lookNs = TimeUnit.MILLISECONDS.toNanos(BLOCKS * millisPerBlock);
+        this.windowNs = TimeUnit.MILLISECONDS.toNanos(BLOCKS_PER_WINDOW * millisPerBlock);
         this.clock = clock;
     }
 
     /** Adjusts the throttle to the observed block rate. Call periodically with the chain's height. */
-    void look(int now) {
+    void update(int currentHeight) {
         long nowNs = clock.getAsLong();
-        if (height < 0) {
-            height = now;
-            sinceNs = nowNs;
+        if (windowStartHeight < 0) {
+            windowStartHeight = currentHeight;
+            windowStartNs = nowNs;
             return;
         }
-        double speed = (double) (now - height) / BLOCKS * lookNs / Math.max(1, nowNs - sinceNs);
+        double speed = (double) (currentHeight - windowStartHeight)
+                / BLOCKS_PER_WINDOW
+                * windowNs
+                / Math.max(1, nowNs - windowStartNs);
         // This many blocks are conclusive before the window ends.
-        boolean early = now - height >= 2 * TOO_FAST * BLOCKS;
-        if (nowNs - sinceNs < lookNs && !early) {
+        boolean isFarAhead = currentHeight - windowStartHeight >= 2 * MAX_SPEED_RATIO * BLOCKS_PER_WINDOW;
+        if (nowNs - windowStartNs < windowNs && !isFarAhead) {
             return;
         }
-        double slowness = gate.slowness();
-        if (speed > TOO_FAST || (speed < 1 / TOO_FAST && slowness > 1)) {
-            gate.slow(Math.min(SLOWEST, Math.max(1, slowness * Math.max(1 / TOO_FAST, speed))));
+        double slowdown = gate.slowdown();
+        if (speed > MAX_SPEED_RATIO || (speed < 1 / MAX_SPEED_RATIO && slowdown > 1)) {
+            gate.setSlowdown(Math.min(MAX_SLOWDOWN, Math.max(1, slowdown * Math.max(1 / MAX_SPEED_RATIO, speed))));
         }
-        height = now;
-        sinceNs = nowNs;
+        windowStartHeight = currentHeight;
+        windowStartNs = nowNs;
     }
 }

@@ -25,7 +25,7 @@ final class DemoPool implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
 
     private final DemoSettings settings;
-    private final DemoChainParameters terms;
+    private final DemoChainParameters parameters;
     private final Path keyFile;
     private final CommandOutput output;
     private final StopSignal stop;
@@ -38,17 +38,17 @@ final class DemoPool implements AutoCloseable {
     /** @param home the directory that holds the pool's federation key */
     DemoPool(
             DemoSettings settings,
-            DemoChainParameters terms,
+            DemoChainParameters parameters,
             Path home,
             MiningGate gate,
             CommandOutput output,
             StopSignal stop) {
         this.settings = settings;
-        this.terms = terms;
+        this.parameters = parameters;
         this.keyFile = DataDirectory.FEDERATION_KEY.in(home);
         this.output = output;
         this.stop = stop;
-        this.chain = PoolLogName.as(name(), () -> new DemoChain(settings, terms, gate));
+        this.chain = PoolLogName.callAs(name(), () -> new DemoChain(settings, parameters, gate));
     }
 
     /**
@@ -58,34 +58,34 @@ final class DemoPool implements AutoCloseable {
      * @return false if a stop signal interrupted the start
      */
     boolean start(List<DemoPool> all) {
-        return PoolLogName.as(name(), () -> startNamed(all));
+        return PoolLogName.callAs(name(), () -> startPool(all));
     }
 
     String name() {
-        return "pool " + (settings.number() + 1);
+        return "pool " + (settings.poolIndex() + 1);
     }
 
-    private boolean startNamed(List<DemoPool> all) {
-        List<String> members = all.stream()
+    private boolean startPool(List<DemoPool> all) {
+        List<String> peers = all.stream()
                 .filter(other -> other != this)
-                .map(DemoPool::asMember)
+                .map(DemoPool::peerEntry)
                 .toList();
-        PoolAssembly assembly = PoolAssembly.of(settings.on(chain, terms)
-                .federation(new FederationSettings(keyFile, new InetSocketAddress(LOOPBACK, 0), "demo", members))
+        PoolAssembly assembly = PoolAssembly.of(settings.withChain(chain, parameters)
+                .federation(new FederationSettings(keyFile, new InetSocketAddress(LOOPBACK, 0), "demo", peers))
                 .build());
-        run = new PoolRun(assembly, output.ofOneAmongSeveral(name()), stop);
+        run = new PoolRun(assembly, output.withPoolName(name()), stop);
         if (!run.start()) {
             return false;
         }
         federation = Objects.requireNonNull(assembly.federation()).federation();
-        output.contract(name() + ": "
-                + run.httpUrl().map(page -> page + " ").orElse("") + "stratum="
-                + ListenAddress.show(
+        output.printResult(name() + ": "
+                + run.httpUrl().map(url -> url + " ").orElse("") + "stratum="
+                + ListenAddress.format(
                         settings.pool().listen(), run.server().localAddress().getPort()));
         return true;
     }
 
-    private String asMember() {
+    private String peerEntry() {
         String key = FederationSettings.key(keyFile);
         return federation == null
                 ? key
@@ -108,11 +108,11 @@ final class DemoPool implements AutoCloseable {
 
     /** Stops the pool but leaves its chain running. */
     void stop() {
-        PoolRun ending = run;
-        if (ending != null) {
-            PoolLogName.as(name(), () -> {
-                ending.close();
-                return ending;
+        PoolRun current = run;
+        if (current != null) {
+            PoolLogName.callAs(name(), () -> {
+                current.close();
+                return current;
             });
         }
         federation = null;

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * summary line.
  */
 abstract class DemoRun {
-    static final Duration REDRAW = Duration.ofMillis(500);
+    static final Duration REDRAW_INTERVAL = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(DemoRun.class);
 
@@ -45,7 +45,7 @@ abstract class DemoRun {
      * Returns the parameters of the chain in a data directory or, for a new chain, a difficulty calibrated to this many
      * miners on this host.
      */
-    final DemoChainParameters terms(@Nullable Path data, int miners) {
+    final DemoChainParameters chainParameters(@Nullable Path data, int miners) {
         return DemoChainParameters.of(data, settings.maturity(), () -> {
             int threads = Math.max(1, Math.min(miners, Runtime.getRuntime().availableProcessors()));
             long hashesPerSecond = HashSpeed.measure(settings.algorithm(), threads);
@@ -55,12 +55,12 @@ abstract class DemoRun {
     }
 
     /** The body of a demo, which runs in a data directory and returns the exit code. */
-    interface InDirectory {
+    interface DemoBody {
         int run(Path home) throws IOException;
     }
 
     /** Runs a demo in a temporary directory, which is deleted afterwards. */
-    static int inTemporaryDirectory(InDirectory demo) {
+    static int inTemporaryDirectory(DemoBody demo) {
         try {
             Path home = Files.createTempDirectory("otedama-demo");
             try {
@@ -74,7 +74,8 @@ abstract class DemoRun {
     }
 
     /** Prints the final summary line for scripts. */
-    final void lastLine(int blocks, long accepted, long rejected, long paid) {
-        output.contract("demo: blocks=" + blocks + " accepted=" + accepted + " rejected=" + rejected + " paid=" + paid);
+    final void printResultLine(int blocks, long accepted, long rejected, long paid) {
+        output.printResult(
+                "demo: blocks=" + blocks + " accepted=" + accepted + " rejected=" + rejected + " paid=" + paid);
     }
 }

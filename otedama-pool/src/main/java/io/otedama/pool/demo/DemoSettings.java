@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  *     or, for a new chain, that of a real chain
  * @param merged whether a second chain is merge-mined
  * @param blocks the number of blocks after which the demo exits; 0 for never
- * @param number the index of this pool among the demo's pools, starting at 0; each pool has its own wallet
+ * @param poolIndex the index of this pool among the demo's pools, starting at 0; each pool has its own wallet
  */
-record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int number) {
+record DemoSettings(
+        PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int poolIndex) {
     /**
      * The average number of shares per block at the starting difficulty. Rounding the difficulty can make it up to
      * twice as many.
@@ -43,37 +44,37 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
      * Returns the settings for one of several pools: ports offset by its index, its own directory, and no block limit,
      * because all pools stop together.
      */
-    DemoSettings forPool(int place) {
-        PoolSettingsBuilder own = pool.toBuilder().listen(beside(pool.listen(), place));
+    DemoSettings forPool(int index) {
+        PoolSettingsBuilder builder = pool.toBuilder().listen(offsetPort(pool.listen(), index));
         Sv2Port sv2 = pool.sv2();
         if (sv2 != null) {
-            own.sv2(sv2.withListen(beside(sv2.listen(), place)));
+            builder.sv2(sv2.withListen(offsetPort(sv2.listen(), index)));
         }
         HttpPort http = pool.http();
         if (http != null) {
-            own.http(http.withListen(beside(http.listen(), place)));
+            builder.http(http.withListen(offsetPort(http.listen(), index)));
         }
         if (pool.data() != null) {
-            own.data(DataDirectory.demoPool(pool.data(), place));
+            builder.data(DataDirectory.demoPool(pool.data(), index));
         }
-        return new DemoSettings(own.build(), miners, maturity, merged, 0, place);
+        return new DemoSettings(builder.build(), miners, maturity, merged, 0, index);
     }
 
-    private static InetSocketAddress beside(InetSocketAddress first, int place) {
-        return first.getPort() == 0 ? first : new InetSocketAddress(first.getAddress(), first.getPort() + place);
+    private static InetSocketAddress offsetPort(InetSocketAddress first, int index) {
+        return first.getPort() == 0 ? first : new InetSocketAddress(first.getAddress(), first.getPort() + index);
     }
 
     /** Returns the pool's settings with the node, payout address and wallet of the demo chain filled in. */
-    PoolSettingsBuilder on(DemoChain chain, DemoChainParameters terms) {
-        int confirmations = terms.maturity() + 1; // wallets count the block itself
+    PoolSettingsBuilder withChain(DemoChain chain, DemoChainParameters parameters) {
+        int confirmations = parameters.maturity() + 1; // wallets count the block itself
         BitcoinSettings coin = BitcoinSettings.of(List.of(chain.daemon.endpoint()));
-        PoolSettingsBuilder own = pool.toBuilder()
+        PoolSettingsBuilder builder = pool.toBuilder()
                 .coin(pool.payout() == null ? coin : coin.withWallet(chain.daemon.wallet()))
                 .engine(pool.engine().withPayoutAddress(chain.address).withMaturity(confirmations));
         if (pool.difficulty().fixed() == null) {
-            own.difficulty(difficulty(terms.bits()));
+            builder.difficulty(difficulty(parameters.bits()));
         }
-        return own;
+        return builder;
     }
 
     private ShareDifficulty difficulty(int bits) {

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 /** Polls for a condition that has no event to wait on. */
 public final class DemoWaiting {
     // Evaluating a condition may take a millisecond or two.
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private DemoWaiting() {}
 
@@ -16,7 +16,7 @@ public final class DemoWaiting {
      * Waits until the condition holds, the time limit expires or the thread is interrupted. Returns true only in the
      * first case.
      */
-    public static boolean await(Duration limit, BooleanSupplier condition) {
-        return Threads.poll(condition, limit, PAUSE_NS);
+    public static boolean await(Duration timeout, BooleanSupplier condition) {
+        return Threads.poll(condition, timeout, POLL_INTERVAL_NS);
     }
 }

@@ -17,7 +17,7 @@ public final class HashSpeed {
     /** Time for the JIT compiler to optimise the algorithm. */
     private static final Duration WARM_UP = Duration.ofMillis(600);
 
-    private static final Duration MEASURE = Duration.ofMillis(400);
+    private static final Duration MEASUREMENT_TIME = Duration.ofMillis(400);
     private static final int BATCH = 8;
 
     private HashSpeed() {}
@@ -27,28 +27,28 @@ public final class HashSpeed {
         AtomicLong hashes = new AtomicLong();
         Runnable work = () -> {
             PowHasher hasher = algorithm.newHasher();
-            count(hasher, WARM_UP);
-            hashes.addAndGet(count(hasher, MEASURE));
+            countHashes(hasher, WARM_UP);
+            hashes.addAndGet(countHashes(hasher, MEASUREMENT_TIME));
         };
         List<Thread> workers = IntStream.range(0, threads)
                 .mapToObj(i -> Threads.of("hash-speed-" + i, work))
                 .toList();
         workers.forEach(Thread::start);
         workers.forEach(Threads::joinUninterruptibly);
-        return Math.max(1, hashes.get() * 1_000 / MEASURE.toMillis());
+        return Math.max(1, hashes.get() * 1_000 / MEASUREMENT_TIME.toMillis());
     }
 
-    private static long count(PowHasher hasher, Duration duration) {
-        int together = Math.max(BATCH, hasher.lanes());
-        byte[][] headers = new byte[together][BlockHeader.BYTES];
-        byte[][] results = new byte[together][Hash256.BYTES];
+    private static long countHashes(PowHasher hasher, Duration duration) {
+        int batchSize = Math.max(BATCH, hasher.lanes());
+        byte[][] headers = new byte[batchSize][BlockHeader.BYTES];
+        byte[][] results = new byte[batchSize][Hash256.BYTES];
         long hashes = 0;
         long end = System.nanoTime() + duration.toNanos();
         while (System.nanoTime() - end < 0) {
             for (byte[] header : headers) {
                 header[BlockHeader.BYTES - 1] = (byte) ++hashes;
             }
-            hasher.hashAll(headers, results, together);
+            hasher.hashAll(headers, results, batchSize);
         }
         return hashes;
     }

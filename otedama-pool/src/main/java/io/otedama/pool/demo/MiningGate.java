@@ -13,14 +13,14 @@ import java.util.concurrent.locks.LockSupport;
 final class MiningGate implements ProofOfWork {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int HASH_BYTES = 32;
-    private static final int HASHES_AT_A_TIME = 16;
+    private static final int HASHES_PER_CHECK = 16;
 
     /** The cap on measured hashing time; a longer interval means that the miner was idle. */
-    private static final long LONGEST_WORK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_WORK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ProofOfWork algorithm;
     private volatile boolean closed;
-    private volatile double slowness = 1;
+    private volatile double slowdown = 1;
 
     MiningGate(ProofOfWork algorithm) {
         this.algorithm = algorithm;
@@ -39,14 +39,14 @@ final class MiningGate implements ProofOfWork {
     /**
      * Slows hashing down by a factor.
      *
-     * @param times the factor, at least 1
+     * @param factor the factor, at least 1
      */
-    void slow(double times) {
-        slowness = times;
+    void setSlowdown(double factor) {
+        slowdown = factor;
     }
 
-    double slowness() {
-        return slowness;
+    double slowdown() {
+        return slowdown;
     }
 
     @Override
@@ -67,15 +67,15 @@ final class MiningGate implements ProofOfWork {
     @Override
     public PowHasher newHasher() {
         PowHasher hasher = algorithm.newHasher();
-        Rest rest = new Rest();
+        Throttle throttle = new Throttle();
         return (header, headerOffset, out, outOffset) -> {
             if (closed) {
                 LockSupport.parkNanos(IDLE_NS);
                 Arrays.fill(out, outOffset, outOffset + HASH_BYTES, (byte) 0xff);
             } else {
                 hasher.hash(header, headerOffset, out, outOffset);
-                if (slowness > 1) {
-                    rest.take(slowness);
+                if (slowdown > 1) {
+                    throttle.afterHash(slowdown);
                 }
             }
         };
@@ -84,17 +84,17 @@ final class MiningGate implements ProofOfWork {
     /**
      * The delay that is inserted between one miner's hashes to slow it down.
      */
-    private static final class Rest {
+    private static final class Throttle {
         private int hashes;
         private long sinceNs = System.nanoTime();
 
-        private void take(double slowness) {
-            if (++hashes % HASHES_AT_A_TIME != 0) {
+        private void afterHash(double slowdown) {
+            if (++hashes % HASHES_PER_CHECK != 0) {
                 return;
             }
-            long workedNs = Math.min(System.nanoTime() - sinceNs, LONGEST_WORK_NS);
+            long workedNs = Math.min(System.nanoTime() - sinceNs, MAX_WORK_NS);
             if (workedNs >= IDLE_NS) {
-                LockSupport.parkNanos((long) (workedNs * (slowness - 1)));
+                LockSupport.parkNanos((long) (workedNs * (slowdown - 1)));
                 sinceNs = System.nanoTime();
             }
         }

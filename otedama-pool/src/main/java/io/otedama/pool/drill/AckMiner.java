@@ -24,22 +24,22 @@ import org.jspecify.annotations.Nullable;
  * check that none was lost. It mines at one pool at a time.
  */
 public final class AckMiner {
-    static final int OUTSTANDING = 16;
-    private static final long PATIENCE_MS = 100;
-    private static final long LOOK_MS = 2;
+    static final int MAX_IN_FLIGHT = 16;
+    private static final long PERMIT_TIMEOUT_MS = 100;
+    private static final long POLL_INTERVAL_MS = 2;
 
     private final Set<Hash256> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<Hash256> blocks = ConcurrentHashMap.newKeySet();
-    private final AtomicReference<@Nullable Order> order = new AtomicReference<>();
+    private final AtomicReference<@Nullable BlockRequest> blockRequest = new AtomicReference<>();
     private final PowHasher hasher = new Sha256dProofOfWork().newHasher();
-    private final long restNs;
+    private final long pauseNs;
     private long extranonce2;
 
-    private record Order(Supplier<Hash256> tip, Runnable justBefore, CompletableFuture<Hash256> block) {}
+    private record BlockRequest(Supplier<Hash256> tip, Runnable beforeSubmit, CompletableFuture<Hash256> block) {}
 
     /** @param rest the pause after each share */
-    public AckMiner(Duration rest) {
-        this.restNs = rest.toNanos();
+    public AckMiner(Duration pause) {
+        this.pauseNs = pause.toNanos();
     }
 
     /** Returns the header hashes of the shares that the pool accepted. */
@@ -55,44 +55,44 @@ public final class AckMiner {
     /**
      * Makes the next share on the chain's tip solve a block. Thread-safe.
      *
-     * @param justBefore runs just before that share is submitted
+     * @param beforeSubmit runs just before that share is submitted
      * @return a future for the block's hash
      */
-    CompletableFuture<Hash256> findBlock(Supplier<Hash256> tip, Runnable justBefore) {
-        Order wanted = new Order(tip, justBefore, new CompletableFuture<>());
-        order.set(wanted);
-        return wanted.block;
+    CompletableFuture<Hash256> findBlock(Supplier<Hash256> tip, Runnable beforeSubmit) {
+        BlockRequest request = new BlockRequest(tip, beforeSubmit, new CompletableFuture<>());
+        blockRequest.set(request);
+        return request.block;
     }
 
-    /** Mines until {@code shouldStop} returns true. Up to {@value #OUTSTANDING} shares may still be in flight then. */
-    public void mine(int port, String account, BooleanSupplier end) throws InterruptedException {
-        Semaphore room = new Semaphore(OUTSTANDING);
+    /** Mines until {@code shouldStop} returns true. Up to {@value #MAX_IN_FLIGHT} shares may still be in flight then. */
+    public void mine(int port, String account, BooleanSupplier shouldStop) throws InterruptedException {
+        Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
         StratumClient client = StratumClient.builder()
                 .server("127.0.0.1", port)
                 .user(account + ".rig")
                 .build();
         try (client) {
             var unused = client.start();
-            while (!end.getAsBoolean()) {
+            while (!shouldStop.getAsBoolean()) {
                 StratumJob job = client.currentJob();
                 if (job == null) {
-                    TimeUnit.MILLISECONDS.sleep(LOOK_MS);
-                } else if (room.tryAcquire(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
-                    submit(client, job, room);
-                    LockSupport.parkNanos(restNs);
+                    TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
+                } else if (permits.tryAcquire(PERMIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                    submit(client, job, permits);
+                    LockSupport.parkNanos(pauseNs);
                 }
             }
         }
     }
 
-    private void submit(StratumClient client, StratumJob job, Semaphore room) {
+    private void submit(StratumClient client, StratumJob job, Semaphore permits) {
         WorkUnit unit = new WorkUnit(job);
         unit.extranonce2(++extranonce2);
-        Order wanted = order.get();
-        if (wanted != null && !wanted.tip.get().equals(job.previousBlock())) {
-            wanted = null;
+        BlockRequest request = blockRequest.get();
+        if (request != null && !request.tip.get().equals(job.previousBlock())) {
+            request = null;
         }
-        Target target = wanted == null ? job.shareTarget().target() : job.networkTarget();
+        Target target = request == null ? job.shareTarget().target() : job.networkTarget();
         byte[] hash = new byte[Hash256.BYTES];
         do {
             unit.nonce(unit.nonce() + 1);
@@ -102,17 +102,17 @@ public final class AckMiner {
         if (job.networkTarget().isMetBy(hash, 0)) {
             blocks.add(header);
         }
-        if (wanted != null) {
-            order.set(null);
-            wanted.justBefore.run();
-            wanted.block.complete(header);
+        if (request != null) {
+            blockRequest.set(null);
+            request.beforeSubmit.run();
+            request.block.complete(header);
         }
         var unused = client.submit(job, unit.extranonce2(), unit.time(), unit.nonce(), 0)
                 .whenComplete((reply, error) -> {
                     if (reply != null && reply.accepted()) {
                         acknowledged.add(header);
                     }
-                    room.release();
+                    permits.release();
                 });
     }
 }

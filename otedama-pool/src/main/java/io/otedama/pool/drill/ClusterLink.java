@@ -18,56 +18,56 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ClusterLink implements AutoCloseable {
     private static final int BACKLOG = 50;
-    private static final int BUFFER = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
-    private final ServerSocket door;
+    private final ServerSocket serverSocket;
     private final InetSocketAddress target;
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
     private boolean isCut;
 
     /**
      * @param near the local address at which one cluster node reaches the others
      * @param port the port of the target node, which the proxy also listens on
      */
-    ClusterLink(InetAddress near, int port) throws IOException {
-        this.door = new ServerSocket(port, BACKLOG, near);
+    ClusterLink(InetAddress localAddress, int port) throws IOException {
+        this.serverSocket = new ServerSocket(port, BACKLOG, localAddress);
         this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         start(this::accept);
     }
 
-    private static void start(Runnable work) {
-        Threads.of("otedama-line", work).start();
+    private static void start(Runnable task) {
+        Threads.of("otedama-line", task).start();
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                Socket caller = door.accept();
-                open.add(caller);
-                start(() -> connect(caller));
+                Socket client = serverSocket.accept();
+                openSockets.add(client);
+                start(() -> connect(client));
             } catch (IOException e) {
                 return; // The server socket was closed.
             }
         }
     }
 
-    private void connect(Socket caller) {
-        Socket member = new Socket();
+    private void connect(Socket client) {
+        Socket node = new Socket();
         try {
             awaitHealed();
-            open.add(member);
-            member.connect(target);
-            caller.setTcpNoDelay(true);
-            member.setTcpNoDelay(true);
-            start(() -> pass(member, caller));
-            pass(caller, member);
+            openSockets.add(node);
+            node.connect(target);
+            client.setTcpNoDelay(true);
+            node.setTcpNoDelay(true);
+            start(() -> forward(node, client));
+            forward(client, node);
         } catch (IOException e) {
-            end(caller, member);
+            closeSockets(client, node);
         }
     }
 
-    private void pass(Socket from, Socket to) {
-        byte[] buffer = new byte[BUFFER];
+    private void forward(Socket from, Socket to) {
+        byte[] buffer = new byte[BUFFER_BYTES];
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
@@ -78,7 +78,7 @@ final class ClusterLink implements AutoCloseable {
         } catch (IOException e) {
             // Closing both sockets below propagates the failure to the other side.
         }
-        end(from, to);
+        closeSockets(from, to);
     }
 
     private synchronized void awaitHealed() throws IOException {
@@ -91,9 +91,9 @@ final class ClusterLink implements AutoCloseable {
         }
     }
 
-    private void end(Socket... sockets) {
+    private void closeSockets(Socket... sockets) {
         for (Socket socket : sockets) {
-            open.remove(socket);
+            openSockets.remove(socket);
             SafeClose.close(socket);
         }
     }
@@ -105,8 +105,8 @@ final class ClusterLink implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        serverSocket.close();
         cut(false);
-        end(open.toArray(new Socket[0]));
+        closeSockets(openSockets.toArray(new Socket[0]));
     }
 }

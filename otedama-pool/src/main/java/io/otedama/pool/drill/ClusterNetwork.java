@@ -25,52 +25,52 @@ final class ClusterNetwork implements AutoCloseable {
     private final Path home;
     private final List<Link> links = new ArrayList<>();
 
-    private record Link(String from, String to, ClusterLink line) {}
+    private record Link(String from, String to, ClusterLink proxy) {}
 
     /**
      * @param home the directory for each node's hosts file
      * @throws PoolException if this host has only one loopback address
      */
-    ClusterNetwork(Path home, List<DemoClusterNode> members) throws IOException {
+    ClusterNetwork(Path home, List<DemoClusterNode> nodes) throws IOException {
         this.home = home;
-        for (int i = 0; i < members.size(); i++) {
-            String near = "127.0.0." + (FIRST_ADDRESS + i);
-            String from = members.get(i).name();
+        for (int i = 0; i < nodes.size(); i++) {
+            String localAddress = "127.0.0." + (FIRST_ADDRESS + i);
+            String from = nodes.get(i).name();
             StringBuilder hosts = new StringBuilder("127.0.0.1 localhost " + host(from) + "\n");
-            for (DemoClusterNode to : members) {
+            for (DemoClusterNode to : nodes) {
                 if (!to.name().equals(from)) {
-                    hosts.append(near + " " + host(to.name()) + "\n");
-                    links.add(new Link(from, to.name(), line(near, to.port())));
+                    hosts.append(localAddress + " " + host(to.name()) + "\n");
+                    links.add(new Link(from, to.name(), openProxy(localAddress, to.port())));
                 }
             }
-            Files.writeString(hosts(from), hosts);
+            Files.writeString(hostsFile(from), hosts);
         }
     }
 
-    private ClusterLink line(String near, int port) throws IOException {
+    private ClusterLink openProxy(String localAddress, int port) throws IOException {
         try {
-            return new ClusterLink(InetAddress.getByName(near), port);
+            return new ClusterLink(InetAddress.getByName(localAddress), port);
         } catch (IOException e) {
             close();
             throw new PoolException(
-                    "The faults cut and block need the loopback address " + near
+                    "The faults cut and block need the loopback address " + localAddress
                             + " on this host. Leave them out of --faults: " + e.getMessage(),
                     e);
         }
     }
 
-    private Path hosts(String member) {
-        return home.resolve(member + ".hosts");
+    private Path hostsFile(String node) {
+        return home.resolve(node + ".hosts");
     }
 
     /** Returns the host name by which the other nodes reach a node. */
-    static String host(String member) {
-        return member + DOMAIN;
+    static String host(String node) {
+        return node + DOMAIN;
     }
 
     /** Returns the JVM option that makes a node use its hosts file. */
-    String option(String member) {
-        return "-Djdk.net.hosts.file=" + hosts(member);
+    String jvmOption(String node) {
+        return "-Djdk.net.hosts.file=" + hostsFile(node);
     }
 
     /**
@@ -78,16 +78,16 @@ final class ClusterNetwork implements AutoCloseable {
      *
      * @param cut false to heal the partition
      */
-    void cut(String member, boolean cut) {
+    void cut(String node, boolean cut) {
         links.stream()
-                .filter(link -> link.from.equals(member) || link.to.equals(member))
-                .forEach(link -> link.line.cut(cut));
+                .filter(link -> link.from.equals(node) || link.to.equals(node))
+                .forEach(link -> link.proxy.cut(cut));
     }
 
     @Override
     public void close() throws IOException {
         for (Link link : links) {
-            link.line.close();
+            link.proxy.close();
         }
     }
 }

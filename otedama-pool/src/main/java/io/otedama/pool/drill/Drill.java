@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * miner follows whichever node leads. Not thread-safe.
  */
 final class Drill implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The minimum number of accepted shares between two faults. */
-    private static final int SHARES = 50;
+    private static final int MIN_SHARES_PER_ROUND = 50;
 
     /** The fault is injected at a random time up to this long after the rewards have matured. */
-    private static final int MOST_DELAY_MS = 2_000;
+    private static final int MAX_FAULT_DELAY_MS = 2_000;
 
     private final DrillPool pool;
     private final Random random;
@@ -43,10 +43,10 @@ final class Drill implements AutoCloseable {
     }
 
     /** Runs the rounds, and returns those that completed before a stop was requested. */
-    List<Round> rounds(int count, List<Fault> faults) {
+    List<Round> runRounds(int count, List<Fault> faults) {
         List<Round> rounds = new ArrayList<>();
         while (rounds.size() < count) {
-            Round round = round(faults.get(random.nextInt(faults.size())));
+            Round round = runRound(faults.get(random.nextInt(faults.size())));
             if (round == null) {
                 break;
             }
@@ -56,72 +56,79 @@ final class Drill implements AutoCloseable {
         return rounds;
     }
 
-    private @Nullable Round round(Fault fault) {
-        if (!await("all cluster nodes are up", pool::isWhole) || !await("shares are accepted", this::hasMined)) {
+    private @Nullable Round runRound(Fault fault) {
+        if (!await("all cluster nodes are up", pool::isFullyUp)
+                || !await("shares are accepted", this::hasEnoughShares)) {
             return null;
         }
         if (!findBlock() || !prepare(fault)) {
             return null;
         }
         miners.subList(0, miners.size() - 1).forEach(LeaderMiner::close);
-        pool.mature();
-        DemoWaiting.await(Duration.ofMillis(random.nextInt(MOST_DELAY_MS)), stop::isRequested);
-        Leader struck = newest().leader;
-        if (!struck.equals(pool.leader())) {
-            return round(fault); // The leadership changed before the fault was injected, so repeat the round.
+        pool.matureRewards();
+        DemoWaiting.await(Duration.ofMillis(random.nextInt(MAX_FAULT_DELAY_MS)), stop::isRequested);
+        Leader oldLeader = currentMiner().leader;
+        if (!oldLeader.equals(pool.leader())) {
+            return runRound(fault); // The leadership changed before the fault was injected, so repeat the round.
         }
-        if (fault == Fault.BLOCK && !findLastBlock(struck)) {
-            return stop.isRequested() ? null : round(fault);
+        if (fault == Fault.BLOCK && !partitionOnBlock(oldLeader)) {
+            return stop.isRequested() ? null : runRound(fault);
         }
         long start = System.nanoTime();
-        pool.strike(fault, struck.member());
-        if (!await("a new leader accepts a share", () -> hasNext(start))) {
+        pool.injectFault(fault, oldLeader.member());
+        if (!await("a new leader accepts a share", () -> newLeaderHasAcceptedShare(start))) {
             return null;
         }
         long accepted = System.nanoTime();
-        Leader next = newest().leader;
-        pool.mend(fault, struck.member(), next);
+        Leader newLeader = currentMiner().leader;
+        pool.healFault(fault, oldLeader.member(), newLeader);
         return new Round(
-                fault, struck.member(), next.member(), millis(next.electedNs() - start), millis(accepted - start));
+                fault,
+                oldLeader.member(),
+                newLeader.member(),
+                millis(newLeader.electedNs() - start),
+                millis(accepted - start));
     }
 
     /** Finds a block, so that each round has a reward to audit. Returns false if a stop was requested. */
     private boolean findBlock() {
-        int shift = newest().shift;
-        CompletableFuture<Hash256> block = newest().miner.findBlock(pool::tip, () -> {});
+        int shift = currentMiner().shift;
+        CompletableFuture<Hash256> block = currentMiner().miner.findBlock(pool::tip, () -> {});
         return await(
-                "a block is found", () -> (block.isDone() && pool.hasSeen(block.join())) || newest().shift != shift);
+                "a block is found",
+                () -> (block.isDone() && pool.hasSeen(block.join())) || currentMiner().shift != shift);
     }
 
     /** Sets up what a fault needs before it is injected. Returns false if a stop was requested. */
     private boolean prepare(Fault fault) {
         if (fault == Fault.SETTINGS) {
-            return await("the leader warns that its followers have different settings", pool::warnsOfOthers);
+            return await("the leader warns that its followers have different settings", pool::reportsDegradedFollowers);
         }
         if (fault != Fault.RESTORE) {
             return true;
         }
-        OlderCopy copy = pool.copyFollower(newest().leader, random);
+        OlderCopy copy = pool.copyFollower(currentMiner().leader, random);
         if (!await("the leader has compacted log entries that the backup lacks", () -> pool.hasLeftBehind(copy))) {
             return false;
         }
-        pool.restore(copy, newest().leader);
-        return await("the restored node has caught up", pool::isWhole);
+        pool.restore(copy, currentMiner().leader);
+        return await("the restored node has caught up", pool::isFullyUp);
     }
 
     /**
      * Partitions the leader just as it receives a block. Returns false if it lost the leadership, or a stop was
      * requested, before the chain had the block.
      */
-    private boolean findLastBlock(Leader struck) {
-        CompletableFuture<Hash256> block = newest().miner.findBlock(pool::tip, () -> pool.cut(struck.member(), true));
-        BooleanSupplier isFound = () -> block.isDone() && pool.hasClaimed(struck.member(), block.join());
-        boolean goesOn =
-                await("the leader has sent its block", () -> isFound.getAsBoolean() || !struck.equals(pool.leader()));
-        if (goesOn && isFound.getAsBoolean()) {
+    private boolean partitionOnBlock(Leader oldLeader) {
+        CompletableFuture<Hash256> block =
+                currentMiner().miner.findBlock(pool::tip, () -> pool.cut(oldLeader.member(), true));
+        BooleanSupplier isFound = () -> block.isDone() && pool.hasSavedBlock(oldLeader.member(), block.join());
+        boolean notStopped = await(
+                "the leader has sent its block", () -> isFound.getAsBoolean() || !oldLeader.equals(pool.leader()));
+        if (notStopped && isFound.getAsBoolean()) {
             return true;
         }
-        pool.cut(struck.member(), false);
+        pool.cut(oldLeader.member(), false);
         return false;
     }
 
@@ -129,53 +136,53 @@ final class Drill implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(nanos);
     }
 
-    private LeaderMiner newest() {
+    private LeaderMiner currentMiner() {
         return miners.get(miners.size() - 1);
     }
 
-    private boolean hasMined() {
-        return !miners.isEmpty() && newest().miner.acknowledged().size() >= SHARES;
+    private boolean hasEnoughShares() {
+        return !miners.isEmpty() && currentMiner().miner.acknowledged().size() >= MIN_SHARES_PER_ROUND;
     }
 
-    private boolean hasNext(long sinceNs) {
-        return newest().leader.electedNs() - sinceNs > 0
-                && !newest().miner.acknowledged().isEmpty();
+    private boolean newLeaderHasAcceptedShare(long sinceNs) {
+        return currentMiner().leader.electedNs() - sinceNs > 0
+                && !currentMiner().miner.acknowledged().isEmpty();
     }
 
     /**
      * Waits for a condition, meanwhile restarting exited nodes and keeping a miner on the current leader.
      *
-     * @param what describes the condition
+     * @param description describes the condition
      * @return false if a stop was requested
      * @throws PoolException on timeout
      */
-    private boolean await(String what, BooleanSupplier condition) {
-        boolean isDone = DemoWaiting.await(PATIENCE, () -> {
+    private boolean await(String description, BooleanSupplier condition) {
+        boolean isDone = DemoWaiting.await(TIMEOUT, () -> {
             if (stop.isRequested()) {
                 return true;
             }
-            pool.startEnded();
-            Leader now = pool.leader();
-            if (now != null && (miners.isEmpty() || !newest().leader.equals(now))) {
-                miners.add(new LeaderMiner(now, miners.size()));
+            pool.startStoppedNodes();
+            Leader leader = pool.leader();
+            if (leader != null && (miners.isEmpty() || !currentMiner().leader.equals(leader))) {
+                miners.add(new LeaderMiner(leader, miners.size()));
             }
             return condition.getAsBoolean();
         });
         if (!isDone) {
             throw new PoolException(
-                    "The drill timed out after " + PATIENCE.toMinutes() + " minutes waiting until " + what);
+                    "The drill timed out after " + TIMEOUT.toMinutes() + " minutes waiting until " + description);
         }
         return !stop.isRequested();
     }
 
     /** Stops mining, waits until everything is paid, and audits the result. */
     Outcome settle() {
-        boolean isWhole = await("all cluster nodes are up", pool::isWhole);
+        boolean allNodesUp = await("all cluster nodes are up", pool::isFullyUp);
         close();
-        if (isWhole) {
-            DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(miners));
+        if (allNodesUp) {
+            DemoWaiting.await(TIMEOUT, () -> stop.isRequested() || pool.isSettled(miners));
         }
-        return pool.audit(miners, isWhole && !stop.isRequested());
+        return pool.audit(miners, allNodesUp && !stop.isRequested());
     }
 
     @Override

@@ -79,15 +79,15 @@ public final class DrillCommand extends PoolCommand {
                         "Use kill, pause, cut, restore, settings or block, or leave it out")
                 .throwIfAny();
         ReplicaEngine.require();
-        long number = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
-        output().note("seed " + number);
+        long actualSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
+        output().note("seed " + actualSeed);
         Path home = Files.createTempDirectory("otedama-drill");
         boolean isClean = false;
         try (DrillPool pool = new DrillPool(home, Set.copyOf(faults), output());
-                Drill drill = new Drill(pool, new Random(number), output(), stop())) {
-            List<Round> done = drill.rounds(rounds, List.copyOf(new TreeSet<>(faults)));
+                Drill drill = new Drill(pool, new Random(actualSeed), output(), stopSignal())) {
+            List<Round> completed = drill.runRounds(rounds, List.copyOf(new TreeSet<>(faults)));
             Outcome outcome = drill.settle();
-            report(done, outcome.accepted(), outcome.losses(), outcome.money());
+            report(completed, outcome.accepted(), outcome.losses(), outcome.money());
             isClean = outcome.isClean();
         } finally {
             if (isClean) {
@@ -99,23 +99,23 @@ public final class DrillCommand extends PoolCommand {
         return isClean ? ExitCode.OK : ExitCode.FAILURE;
     }
 
-    private static Map<String, Distribution> distributions(List<Round> done) {
+    private static Map<String, Distribution> distributions(List<Round> completed) {
         Map<String, Distribution> distributions = new LinkedHashMap<>();
         for (Fault fault : Fault.values()) {
-            List<Round> same =
-                    done.stream().filter(round -> round.fault() == fault).toList();
-            if (!same.isEmpty()) {
-                distributions.put(fault.name().toLowerCase(Locale.ROOT), Distribution.of(same));
+            List<Round> ofFault =
+                    completed.stream().filter(round -> round.fault() == fault).toList();
+            if (!ofFault.isEmpty()) {
+                distributions.put(fault.name().toLowerCase(Locale.ROOT), Distribution.of(ofFault));
             }
         }
-        if (!done.isEmpty()) {
-            distributions.put("all", Distribution.of(done));
+        if (!completed.isEmpty()) {
+            distributions.put("all", Distribution.of(completed));
         }
         return distributions;
     }
 
-    private void report(List<Round> done, int accepted, Losses losses, MoneyAudit money) {
-        Map<String, Distribution> distributions = distributions(done);
+    private void report(List<Round> completed, int accepted, Losses losses, MoneyAudit money) {
+        Map<String, Distribution> distributions = distributions(completed);
         if (!losses.isOneJournal()) {
             output().note("The cluster nodes have different ledgers");
         }
@@ -129,7 +129,7 @@ public final class DrillCommand extends PoolCommand {
             all.put("unbooked", losses.unbooked());
             all.put("blocks", money.blocks());
             all.put("differences", money.differences().size());
-            output().contract(Json.line(all));
+            output().printResult(Json.line(all));
             return;
         }
         TextTable table =
@@ -141,10 +141,10 @@ public final class DrillCommand extends PoolCommand {
                 Round.seconds(times.medianMs()),
                 Round.seconds(times.in90PercentMs()),
                 Round.seconds(times.longestMs())));
-        table.lines().forEach(output()::contract);
-        output().contract("sum: blocks=" + money.blocks() + " differences="
+        table.lines().forEach(output()::printResult);
+        output().printResult("sum: blocks=" + money.blocks() + " differences="
                 + money.differences().size());
-        output().contract("drill: rounds=" + done.size() + " accepted=" + accepted + " lost=" + losses.shares()
+        output().printResult("drill: rounds=" + completed.size() + " accepted=" + accepted + " lost=" + losses.shares()
                 + " twice=" + losses.creditedTwice() + " unbooked=" + losses.unbooked());
     }
 
@@ -157,7 +157,7 @@ public final class DrillCommand extends PoolCommand {
      */
     record Distribution(int rounds, long electedMedianMs, long medianMs, long in90PercentMs, long longestMs) {
         private static final double MEDIAN = 0.5;
-        private static final double MOST = 0.9;
+        private static final double P90 = 0.9;
 
         /**
          * Computes the distribution.
@@ -169,11 +169,15 @@ public final class DrillCommand extends PoolCommand {
             List<Long> accepted =
                     rounds.stream().map(Round::acceptedMs).sorted().toList();
             return new Distribution(
-                    rounds.size(), at(elected, MEDIAN), at(accepted, MEDIAN), at(accepted, MOST), at(accepted, 1));
+                    rounds.size(),
+                    percentile(elected, MEDIAN),
+                    percentile(accepted, MEDIAN),
+                    percentile(accepted, P90),
+                    percentile(accepted, 1));
         }
 
-        private static long at(List<Long> sorted, double share) {
-            return sorted.get((int) Math.ceil(share * sorted.size()) - 1);
+        private static long percentile(List<Long> sorted, double fraction) {
+            return sorted.get((int) Math.ceil(fraction * sorted.size()) - 1);
         }
     }
 }

@@ -43,7 +43,7 @@ final class DrillPool implements AutoCloseable {
     /** The minimum payout in base units. */
     static final long THRESHOLD = 100_000;
 
-    private static final int MEMBERS = 3;
+    private static final int NODES = 3;
     private static final int MATURITY = 101;
     private static final String LEADS = " leads";
     private static final String FOLLOWS = " follows";
@@ -56,7 +56,7 @@ final class DrillPool implements AutoCloseable {
     private static final String SHARE_DIFFICULTY = "0.000000001";
 
     /** Regtest with Bitcoin's halving interval, so that rewards stay large enough to pay out throughout the drill. */
-    private static final Network NETWORK = DemoDaemon.like(
+    private static final Network NETWORK = DemoDaemon.derivedNetwork(
             Network.BITCOIN_REGTEST,
             Network.BITCOIN.algorithm(),
             Network.BITCOIN.subsidyHalvingInterval(),
@@ -66,16 +66,16 @@ final class DrillPool implements AutoCloseable {
     private final RegtestChain chain =
             RegtestChain.builder().network(NETWORK).bits(BITS).build();
     private final DemoDaemon daemon = new DemoDaemon(RegtestServer.start(chain));
-    private final Map<String, DemoClusterNode> members = new LinkedHashMap<>();
+    private final Map<String, DemoClusterNode> nodes = new LinkedHashMap<>();
     private final @Nullable ClusterNetwork network;
     private final Set<Fault> faults;
-    private final Map<String, String> pages = new ConcurrentHashMap<>();
+    private final Map<String, String> httpAddresses = new ConcurrentHashMap<>();
     private final Set<String> followers = ConcurrentHashMap.newKeySet();
-    private final Map<String, Long> elected = new ConcurrentHashMap<>();
-    private volatile boolean isFounded;
+    private final Map<String, Long> electedAtNs = new ConcurrentHashMap<>();
+    private volatile boolean isClusterCreated;
     private volatile @Nullable Leader leader;
-    private @Nullable String struck;
-    private long agreed;
+    private @Nullable String faultedNode;
+    private long committedSequence;
 
     /**
      * @param home an empty directory
@@ -85,40 +85,41 @@ final class DrillPool implements AutoCloseable {
         this.output = output;
         this.faults = faults;
         boolean hasCuts = faults.contains(Fault.CUT) || faults.contains(Fault.BLOCK);
-        String same = "nodes: '" + daemon.server().url() + "'\nwallet: '"
+        String commonSettings = "nodes: '" + daemon.server().url() + "'\nwallet: '"
                 + daemon.server().url() + "'\naddress: "
                 + daemon.newAddress() + "\nlisten: 127.0.0.1:0\nhttp: "
                 + (faults.contains(Fault.SETTINGS) ? "127.0.0.1:0" : "off") + "\ndifficulty: " + SHARE_DIFFICULTY
                 + "\npayments: { threshold: " + THRESHOLD + ", interval: 0, confirmations: 1 }\n";
-        IntFunction<String> settings = place -> same + "payout: '" + PlainSum.TERMS + ",fee=" + fee(place) + "'\n";
-        List<DemoClusterNode> group = DemoClusterNode.group(
-                home, MEMBERS, hasCuts ? ClusterNetwork::host : name -> "127.0.0.1", settings, this::onLine);
-        group.forEach(member -> members.put(member.name(), member));
-        this.network = hasCuts ? new ClusterNetwork(home, group) : null;
+        IntFunction<String> settings =
+                index -> commonSettings + "payout: '" + PlainSum.TERMS + ",fee=" + fee(index) + "'\n";
+        List<DemoClusterNode> cluster = DemoClusterNode.createCluster(
+                home, NODES, hasCuts ? ClusterNetwork::host : name -> "127.0.0.1", settings, this::onLine);
+        cluster.forEach(node -> nodes.put(node.name(), node));
+        this.network = hasCuts ? new ClusterNetwork(home, cluster) : null;
     }
 
-    private int fee(int place) {
-        return FEE_BASIS_POINTS * (faults.contains(Fault.SETTINGS) ? place + 1 : 1);
+    private int fee(int index) {
+        return FEE_BASIS_POINTS * (faults.contains(Fault.SETTINGS) ? index + 1 : 1);
     }
 
     /** Handles a line of a node's standard output. Called on that node's reader thread. */
-    private void onLine(DemoClusterNode member, String line) {
-        String name = member.name();
+    private void onLine(DemoClusterNode node, String line) {
+        String name = node.name();
         Leader last = leader;
         if (line.endsWith(LEADS)) {
             followers.remove(name);
-            elected.put(name, System.nanoTime());
+            electedAtNs.put(name, System.nanoTime());
             leader = null;
         } else if (line.endsWith(FOLLOWS)) {
-            isFounded = true;
+            isClusterCreated = true;
             followers.add(name);
             leader = last != null && last.member().equals(name) ? null : last;
-        } else if (line.startsWith(DemoClusterNode.HTTP)) {
-            pages.put(name, line.substring(DemoClusterNode.HTTP.length()));
-        } else if (line.startsWith(DemoClusterNode.STRATUM)) {
-            int port = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM.length()))
+        } else if (line.startsWith(DemoClusterNode.HTTP_PREFIX)) {
+            httpAddresses.put(name, line.substring(DemoClusterNode.HTTP_PREFIX.length()));
+        } else if (line.startsWith(DemoClusterNode.STRATUM_PREFIX)) {
+            int port = ListenAddress.parse(line.substring(DemoClusterNode.STRATUM_PREFIX.length()))
                     .getPort();
-            leader = new Leader(name, port, elected.getOrDefault(name, 0L));
+            leader = new Leader(name, port, electedAtNs.getOrDefault(name, 0L));
         }
     }
 
@@ -126,19 +127,19 @@ final class DrillPool implements AutoCloseable {
      * Starts every node that is not running, except the one under a fault. Until the first node has created the
      * cluster, only that one is started.
      */
-    void startEnded() {
-        for (DemoClusterNode member : members.values()) {
-            if (!member.isAlive() && !member.name().equals(struck)) {
-                followers.remove(member.name());
+    void startStoppedNodes() {
+        for (DemoClusterNode node : nodes.values()) {
+            if (!node.isAlive() && !node.name().equals(faultedNode)) {
+                followers.remove(node.name());
                 List<String> options =
-                        new ArrayList<>(faults.contains(Fault.RESTORE) ? OlderCopy.SHORT_LOG : List.of());
+                        new ArrayList<>(faults.contains(Fault.RESTORE) ? OlderCopy.SHORT_LOG_OPTIONS : List.of());
                 if (network != null) {
-                    options.add(network.option(member.name()));
+                    options.add(network.jvmOption(node.name()));
                 }
-                long pid = member.start(options.toArray(new String[0]));
-                output.note("cluster node " + member.name() + " runs in process " + pid);
+                long pid = node.start(options.toArray(new String[0]));
+                output.note("cluster node " + node.name() + " runs in process " + pid);
             }
-            if (!isFounded) {
+            if (!isClusterCreated) {
                 return;
             }
         }
@@ -154,31 +155,31 @@ final class DrillPool implements AutoCloseable {
      * Returns whether there is a leader and all other nodes are followers that have the records committed before the
      * last fault ended.
      */
-    boolean isWhole() {
+    boolean isFullyUp() {
         return leader != null
-                && followers.size() == MEMBERS - 1
-                && members.keySet().stream().allMatch(name -> lastRecord(name) >= agreed);
+                && followers.size() == NODES - 1
+                && nodes.keySet().stream().allMatch(name -> lastRecord(name) >= committedSequence);
     }
 
-    void strike(Fault fault, String name) {
-        struck = name;
+    void injectFault(Fault fault, String name) {
+        faultedNode = name;
         switch (fault) {
-            case KILL, RESTORE, SETTINGS, BLOCK -> member(name).kill();
-            case PAUSE -> member(name).signal("STOP");
+            case KILL, RESTORE, SETTINGS, BLOCK -> node(name).kill();
+            case PAUSE -> node(name).signal("STOP");
             case CUT -> cut(name, true);
         }
     }
 
     /** Ends a fault. The affected node then has to recover by itself. */
-    void mend(Fault fault, String name, Leader next) {
-        struck = null;
-        agreed = lastRecord(next.member());
+    void healFault(Fault fault, String name, Leader next) {
+        faultedNode = null;
+        committedSequence = lastRecord(next.member());
         switch (fault) {
             case KILL, RESTORE, SETTINGS -> {}
-            case PAUSE -> member(name).signal("CONT");
+            case PAUSE -> node(name).signal("CONT");
             case CUT, BLOCK -> cut(name, false);
         }
-        startEnded();
+        startStoppedNodes();
     }
 
     /** Partitions a node, or heals the partition. Thread-safe. */
@@ -197,40 +198,40 @@ final class DrillPool implements AutoCloseable {
     }
 
     /** Returns whether the chain has received a block and the node that submitted it has saved it on disk. */
-    boolean hasClaimed(String name, Hash256 block) {
+    boolean hasSavedBlock(String name, Hash256 block) {
         return hasSeen(block)
-                && BlockNotes.left(member(name).data()).stream().anyMatch(claim -> claim.contains(block.toString()));
+                && BlockNotes.pending(node(name).data()).stream().anyMatch(claim -> claim.contains(block.toString()));
     }
 
-    OlderCopy copyFollower(Leader now, Random random) {
-        List<DemoClusterNode> others = members.values().stream()
-                .filter(one -> !one.name().equals(now.member()))
+    OlderCopy copyFollower(Leader currentLeader, Random random) {
+        List<DemoClusterNode> others = nodes.values().stream()
+                .filter(each -> !each.name().equals(currentLeader.member()))
                 .toList();
         return new OlderCopy(others.get(random.nextInt(others.size())));
     }
 
     boolean hasLeftBehind(OlderCopy copy) {
-        Leader now = leader;
-        return now != null && copy.isLeftBehindBy(member(now.member()));
+        Leader currentLeader = leader;
+        return currentLeader != null && copy.isLeftBehindBy(node(currentLeader.member()));
     }
 
     /** Restores a node from an older copy. The node then has to catch up by itself. */
-    void restore(OlderCopy copy, Leader now) {
-        agreed = lastRecord(now.member());
+    void restore(OlderCopy copy, Leader currentLeader) {
+        committedSequence = lastRecord(currentLeader.member());
         copy.restore();
-        startEnded();
+        startStoppedNodes();
     }
 
     /** Returns whether the leader's metrics show every follower as degraded. */
-    boolean warnsOfOthers() {
-        Leader now = leader;
-        if (now == null) {
+    boolean reportsDegradedFollowers() {
+        Leader currentLeader = leader;
+        if (currentLeader == null) {
             return false;
         }
-        try (InputStream page = URI.create("http://" + pages.get(now.member()) + "/metrics")
+        try (InputStream response = URI.create("http://" + httpAddresses.get(currentLeader.member()) + "/metrics")
                 .toURL()
                 .openStream()) {
-            String metrics = new String(page.readAllBytes(), StandardCharsets.UTF_8);
+            String metrics = new String(response.readAllBytes(), StandardCharsets.UTF_8);
             return followers.stream()
                     .allMatch(name ->
                             metrics.contains("otedama_component_status{component=\"replica/" + name + "\"} 0.5"));
@@ -239,12 +240,12 @@ final class DrillPool implements AutoCloseable {
         }
     }
 
-    private DemoClusterNode member(String name) {
-        return Objects.requireNonNull(members.get(name));
+    private DemoClusterNode node(String name) {
+        return Objects.requireNonNull(nodes.get(name));
     }
 
     /** Mines enough blocks for the rewards to mature, so that the pool starts paying. */
-    void mature() {
+    void matureRewards() {
         var unused = chain.mineBlocks(MATURITY);
     }
 
@@ -253,35 +254,35 @@ final class DrillPool implements AutoCloseable {
      * While blocks or payments are outstanding, each call also advances the chain.
      */
     boolean isSettled(List<LeaderMiner> finders) {
-        Leader now = leader;
-        if (now == null) {
+        Leader currentLeader = leader;
+        if (currentLeader == null) {
             return false;
         }
-        OfflineLedger books = books(now.member());
-        Set<Hash256> mature = books.blocks().stream()
+        OfflineLedger ledger = replayLedger(currentLeader.member());
+        Set<Hash256> mature = ledger.blocks().stream()
                 .filter(block -> block.status() == BlockRecord.Status.MATURE)
                 .map(block -> block.hash())
                 .collect(Collectors.toSet());
-        List<Hash256> open = found(finders).stream()
+        List<Hash256> immature = blocksInChain(finders).stream()
                 .map(PlainSum.Block::hash)
                 .filter(block -> !mature.contains(block))
                 .toList();
-        boolean owes = books.balances().stream()
-                .anyMatch(one -> one.miner() && (one.payable() >= THRESHOLD || one.paying() > 0));
-        if (owes || !open.isEmpty()) {
+        boolean owes = ledger.balances().stream()
+                .anyMatch(each -> each.miner() && (each.payable() >= THRESHOLD || each.paying() > 0));
+        if (owes || !immature.isEmpty()) {
             var unused = chain.mineBlocks(
-                    open.stream().anyMatch(block -> chain.confirmations(block) < MATURITY) ? MATURITY : 1);
+                    immature.stream().anyMatch(block -> chain.confirmations(block) < MATURITY) ? MATURITY : 1);
             return false;
         }
-        return members.keySet().stream().map(this::lastRecord).distinct().count() == 1;
+        return nodes.keySet().stream().map(this::lastRecord).distinct().count() == 1;
     }
 
     /** Returns the miners' blocks that are in the active chain. */
-    private List<PlainSum.Block> found(List<LeaderMiner> finders) {
+    private List<PlainSum.Block> blocksInChain(List<LeaderMiner> finders) {
         List<PlainSum.Block> found = new ArrayList<>();
         long work = Work.of(Target.ofCompact(BITS)).lo();
         for (LeaderMiner finder : finders) {
-            int fee = fee(List.copyOf(members.keySet()).indexOf(finder.leader.member()));
+            int fee = fee(List.copyOf(nodes.keySet()).indexOf(finder.leader.member()));
             for (Hash256 hash : finder.miner.blocks()) {
                 if (chain.confirmations(hash) > 0) {
                     long value = chain.block(hash).orElseThrow().coinbase().outputValue();
@@ -293,7 +294,7 @@ final class DrillPool implements AutoCloseable {
         return found;
     }
 
-    private OfflineLedger books(String name) {
+    private OfflineLedger replayLedger(String name) {
         try (JournalReader journal = journal(name)) {
             return OfflineLedger.replay(journal, sequence -> {});
         }
@@ -312,7 +313,7 @@ final class DrillPool implements AutoCloseable {
     }
 
     private JournalReader journal(String name) {
-        return JournalReader.open(DataDirectory.JOURNAL.in(member(name).data()));
+        return JournalReader.open(DataDirectory.JOURNAL.in(node(name).data()));
     }
 
     /**
@@ -322,24 +323,25 @@ final class DrillPool implements AutoCloseable {
      */
     Outcome audit(List<LeaderMiner> miners, boolean isSettled) {
         Set<Hash256> acknowledged = new HashSet<>();
-        miners.forEach(one -> acknowledged.addAll(one.miner.acknowledged()));
-        String newest = members.keySet().stream()
+        miners.forEach(each -> acknowledged.addAll(each.miner.acknowledged()));
+        String mostAdvanced = nodes.keySet().stream()
                 .max(Comparator.comparingLong(this::lastRecord))
                 .orElseThrow();
-        if (lastRecord(newest) == 0) {
+        if (lastRecord(mostAdvanced) == 0) {
             return new Outcome(acknowledged.size(), new Losses(acknowledged.size(), 0, 0, true), MoneyAudit.NONE);
         }
-        try (JournalReader journal = journal(newest)) {
+        try (JournalReader journal = journal(mostAdvanced)) {
             ShareAudit shares = ShareAudit.of(journal, acknowledged);
-            OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
-            boolean isOne = !isSettled
-                    || members.keySet().stream()
-                            .allMatch(name -> books(name).digest().equals(books.digest()));
-            long unbooked = LeaderMiner.ACCOUNTS.stream()
-                    .mapToLong(account -> PaymentAudit.unbooked(books, chain, account))
+            OfflineLedger ledger = OfflineLedger.replay(journal, sequence -> {});
+            boolean ledgersMatch = !isSettled
+                    || nodes.keySet().stream()
+                            .allMatch(name -> replayLedger(name).digest().equals(ledger.digest()));
+            long unrecorded = LeaderMiner.ACCOUNTS.stream()
+                    .mapToLong(account -> PaymentAudit.unrecorded(ledger, chain, account))
                     .sum();
-            Losses losses = new Losses(shares.lost().size(), shares.again().size(), unbooked, isOne);
-            MoneyAudit money = isSettled ? MoneyAudit.of(journal, books, chain, found(miners)) : MoneyAudit.NONE;
+            Losses losses = new Losses(shares.lost().size(), shares.again().size(), unrecorded, ledgersMatch);
+            MoneyAudit money =
+                    isSettled ? MoneyAudit.of(journal, ledger, chain, blocksInChain(miners)) : MoneyAudit.NONE;
             return new Outcome(acknowledged.size(), losses, money);
         }
     }
@@ -347,7 +349,7 @@ final class DrillPool implements AutoCloseable {
     /** Kills the nodes without a graceful shutdown, since their state is no longer needed. */
     @Override
     public void close() throws IOException {
-        members.values().forEach(DemoClusterNode::kill);
+        nodes.values().forEach(DemoClusterNode::kill);
         SafeClose.close(network);
         daemon.close();
     }

@@ -24,9 +24,9 @@ enum Fault {
     BLOCK("killed as it found a block");
 
     /** What happened to the node, as a phrase for the report. */
-    final String done;
+    final String description;
 
-    Fault(String done) {
-        this.done = done;
+    Fault(String description) {
+        this.description = description;
     }
 }

@@ -17,13 +17,13 @@ final class LeaderMiner implements AutoCloseable {
             .toList();
 
     /** The pause after each share. A hundred shares per second leave enough CPU time for the cluster nodes. */
-    private static final Duration REST = Duration.ofMillis(10);
+    private static final Duration SHARE_INTERVAL = Duration.ofMillis(10);
 
     final Leader leader;
     final int shift;
-    final AckMiner miner = new AckMiner(REST);
+    final AckMiner miner = new AckMiner(SHARE_INTERVAL);
     private final Thread thread = Threads.of("otedama-drill-miner", this::mine);
-    private volatile boolean ends;
+    private volatile boolean stopping;
 
     LeaderMiner(Leader leader, int shift) {
         this.shift = shift;
@@ -42,7 +42,7 @@ final class LeaderMiner implements AutoCloseable {
 
     private void mine() {
         try {
-            miner.mine(leader.port(), accountOf(shift) + "." + shift, () -> ends);
+            miner.mine(leader.port(), accountOf(shift) + "." + shift, () -> stopping);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -50,7 +50,7 @@ final class LeaderMiner implements AutoCloseable {
 
     @Override
     public void close() {
-        ends = true;
+        stopping = true;
         Threads.joinUninterruptibly(thread);
     }
 }

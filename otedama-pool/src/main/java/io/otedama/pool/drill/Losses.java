@@ -9,7 +9,7 @@ package io.otedama.pool.drill;
  * @param isOneJournal false if the nodes ended with different ledgers
  */
 record Losses(int shares, int creditedTwice, long unbooked, boolean isOneJournal) {
-    boolean isNothing() {
+    boolean isEmpty() {
         return shares == 0 && creditedTwice == 0 && unbooked == 0 && isOneJournal;
     }
 }

@@ -26,24 +26,24 @@ record MoneyAudit(int blocks, List<String> differences) {
      *
      * @param found the blocks according to the drill's miners and the chain
      */
-    static MoneyAudit of(JournalSource journal, OfflineLedger books, RegtestChain chain, List<PlainSum.Block> found) {
+    static MoneyAudit of(JournalSource journal, OfflineLedger ledger, RegtestChain chain, List<PlainSum.Block> found) {
         PlainSum sum = new PlainSum(shares(journal));
-        found.forEach(block -> sum.compareSplit(block, booked(journal, block.hash())));
+        found.forEach(block -> sum.compareSplit(block, creditsInLedger(journal, block.hash())));
         for (String account : LeaderMiner.ACCOUNTS) {
-            long credited = books.balance(account)
-                    .map(its -> its.immature() + its.payable() + its.paying() + its.paid())
+            long credited = ledger.balance(account)
+                    .map(balance -> balance.immature() + balance.payable() + balance.paying() + balance.paid())
                     .orElse(0L);
             sum.compareMiner(account, credited, PaymentAudit.received(chain, account), DrillPool.THRESHOLD);
         }
         return new MoneyAudit(found.size(), sum.differences());
     }
 
-    private static Map<String, Long> booked(JournalSource journal, Hash256 block) {
-        Map<String, Long> parts = new TreeMap<>();
+    private static Map<String, Long> creditsInLedger(JournalSource journal, Hash256 block) {
+        Map<String, Long> credits = new TreeMap<>();
         OfflineLedger.explain(journal, null, block).map(BlockStatement::lines).orElse(List.of()).stream()
                 .filter(line -> LeaderMiner.ACCOUNTS.contains(line.account()))
-                .forEach(line -> parts.put(line.account(), line.owed() + line.direct()));
-        return parts;
+                .forEach(line -> credits.put(line.account(), line.owed() + line.direct()));
+        return credits;
     }
 
     private static List<PlainSum.Share> shares(JournalSource journal) {

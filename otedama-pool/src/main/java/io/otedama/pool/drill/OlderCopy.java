@@ -22,48 +22,48 @@ import java.util.stream.Stream;
  */
 final class OlderCopy {
     /** JVM options that make a leader compact its log after seconds instead of a quarter of an hour. */
-    static final List<String> SHORT_LOG = List.of("-Dotedama.replicaSegment=16KB", "-Dotedama.replicaEntries=100");
+    static final List<String> SHORT_LOG_OPTIONS =
+            List.of("-Dotedama.replicaSegment=16KB", "-Dotedama.replicaEntries=100");
 
     /** Matches a Raft log segment file, capturing the index of its first entry. */
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
 
-    private final DemoClusterNode member;
+    private final DemoClusterNode node;
     private final Path copy;
 
     /** A log index that the copy lacks, along with all later ones. */
-    private long lacked = Long.MAX_VALUE;
+    private long missingIndex = Long.MAX_VALUE;
 
-    OlderCopy(DemoClusterNode member) {
-        this.member = member;
-        this.copy = member.data().resolveSibling(member.name() + "-older");
-        member.signal("STOP");
-        try (Stream<Path> files = Files.walk(member.data())) {
+    OlderCopy(DemoClusterNode node) {
+        this.node = node;
+        this.copy = node.data().resolveSibling(node.name() + "-older");
+        node.signal("STOP");
+        try (Stream<Path> files = Files.walk(node.data())) {
             for (Path file : files.filter(
-                            one -> Files.isDirectory(one) || Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS))
+                            path -> Files.isDirectory(path) || Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
                     .toList()) {
-                Files.copy(file, copy.resolve(member.data().relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, copy.resolve(node.data().relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         } catch (IOException e) {
-            throw new PoolException(
-                    "the data directory of cluster node " + member.name() + " cannot be copied: " + e, e);
+            throw new PoolException("the data directory of cluster node " + node.name() + " cannot be copied: " + e, e);
         } finally {
-            member.signal("CONT");
+            node.signal("CONT");
         }
     }
 
     /** Returns whether the leader has compacted entries that the copy lacks. */
     boolean isLeftBehindBy(DemoClusterNode leader) {
-        long newestHere = segments(copy).max().orElse(0);
-        lacked = Math.min(
-                lacked,
-                segments(leader.data())
-                        .filter(first -> first > newestHere)
+        long newestInCopy = segmentStartIndexes(copy).max().orElse(0);
+        missingIndex = Math.min(
+                missingIndex,
+                segmentStartIndexes(leader.data())
+                        .filter(first -> first > newestInCopy)
                         .min()
-                        .orElse(lacked));
-        return segments(leader.data()).min().orElse(0) > lacked;
+                        .orElse(missingIndex));
+        return segmentStartIndexes(leader.data()).min().orElse(0) > missingIndex;
     }
 
-    private static LongStream segments(Path data) {
+    private static LongStream segmentStartIndexes(Path data) {
         try (Stream<Path> files = Files.walk(DataDirectory.REPLICA_MEMBERS.in(data))) {
             return LongStream.of(
                     files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
@@ -77,13 +77,13 @@ final class OlderCopy {
 
     /** Kills the node and replaces its data directory with the copy. */
     void restore() {
-        member.kill();
+        node.kill();
         try {
-            Directories.delete(member.data());
-            Files.move(copy, member.data());
+            Directories.delete(node.data());
+            Files.move(copy, node.data());
         } catch (IOException e) {
             throw new PoolException(
-                    "the data directory of cluster node " + member.name() + " cannot be restored: " + e, e);
+                    "the data directory of cluster node " + node.name() + " cannot be restored: " + e, e);
         }
     }
 }

@@ -7,6 +7,6 @@ package io.otedama.pool.drill;
  */
 record Outcome(int accepted, Losses losses, MoneyAudit money) {
     boolean isClean() {
-        return losses.isNothing() && money.differences().isEmpty();
+        return losses.isEmpty() && money.differences().isEmpty();
     }
 }

@@ -18,25 +18,25 @@ public final class PaymentAudit {
      * Returns the amount that the chain has paid but the ledger has not recorded, as after a double payment. It is
      * negative for amounts marked as paid that the chain has not paid. Pending payments may or may not be on the chain.
      */
-    public static long unbooked(OfflineLedger books, RegtestChain chain, String account) {
-        Balance balance = books.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
-        long beyond = books
+    public static long unrecorded(OfflineLedger ledger, RegtestChain chain, String account) {
+        Balance balance = ledger.balance(account).orElse(new Balance(account, true, 0, 0, 0, 0));
+        long excess = ledger
                 .payments()
                 .stream() // Payments recovered after a restore may have sent more than the restored ledger owed.
                 .flatMap(payment -> payment.outputs().stream())
                 .mapToLong(output -> output.sent() - output.debited())
                 .sum();
-        long received = received(chain, account) + receivedDirectly(books, chain, account);
-        long most = balance.paid() + balance.paying() + beyond;
-        return received > most ? received - most : Math.min(0, received - balance.paid());
+        long received = received(chain, account) + receivedDirectly(ledger, chain, account);
+        long maxExpected = balance.paid() + balance.paying() + excess;
+        return received > maxExpected ? received - maxExpected : Math.min(0, received - balance.paid());
     }
 
     /** Returns what the coinbases of mature blocks pay to the account. */
-    public static long receivedDirectly(OfflineLedger books, RegtestChain chain, String account) {
+    public static long receivedDirectly(OfflineLedger ledger, RegtestChain chain, String account) {
         return paid(
                 chain,
                 account,
-                books.blocks().stream()
+                ledger.blocks().stream()
                         .filter(block -> block.status() == BlockRecord.Status.MATURE)
                         .map(block -> chain.block(block.hash()).orElseThrow().coinbase()));
     }

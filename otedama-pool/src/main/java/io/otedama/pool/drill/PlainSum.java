@@ -20,7 +20,7 @@ final class PlainSum {
     private static final BigInteger ALL_BASIS_POINTS = BigInteger.valueOf(10_000);
 
     private final List<Share> shares;
-    private final Map<Hash256, Integer> places = new HashMap<>();
+    private final Map<Hash256, Integer> shareIndexes = new HashMap<>();
     private final Map<String, Long> earned = new TreeMap<>();
     private final List<String> differences = new ArrayList<>();
 
@@ -44,39 +44,39 @@ final class PlainSum {
     /** @param shares all shares in the journal, in order */
     PlainSum(List<Share> shares) {
         this.shares = shares;
-        IntStream.range(0, shares.size()).forEach(i -> places.put(shares.get(i).header, i));
+        IntStream.range(0, shares.size()).forEach(i -> shareIndexes.put(shares.get(i).header, i));
     }
 
     /**
      * Compares a block's split with the expected one.
      *
-     * @param booked what the ledger credits to each miner for the block
+     * @param credited what the ledger credits to each miner for the block
      */
-    void compareSplit(Block block, Map<String, Long> booked) {
+    void compareSplit(Block block, Map<String, Long> credited) {
         List<Map<String, Long>> possible =
-                ends(block).mapToObj(end -> split(block, end)).toList();
-        boolean isRight = possible.stream().anyMatch(parts -> fits(booked, parts, reward(block)));
-        Map<String, Long> right = isRight ? booked : possible.get(possible.size() - 1);
-        if (!isRight) {
-            differences.add("block " + block.hash + " is shared as " + booked + ", expected " + right);
+                possibleWindowEnds(block).mapToObj(end -> split(block, end)).toList();
+        boolean matches = possible.stream().anyMatch(parts -> matchesSplit(credited, parts, reward(block)));
+        Map<String, Long> expected = matches ? credited : possible.get(possible.size() - 1);
+        if (!matches) {
+            differences.add("block " + block.hash + " is shared as " + credited + ", expected " + expected);
         }
-        right.forEach((account, units) -> earned.merge(account, units, Long::sum));
+        expected.forEach((account, units) -> earned.merge(account, units, Long::sum));
     }
 
     /**
      * Returns the possible numbers of shares at the time that the block was found. If its own share is not in the
      * journal, its leader died then, and any of the shares in flight may have been the last one on its disk.
      */
-    private IntStream ends(Block block) {
-        Integer own = places.get(block.hash);
-        if (own != null) {
-            return IntStream.of(own + 1);
+    private IntStream possibleWindowEnds(Block block) {
+        Integer shareIndex = shareIndexes.get(block.hash);
+        if (shareIndex != null) {
+            return IntStream.of(shareIndex + 1);
         }
         int before =
                 (int) shares.stream().filter(share -> share.shift < block.shift).count();
         int last = (int)
                 shares.stream().filter(share -> share.shift <= block.shift).count();
-        return IntStream.rangeClosed(Math.max(before, last - AckMiner.OUTSTANDING), last);
+        return IntStream.rangeClosed(Math.max(before, last - AckMiner.MAX_IN_FLIGHT), last);
     }
 
     private Map<String, Long> split(Block block, int end) {
@@ -89,8 +89,8 @@ final class PlainSum {
             filled += counted;
         }
         long reward = reward(block);
-        BigInteger all = BigInteger.valueOf(filled);
-        work.replaceAll((account, hashes) -> part(reward, hashes, all));
+        BigInteger total = BigInteger.valueOf(filled);
+        work.replaceAll((account, hashes) -> proportion(reward, hashes, total));
         return work.isEmpty() ? Map.of(block.finder, reward) : work;
     }
 
@@ -98,22 +98,22 @@ final class PlainSum {
      * Returns whether the credits match the expected parts. The units left over from rounding each part down go to
      * miners, at most one each.
      */
-    private static boolean fits(Map<String, Long> booked, Map<String, Long> parts, long reward) {
-        return booked.keySet().equals(parts.keySet())
-                && booked.values().stream().mapToLong(Long::longValue).sum() == reward
-                && booked.entrySet().stream()
-                        .mapToLong(one -> one.getValue() - parts.getOrDefault(one.getKey(), 0L))
-                        .allMatch(more -> more == 0 || more == 1);
+    private static boolean matchesSplit(Map<String, Long> credited, Map<String, Long> parts, long reward) {
+        return credited.keySet().equals(parts.keySet())
+                && credited.values().stream().mapToLong(Long::longValue).sum() == reward
+                && credited.entrySet().stream()
+                        .mapToLong(entry -> entry.getValue() - parts.getOrDefault(entry.getKey(), 0L))
+                        .allMatch(extra -> extra == 0 || extra == 1);
     }
 
     private static long reward(Block block) {
-        return block.value - part(block.value, block.feeBasisPoints, ALL_BASIS_POINTS);
+        return block.value - proportion(block.value, block.feeBasisPoints, ALL_BASIS_POINTS);
     }
 
-    private static long part(long value, long of, BigInteger all) {
+    private static long proportion(long value, long numerator, BigInteger total) {
         return BigInteger.valueOf(value)
-                .multiply(BigInteger.valueOf(of))
-                .divide(all)
+                .multiply(BigInteger.valueOf(numerator))
+                .divide(total)
                 .longValueExact();
     }
 
@@ -125,12 +125,12 @@ final class PlainSum {
      * @param threshold the minimum payout; less than this may remain unpaid
      */
     void compareMiner(String account, long credited, long received, long threshold) {
-        long right = earned.getOrDefault(account, 0L);
-        if (credited != right) {
-            differences.add(account + " is credited " + credited + ", expected " + right);
+        long expected = earned.getOrDefault(account, 0L);
+        if (credited != expected) {
+            differences.add(account + " is credited " + credited + ", expected " + expected);
         }
-        if (received > right || received <= right - threshold) {
-            differences.add(account + " has received " + received + ", expected " + right);
+        if (received > expected || received <= expected - threshold) {
+            differences.add(account + " has received " + received + ", expected " + expected);
         }
     }
 

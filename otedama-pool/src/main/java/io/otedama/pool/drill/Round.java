@@ -13,8 +13,8 @@ import java.util.Locale;
 record Round(Fault fault, String struck, String next, long electedMs, long acceptedMs) {
     @Override
     public String toString() {
-        return struck + " " + fault.done + ", " + next + " leads after " + seconds(electedMs) + ", first share after "
-                + seconds(acceptedMs);
+        return struck + " " + fault.description + ", " + next + " leads after " + seconds(electedMs)
+                + ", first share after " + seconds(acceptedMs);
     }
 
     static String seconds(long millis) {

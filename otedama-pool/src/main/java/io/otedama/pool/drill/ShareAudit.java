@@ -28,15 +28,15 @@ public record ShareAudit(Set<Hash256> lost, List<Long> again) {
      */
     public static ShareAudit of(JournalSource journal, Set<Hash256> acknowledged) {
         Set<Hash256> credited = new HashSet<>();
-        List<Long> again = new ArrayList<>();
+        List<Long> duplicates = new ArrayList<>();
         forEachShare(journal, (share, worker) -> {
             if (!credited.add(share.headerHash())) {
-                again.add(share.sequence());
+                duplicates.add(share.sequence());
             }
         });
         Set<Hash256> lost = new HashSet<>(acknowledged);
         credited.forEach(lost::remove);
-        return new ShareAudit(lost, again);
+        return new ShareAudit(lost, duplicates);
     }
 
     /**

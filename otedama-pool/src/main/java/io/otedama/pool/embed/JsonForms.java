@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class JsonForms {
     /** Numbers that exceed the precision of a JavaScript number are strings. */
     static final List<Form<?>> ALL = List.of(
-            text(Hash256.class, Hash256::ofDisplay),
-            text(Target.class, Target::ofHex),
-            text(Difficulty.class, Difficulty::of),
-            text(Work.class, digits -> Work.of(new BigInteger(digits))),
+            asString(Hash256.class, Hash256::ofDisplay),
+            asString(Target.class, Target::ofHex),
+            asString(Difficulty.class, Difficulty::of),
+            asString(Work.class, digits -> Work.of(new BigInteger(digits))),
             new Form<>(
                     Network.class,
                     Network::name,
@@ -45,7 +45,7 @@ final class JsonForms {
             Function<T, Object> writer,
             @Nullable Function<String, T> reader) {}
 
-    private static <T> Form<T> text(Class<T> type, Function<String, T> reader) {
+    private static <T> Form<T> asString(Class<T> type, Function<String, T> reader) {
         return new Form<>(type, Object::toString, reader);
     }
 
@@ -54,12 +54,12 @@ final class JsonForms {
     interface TypedEvent {}
 
     static Class<?>[] eventTypes() {
-        return recordsBelow(PoolEvent.class).toArray(Class<?>[]::new);
+        return permittedRecords(PoolEvent.class).toArray(Class<?>[]::new);
     }
 
-    private static Stream<Class<?>> recordsBelow(Class<?> type) {
+    private static Stream<Class<?>> permittedRecords(Class<?> type) {
         return type.isSealed()
-                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(JsonForms::recordsBelow)
+                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(JsonForms::permittedRecords)
                 : Stream.of(type);
     }
 

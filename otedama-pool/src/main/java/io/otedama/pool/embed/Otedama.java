@@ -68,18 +68,18 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     private static final Logger LOG = LoggerFactory.getLogger(Otedama.class);
 
     private final StopSignal stop = new StopSignal();
-    private final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
-    private final AtomicBoolean isUsed = new AtomicBoolean();
-    private final Thread thread = new Thread(this::live, "otedama-pool");
+    private final AtomicBoolean isStartedOrClosed = new AtomicBoolean();
+    private final Thread thread = new Thread(this::runPool, "otedama-pool");
     private final PoolSettings settings;
-    private final PoolLife life;
+    private final PoolLife lifecycle;
     private final PayoutSchemes.Registration schemes;
 
     Otedama(PoolOptions options, PayoutSchemes.Registration schemes) {
         this.schemes = schemes;
         settings = options.load();
-        life = new PoolLife(settings, options, CommandOutput.NONE, stop);
+        lifecycle = new PoolLife(settings, options, CommandOutput.NONE, stop);
         thread.setDaemon(false);
     }
 
@@ -141,16 +141,16 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      * @throws IllegalStateException when it was started or closed before
      */
     public Otedama start() {
-        if (isUsed.getAndSet(true)) {
+        if (isStartedOrClosed.getAndSet(true)) {
             throw new IllegalStateException("This pool was already started or closed. Build a new one");
         }
         thread.start();
         try {
-            begun.get();
+            started.get();
             return this;
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known
-                    ? known
+            throw e.getCause() instanceof RuntimeException runtimeException
+                    ? runtimeException
                     : new PoolException("The pool failed to start: " + e.getCause(), e);
         } catch (InterruptedException e) {
             close();
@@ -159,28 +159,29 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         }
     }
 
-    private void live() {
-        PoolState end = PoolState.FAILED;
+    private void runPool() {
+        PoolState finalState = PoolState.FAILED;
         Throwable reason = new PoolException("the pool was closed while it started");
         try {
-            end = life.run(() -> begun.complete(null)) == ExitCode.OK ? PoolState.STOPPED : PoolState.FAILED;
+            finalState =
+                    lifecycle.run(() -> started.complete(null)) == ExitCode.OK ? PoolState.STOPPED : PoolState.FAILED;
         } catch (InterruptedException | RuntimeException | Error e) {
             reason = e;
-            if (begun.isDone()) {
+            if (started.isDone()) {
                 LOG.error("The pool stopped because of an error", e);
             }
         }
-        terminate(end);
-        begun.completeExceptionally(reason);
+        terminate(finalState);
+        started.completeExceptionally(reason);
     }
 
     /**
      * Completes the termination future. The names of the payout scheme objects are released first, so that a caller
      * waiting for termination can reuse them immediately.
      */
-    private void terminate(PoolState end) {
+    private void terminate(PoolState finalState) {
         schemes.close();
-        termination.complete(end);
+        termination.complete(finalState);
     }
 
     /**
@@ -190,17 +191,18 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      */
     @Override
     public InetSocketAddress stratumAddress() {
-        return run().server().localAddress();
+        return currentRun().server().localAddress();
     }
 
     /** Returns {@link #stratumAddress()}, followed by the additional ports in the order in which they were added. */
     public List<InetSocketAddress> stratumAddresses() {
-        return run().server().localAddresses();
+        return currentRun().server().localAddresses();
     }
 
     /** Returns the address of the Stratum V2 port; empty if Stratum V2 is not enabled. */
     public Optional<InetSocketAddress> sv2Address() {
-        return Optional.ofNullable(settings.sv2()).map(enabled -> run().server().sv2Address());
+        return Optional.ofNullable(settings.sv2())
+                .map(enabled -> currentRun().server().sv2Address());
     }
 
     /**
@@ -209,12 +211,14 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      */
     public Optional<String> sv2PublicKey() {
         return Optional.ofNullable(settings.sv2())
-                .map(enabled -> run().server().authorityKey().toString());
+                .map(enabled -> currentRun().server().authorityKey().toString());
     }
 
     /** Returns the URL of the dashboard and REST API; empty if HTTP is off and while no pool runs here. */
     public Optional<URI> dashboardUrl() {
-        return Optional.ofNullable(life.current()).flatMap(PoolRun::httpUrl).map(URI::create);
+        return Optional.ofNullable(lifecycle.current())
+                .flatMap(PoolRun::httpUrl)
+                .map(URI::create);
     }
 
     /**
@@ -257,7 +261,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      */
     public ShareFeed shareFeed(ShareFeed.Position after) {
         Path data = settings.data();
-        ShareJournal journal = run().journal();
+        ShareJournal journal = currentRun().journal();
         if (data == null || journal == null) {
             throw new IllegalStateException("The share feed needs a journal on disk. Set data");
         }
@@ -270,7 +274,7 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
      */
     @Override
     public Pool pool() {
-        return run().pool();
+        return currentRun().pool();
     }
 
     /**
@@ -290,8 +294,8 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
         }
     }
 
-    private PoolRun run() {
-        PoolRun run = life.current();
+    private PoolRun currentRun() {
+        PoolRun run = lifecycle.current();
         if (run == null) {
             throw new IllegalStateException("This cluster node is not the leader: " + health().reasons());
         }
@@ -300,19 +304,19 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
 
     /** Returns the current health, in any state. A follower in a cluster is live but not ready. */
     public PoolHealth health() {
-        PoolRun run = life.current();
-        ClusterNode member = life.member();
-        PoolState end = termination.getNow(null);
+        PoolRun run = lifecycle.current();
+        ClusterNode clusterNode = lifecycle.clusterNode();
+        PoolState finalState = termination.getNow(null);
         PoolHealth health = run == null ? null : run.pool().health();
-        if (end == null && member != null && (health == null || !health.live())) {
+        if (finalState == null && clusterNode != null && (health == null || !health.live())) {
             // The cluster node keeps running after its pool has stopped on losing the leadership.
-            return member.health();
+            return clusterNode.health();
         }
-        if (health != null && (end == null || end == health.state())) {
+        if (health != null && (finalState == null || finalState == health.state())) {
             return health;
         }
-        PoolState state = end == null ? PoolState.NEW : end;
-        return new PoolHealth(state, false, end == null, false, List.of("the pool is " + state), List.of());
+        PoolState state = finalState == null ? PoolState.NEW : finalState;
+        return new PoolHealth(state, false, finalState == null, false, List.of("the pool is " + state), List.of());
     }
 
     /** Returns a future that completes after shutdown, with {@link PoolState#STOPPED} or {@link PoolState#FAILED}. */
@@ -327,8 +331,8 @@ public final class Otedama implements AutoCloseable, PoolLauncher.Instance {
     @Override
     public void close() {
         stop.request();
-        if (!isUsed.getAndSet(true)) {
-            Optional.ofNullable(life.current()).ifPresent(PoolRun::close);
+        if (!isStartedOrClosed.getAndSet(true)) {
+            Optional.ofNullable(lifecycle.current()).ifPresent(PoolRun::close);
             terminate(PoolState.STOPPED);
         }
         termination.join();

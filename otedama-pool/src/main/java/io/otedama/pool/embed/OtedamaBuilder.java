@@ -57,12 +57,12 @@ import org.jspecify.annotations.Nullable;
  * authenticators and error handlers remain yours.
  */
 public final class OtedamaBuilder implements PoolLauncher {
-    private static final String EVERY_INTERFACE = "0.0.0.0:";
+    private static final String ALL_INTERFACES = "0.0.0.0:";
     private static final String LOOPBACK = "127.0.0.1:";
     private static final NamedEntries UPSTREAMS = new NamedEntries("upstreams", "name", Map.of());
 
     private final @Nullable Path file;
-    private final Map<?, ?> base;
+    private final Map<?, ?> baseSettings;
     private final CodeSettings settings = new CodeSettings();
     private final List<PoolListener> listeners = new ArrayList<>();
     private final List<MetricsSink> metrics = new ArrayList<>();
@@ -76,9 +76,9 @@ public final class OtedamaBuilder implements PoolLauncher {
     private @Nullable ErrorHandler errorHandler;
     private boolean closeOnShutdown;
 
-    OtedamaBuilder(@Nullable Path file, Map<?, ?> base, Map<String, String> environment) {
+    OtedamaBuilder(@Nullable Path file, Map<?, ?> baseSettings, Map<String, String> environment) {
         this.file = file;
-        this.base = base;
+        this.baseSettings = baseSettings;
         this.environment = environment;
     }
 
@@ -203,7 +203,7 @@ public final class OtedamaBuilder implements PoolLauncher {
      * #listen}, the pool accepts local connections only, on port 3333.
      */
     public OtedamaBuilder stratum(int port) {
-        return listen(EVERY_INTERFACE + port);
+        return listen(ALL_INTERFACES + port);
     }
 
     /** Serves Stratum V1 on this {@code HOST:PORT}. The default is {@code 127.0.0.1:3333}. */
@@ -216,7 +216,7 @@ public final class OtedamaBuilder implements PoolLauncher {
      * Miners need {@link Otedama#sv2PublicKey()}.
      */
     public OtedamaBuilder sv2(int port) {
-        return sv2(EVERY_INTERFACE + port);
+        return sv2(ALL_INTERFACES + port);
     }
 
     /** Serves Stratum V2 on this {@code HOST:PORT}. By default only Stratum V1 is served. */
@@ -575,7 +575,7 @@ public final class OtedamaBuilder implements PoolLauncher {
         PayoutSchemes.Registration registration = PayoutSchemes.register(schemes);
         Otedama pool = SafeClose.onFailure(registration, () -> new Otedama(options(), registration));
         if (closeOnShutdown) {
-            ShutdownHook.closes(pool);
+            ShutdownHook.register(pool);
         }
         return pool;
     }
@@ -594,10 +594,10 @@ public final class OtedamaBuilder implements PoolLauncher {
 
     /** Returns the input from which {@code run} would load its settings. */
     PoolOptions options() {
-        PluginSettings.OfHost host =
-                new PluginSettings.OfHost(authenticator, List.copyOf(listeners), List.copyOf(metrics));
+        PluginSettings.HostObjects host =
+                new PluginSettings.HostObjects(authenticator, List.copyOf(listeners), List.copyOf(metrics));
         CustomParts parts = new CustomParts(node, wallet, CustomParts.NONE.payments(), store, frontEnds, errorHandler);
-        return PoolOptions.ofHost(file, base, environment, host).with(settings, parts);
+        return PoolOptions.ofHost(file, baseSettings, environment, host).with(settings, parts);
     }
 
     private OtedamaBuilder add(String key, Object element) {

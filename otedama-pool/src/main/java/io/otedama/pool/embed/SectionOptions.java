@@ -16,8 +16,8 @@ abstract class SectionOptions {
 
     final void add(String key, Object value) {
         List<Object> list = new ArrayList<>();
-        if (values.get(key) instanceof List<?> earlier) {
-            list.addAll(earlier);
+        if (values.get(key) instanceof List<?> existing) {
+            list.addAll(existing);
         }
         list.add(Objects.requireNonNull(value, key));
         values.put(key, list);

@@ -4,7 +4,7 @@ package io.otedama.pool.embed;
 final class ShutdownHook {
     private ShutdownHook() {}
 
-    static void closes(Otedama pool) {
+    static void register(Otedama pool) {
         Thread hook = new Thread(pool::close, "otedama-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         var unused = pool.termination().thenRun(() -> remove(hook));

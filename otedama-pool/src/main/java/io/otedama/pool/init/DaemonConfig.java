@@ -28,10 +28,10 @@ final class DaemonConfig {
     private static final String TOP_LEVEL = "";
 
     /** Options that apply only to the main network when they are set at the top level. */
-    private static final Set<String> NETWORK_ONLY = Set.of("rpcport", "rpcbind");
+    private static final Set<String> NETWORK_SPECIFIC_OPTIONS = Set.of("rpcport", "rpcbind");
 
     /** The options that select a network, with that network's section. */
-    private static final List<Map.Entry<String, String>> SWITCHES = List.of(
+    private static final List<Map.Entry<String, String>> NETWORK_SWITCHES = List.of(
             Map.entry("regtest", "regtest"),
             Map.entry("signet", "signet"),
             Map.entry("testnet", "test"),
@@ -55,21 +55,21 @@ final class DaemonConfig {
         Path file = daemon.configFile();
         Path savedAsText = file.resolveSibling(file.getFileName() + ".txt");
         if (Files.exists(file)) {
-            config.add(file);
+            config.addFile(file);
         } else if (Files.exists(savedAsText)) {
             config.warnings.add("The daemon does not read " + savedAsText + ". Rename it to " + file.getFileName());
         }
         // The list is a snapshot, because included files cannot include further ones.
         for (String included : config.values(config.network(), "includeconf")) {
-            resolve(daemon.directory(), included).ifPresent(config::add);
+            resolve(daemon.directory(), included).ifPresent(config::addFile);
         }
         return config;
     }
 
     /** Returns the section of the network that the file selects. The daemon's command line can select another. */
     String network() {
-        return SWITCHES.stream()
-                .filter(option -> isTrue(last(option.getKey()).orElse("0")))
+        return NETWORK_SWITCHES.stream()
+                .filter(option -> isTrue(lastValue(option.getKey()).orElse("0")))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .or(() -> value(TOP_LEVEL, "chain"))
@@ -83,15 +83,16 @@ final class DaemonConfig {
 
     /** Returns all values of a repeatable option on a network, those of its own section first. */
     List<String> values(String network, String option) {
-        List<String> own = options.get(network + "." + option);
-        boolean inherits = network.equals(DaemonKind.MAIN) || !kind.hasSections() || !NETWORK_ONLY.contains(option);
+        List<String> sectionValues = options.get(network + "." + option);
+        boolean inherits =
+                network.equals(DaemonKind.MAIN) || !kind.hasSections() || !NETWORK_SPECIFIC_OPTIONS.contains(option);
         List<String> inherited = inherits ? options.getOrDefault(option, List.of()) : List.of();
-        if (own == null) {
+        if (sectionValues == null) {
             return List.copyOf(inherited);
         }
-        return own.isEmpty()
+        return sectionValues.isEmpty()
                 ? List.of()
-                : Stream.concat(own.stream(), inherited.stream()).toList();
+                : Stream.concat(sectionValues.stream(), inherited.stream()).toList();
     }
 
     boolean isNegated(String network, String option) {
@@ -120,7 +121,7 @@ final class DaemonConfig {
         }
     }
 
-    private Optional<String> last(String option) {
+    private Optional<String> lastValue(String option) {
         return options.getOrDefault(option, List.of()).stream().reduce((earlier, later) -> later);
     }
 
@@ -129,7 +130,7 @@ final class DaemonConfig {
         return value.isEmpty() || value.matches("[+-]?0*[1-9].*");
     }
 
-    private void add(Path file) {
+    private void addFile(Path file) {
         byte[] bytes;
         try {
             bytes = BoundedFile.readConfig(file);
@@ -146,43 +147,43 @@ final class DaemonConfig {
                     + " without BOM");
         }
         String prefix = TOP_LEVEL;
-        int number = 0;
-        for (String written : text.lines().toList()) {
-            number++;
-            int comment = written.indexOf('#');
-            String line = (comment < 0 ? written : written.substring(0, comment)).strip();
+        int lineNumber = 0;
+        for (String rawLine : text.lines().toList()) {
+            lineNumber++;
+            int comment = rawLine.indexOf('#');
+            String line = (comment < 0 ? rawLine : rawLine.substring(0, comment)).strip();
             int equals = line.indexOf('=');
             if (line.startsWith("[") && line.endsWith("]")) {
-                prefix = section(line.substring(1, line.length() - 1), file, number) + ".";
+                prefix = section(line.substring(1, line.length() - 1), file, lineNumber) + ".";
             } else if (equals > 0 && !line.startsWith("-")) {
                 put(
                         prefix + line.substring(0, equals).strip(),
                         line.substring(equals + 1).strip());
                 if (QUOTED.matcher(line).matches()) {
-                    warnings.add(file + ", line " + number + ": the daemon reads quotes as part of the value");
+                    warnings.add(file + ", line " + lineNumber + ": the daemon reads quotes as part of the value");
                 }
             } else if (!line.isEmpty()) {
-                warnings.add(file + ", line " + number + ": write OPTION=VALUE, without a leading hyphen");
+                warnings.add(file + ", line " + lineNumber + ": write OPTION=VALUE, without a leading hyphen");
             }
         }
     }
 
     private String section(String name, Path file, int line) {
-        List<String> known =
+        List<String> knownSections =
                 kind.networks().stream().map(DaemonKind.Net::section).toList();
-        if (!known.contains(name)) {
-            warnings.add(file + ", line " + line + ": this section is none of " + known + ", so it is ignored");
+        if (!knownSections.contains(name)) {
+            warnings.add(file + ", line " + line + ": this section is none of " + knownSections + ", so it is ignored");
         }
         return name;
     }
 
     private void put(String key, String value) {
-        int name = key.indexOf('.') + 1;
-        if (!key.startsWith("no", name)) {
+        int nameStart = key.indexOf('.') + 1;
+        if (!key.startsWith("no", nameStart)) {
             options.computeIfAbsent(key, unused -> new ArrayList<>()).add(value);
             return;
         }
-        String negated = key.substring(0, name) + key.substring(name + "no".length());
+        String negated = key.substring(0, nameStart) + key.substring(nameStart + "no".length());
         if (isTrue(value)) {
             options.put(negated, new ArrayList<>());
         } else {

@@ -52,13 +52,13 @@ final class Dialogue {
     /**
      * Returns the parsed answer. An invalid answer from the user is explained and asked for again.
      *
-     * @param given the value of the question's option, if any
+     * @param optionValue the value of the question's option, if any
      * @param parser throws {@link ConfigurationException} for an invalid answer
      * @throws ConfigurationException if the option is invalid, or there is no way to get a required answer
      */
-    <T> T ask(Question question, @Nullable String given, Function<String, T> parser) {
-        if (given != null) {
-            return parser.apply(given.strip());
+    <T> T ask(Question question, @Nullable String optionValue, Function<String, T> parser) {
+        if (optionValue != null) {
+            return parser.apply(optionValue.strip());
         }
         String fallback = question.defaultAnswer();
         if (input == null) {

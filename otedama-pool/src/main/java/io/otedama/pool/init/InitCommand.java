@@ -62,7 +62,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     private static final int HTTP_PORT = 8080;
 
     /** The number of ports, from the default upwards, that are tried to find a free one. */
-    private static final int PORTS_TRIED = 20;
+    private static final int MAX_PORTS_TO_TRY = 20;
 
     @Option(
             names = {"-y", "--yes"},
@@ -144,15 +144,15 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
     private Path file = PoolOptions.DEFAULT_FILE;
 
     private final UserAccount account;
-    private final BufferedReader answers;
+    private final BufferedReader input;
 
     public InitCommand() {
         this(UserAccount.current(), new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())));
     }
 
-    InitCommand(UserAccount account, BufferedReader answers) {
+    InitCommand(UserAccount account, BufferedReader input) {
         this.account = account;
-        this.answers = answers;
+        this.input = input;
     }
 
     @Override
@@ -169,10 +169,9 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw cannotCreate("no writable directory");
         }
-        InetSocketAddress stratum = port("--listen", listen, STRATUM_PORT);
-        InetSocketAddress dashboard = "off".equalsIgnoreCase(http) ? null : port("--http", http, HTTP_PORT);
-        Dialogue dialogue =
-                new Dialogue(output(), yes ? null : answers, output().isTerminal() ? System.console() : null);
+        InetSocketAddress stratum = listenAddress("--listen", listen, STRATUM_PORT);
+        InetSocketAddress dashboard = "off".equalsIgnoreCase(http) ? null : listenAddress("--http", http, HTTP_PORT);
+        Dialogue dialogue = new Dialogue(output(), yes ? null : input, output().isTerminal() ? System.console() : null);
 
         PoolPlan plan;
         try {
@@ -183,7 +182,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             return fail(ExitCode.FAILURE, e.problem() + ". " + e.remedy());
         }
         write(plan.yaml());
-        plan.payments().advice().forEach(this::explain);
+        plan.payments().advice().forEach(this::printLines);
         output().note("Wrote " + file);
         try {
             new PoolCheck(PoolOptions.ofFile(file), output()).run();
@@ -191,10 +190,10 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
             output().note("Fix the following, then run: " + command("check"));
             throw e;
         }
-        Optional.ofNullable(plan.node()).ifPresent(found -> found.advice().forEach(this::explain));
-        output().contract("");
-        output().contract("Start the pool: " + command("run"));
-        new MinerInstructions(plan, LanAddresses.ofThisHost()).lines().forEach(output()::contract);
+        Optional.ofNullable(plan.node()).ifPresent(found -> found.advice().forEach(this::printLines));
+        output().printResult("");
+        output().printResult("Start the pool: " + command("run"));
+        new MinerInstructions(plan, LanAddresses.ofThisHost()).lines().forEach(output()::printResult);
         return ExitCode.OK;
     }
 
@@ -225,14 +224,14 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
         }
         List<Installation> installations = nodeDirectory == null && nodeConfig == null
                 ? account.installations()
-                : List.of(Installation.named(nodeDirectory, nodeConfig, account));
+                : List.of(Installation.fromOptions(nodeDirectory, nodeConfig, account));
         installations.forEach(search::search);
-        search.failures().forEach(this::explain);
+        search.failures().forEach(this::printLines);
         if (!search.found().isEmpty()) {
             return choose(dialogue, search.found());
         }
         if (installations.isEmpty()) {
-            explain("No daemon has a data directory in its default place, such as "
+            printLines("No daemon has a data directory in its default place, such as "
                     + account.dataDirectories(DaemonKind.BITCOIN).get(0));
         }
         throw new NodeException(
@@ -307,7 +306,7 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 mode,
                 Mode::parse);
         wallet.rejectContradictions(chosen);
-        if (chosen != Mode.OWN && upstreams.namesBackup()) {
+        if (chosen != Mode.OWN && upstreams.hasBackup()) {
             throw new ConfigurationException(
                     "--backup",
                     "would pay you, not the miners that mode " + chosen + " pays",
@@ -351,16 +350,18 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
      * Returns the address given in an option, or else the first free port on all interfaces, starting at the default
      * port.
      */
-    private static InetSocketAddress port(String option, @Nullable String given, int usual) {
-        if (given != null) {
-            InetSocketAddress chosen = asOption(option, () -> ListenAddress.parse(given));
+    private static InetSocketAddress listenAddress(String option, @Nullable String optionValue, int defaultPort) {
+        if (optionValue != null) {
+            InetSocketAddress chosen = asOption(option, () -> ListenAddress.parse(optionValue));
             if (chosen.getPort() == 0) {
                 throw new ConfigurationException(
-                        option, "has port 0, which would change at every start", "Give a fixed port, such as " + usual);
+                        option,
+                        "has port 0, which would change at every start",
+                        "Give a fixed port, such as " + defaultPort);
             }
             return chosen;
         }
-        List<InetSocketAddress> candidates = IntStream.range(usual, usual + PORTS_TRIED)
+        List<InetSocketAddress> candidates = IntStream.range(defaultPort, defaultPort + MAX_PORTS_TO_TRY)
                 .mapToObj(port -> ListenAddress.parse("0.0.0.0:" + port))
                 .toList();
         return candidates.stream().filter(InitCommand::isFree).findFirst().orElse(candidates.get(0));
@@ -405,27 +406,27 @@ public final class InitCommand extends PoolCommand implements ReadingCommand {
                 "Name a new file in an existing directory that this user may write to");
     }
 
-    private void explain(String text) {
+    private void printLines(String text) {
         text.lines().forEach(output()::note);
     }
 
     /** Returns the command line that runs a command on the new file, in the form in which this process was started. */
     private String command(String name) {
         return program() + " " + name
-                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellWord(file.toString()));
+                + (file.equals(PoolOptions.DEFAULT_FILE) ? "" : " --config " + shellQuote(file.toString()));
     }
 
     private static String program() {
         String startScript = System.getProperty("otedama.command");
         if (startScript != null) {
-            return shellWord(startScript);
+            return shellQuote(startScript);
         }
         String classPath = System.getProperty("java.class.path", "");
         boolean isJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
-        return isJar ? "java -jar " + shellWord(classPath) : "otedama-pool";
+        return isJar ? "java -jar " + shellQuote(classPath) : "otedama-pool";
     }
 
-    private static String shellWord(String path) {
+    private static String shellQuote(String path) {
         return path.contains(" ") ? '"' + path + '"' : path;
     }
 }

@@ -26,7 +26,7 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
      *
      * @throws ConfigurationException if a given path does not exist, or this user may not reach it
      */
-    static Installation named(@Nullable Path directory, @Nullable Path configFile, UserAccount account) {
+    static Installation fromOptions(@Nullable Path directory, @Nullable Path configFile, UserAccount account) {
         if (directory != null) {
             requireReachable("--node-dir", directory);
             if (!Files.isDirectory(directory)) {
@@ -61,11 +61,11 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
      * Reports a parent directory that this user may not enter, which would make the path look as if it did not exist.
      */
     private static void requireReachable(String option, Path path) {
-        for (Path above = path.toAbsolutePath().getParent(); above != null; above = above.getParent()) {
-            if (Files.isDirectory(above) && !Files.isExecutable(above)) {
+        for (Path ancestor = path.toAbsolutePath().getParent(); ancestor != null; ancestor = ancestor.getParent()) {
+            if (Files.isDirectory(ancestor) && !Files.isExecutable(ancestor)) {
                 throw new ConfigurationException(
                         option,
-                        path + " cannot be reached, because this user has no permission to enter " + above,
+                        path + " cannot be reached, because this user has no permission to enter " + ancestor,
                         "Run init as the daemon's user, or give the node's credentials with --node"
                                 + " http://user:password@127.0.0.1:PORT");
             }
@@ -79,15 +79,16 @@ record Installation(DaemonKind kind, Path directory, Path configFile) {
     private static DaemonKind kindOf(Path directory) {
         String name = String.valueOf(directory.getFileName());
         Optional<DaemonKind> unlisted = onlyConfigFile(directory).map(DaemonKind::ofConfigFile);
-        return known(kind -> Files.exists(directory.resolve(kind.configFile())))
-                .or(() -> known(kind -> name.equals(kind.unixDirectory()) || name.equalsIgnoreCase(kind.directory())))
+        return findKnownKind(kind -> Files.exists(directory.resolve(kind.configFile())))
+                .or(() -> findKnownKind(
+                        kind -> name.equals(kind.unixDirectory()) || name.equalsIgnoreCase(kind.directory())))
                 .or(() -> unlisted.filter(kind -> setsRpcPort(new Installation(kind, directory))))
-                .or(() -> known(kind -> hasPidFile(directory, kind)))
+                .or(() -> findKnownKind(kind -> hasPidFile(directory, kind)))
                 .or(() -> unlisted)
                 .orElse(DaemonKind.BITCOIN);
     }
 
-    private static Optional<DaemonKind> known(Predicate<DaemonKind> test) {
+    private static Optional<DaemonKind> findKnownKind(Predicate<DaemonKind> test) {
         return DaemonKind.ALL.stream().filter(test).findFirst();
     }
 

@@ -23,17 +23,17 @@ final class LanAddresses {
      *
      * @param device the interface's name as the system displays it
      */
-    record Assigned(String device, InetAddress address) {}
+    record InterfaceAddress(String device, InetAddress address) {}
 
     /** Returns the IPv4 addresses that a miner could use, the likeliest first. */
     static List<InetAddress> ofThisHost() {
-        List<Assigned> all = new ArrayList<>();
+        List<InterfaceAddress> all = new ArrayList<>();
         try {
             for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
                 if (device.isUp()) {
                     device.inetAddresses()
-                            .forEach(
-                                    address -> all.add(new Assigned(String.valueOf(device.getDisplayName()), address)));
+                            .forEach(address ->
+                                    all.add(new InterfaceAddress(String.valueOf(device.getDisplayName()), address)));
                 }
             }
         } catch (SocketException e) {
@@ -42,18 +42,18 @@ final class LanAddresses {
         return rank(all);
     }
 
-    static List<InetAddress> rank(List<Assigned> all) {
-        List<Assigned> usable = all.stream()
-                .filter(one -> one.address() instanceof Inet4Address)
-                .filter(one ->
-                        !one.address().isLoopbackAddress() && !one.address().isLinkLocalAddress())
+    static List<InetAddress> rank(List<InterfaceAddress> all) {
+        List<InterfaceAddress> usable = all.stream()
+                .filter(entry -> entry.address() instanceof Inet4Address)
+                .filter(entry ->
+                        !entry.address().isLoopbackAddress() && !entry.address().isLinkLocalAddress())
                 .toList();
-        List<Assigned> physical = usable.stream()
-                .filter(one -> !VIRTUAL.matcher(one.device()).find())
+        List<InterfaceAddress> physical = usable.stream()
+                .filter(entry -> !VIRTUAL.matcher(entry.device()).find())
                 .toList();
         return (physical.isEmpty() ? usable : physical)
                 .stream()
-                        .map(Assigned::address)
+                        .map(InterfaceAddress::address)
                         .sorted(Comparator.comparing(address -> !address.isSiteLocalAddress()))
                         .toList();
     }

@@ -82,7 +82,7 @@ final class LocalDaemon {
         List<String> binds = options("rpcallowip").isEmpty() ? List.of() : options("rpcbind");
         String port = option("rpcport").orElse(String.valueOf(net.rpcPort()));
         String address = binds.stream()
-                .map(bind -> reachable(bind, port, LOOPBACK))
+                .map(bind -> reachableAddress(bind, port, LOOPBACK))
                 .min(Comparator.comparing(bind -> !bind.startsWith(LOOPBACK + ":")))
                 .orElse(LOOPBACK + ":" + port);
         return address.endsWith(":" + DaemonKind.UNKNOWN_PORT) ? Optional.empty() : Optional.of("http://" + address);
@@ -93,7 +93,7 @@ final class LocalDaemon {
      *
      * @param anyHost replaces a wildcard address
      */
-    static String reachable(String bind, String defaultPort, String anyHost) {
+    static String reachableAddress(String bind, String defaultPort, String anyHost) {
         Matcher parts = HOST_AND_PORT.matcher(bind);
         boolean bareIpv6 = !parts.matches();
         String host = bareIpv6 ? "[" + bind + "]" : String.valueOf(parts.group(1));
@@ -130,7 +130,7 @@ final class LocalDaemon {
     }
 
     /** Returns the user who has this password according to {@code rpcpassword} or {@code rpcauth}. */
-    Optional<String> userWith(String password) {
+    Optional<String> userWithPassword(String password) {
         if (option("rpcpassword").filter(password::equals).isPresent()) {
             return option("rpcuser");
         }

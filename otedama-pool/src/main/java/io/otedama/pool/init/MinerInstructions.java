@@ -63,7 +63,7 @@ final class MinerInstructions {
         if (bound.getAddress().isAnyLocalAddress()) {
             return lan.isEmpty() ? "THIS-HOST" : lan.get(0).getHostAddress();
         }
-        String shown = ListenAddress.show(bound);
+        String shown = ListenAddress.format(bound);
         return shown.substring(0, shown.lastIndexOf(':'));
     }
 }

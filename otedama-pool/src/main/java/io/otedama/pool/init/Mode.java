@@ -13,11 +13,11 @@ enum Mode {
     SHARED("tides", "Each block is split by recent work. Miners log in with their address.");
 
     private final String scheme;
-    private final String meaning;
+    private final String description;
 
-    Mode(String scheme, String meaning) {
+    Mode(String scheme, String description) {
         this.scheme = scheme;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     /** Returns the payout scheme; empty for none. */
@@ -25,14 +25,14 @@ enum Mode {
         return scheme;
     }
 
-    String meaning() {
-        return meaning;
+    String description() {
+        return description;
     }
 
     /** Returns the numbered choices, one per line. */
     static String menu() {
         return Stream.of(values())
-                .map(mode -> String.format(Locale.ROOT, "  %s) %-6s  %s\n", mode.number(), mode, mode.meaning))
+                .map(mode -> String.format(Locale.ROOT, "  %s) %-6s  %s\n", mode.number(), mode, mode.description))
                 .collect(Collectors.joining());
     }
 

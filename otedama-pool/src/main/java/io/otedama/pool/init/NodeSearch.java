@@ -73,8 +73,8 @@ final class NodeSearch {
     private void search(LocalDaemon daemon) {
         String failure = daemon.url()
                 .map(url -> tryLogins(daemon, url))
-                .orElseGet(() ->
-                        "the daemon's RPC port is not known. " + addLine(daemon, daemon.configLine("rpcport=PORT")));
+                .orElseGet(() -> "the daemon's RPC port is not known. "
+                        + addLineHint(daemon, daemon.configLine("rpcport=PORT")));
         if (!failure.isEmpty()) {
             failures.add(daemon.directory() + ": " + failure);
             daemon.warnings().forEach(warning -> failures.add("  " + warning));
@@ -85,12 +85,12 @@ final class NodeSearch {
     private String tryLogins(LocalDaemon daemon, String url) {
         List<RpcLogin> logins = new ArrayList<>(daemon.logins(url));
         account.variable(PASSWORD_VARIABLE)
-                .flatMap(daemon::userWith)
+                .flatMap(daemon::userWithPassword)
                 .ifPresent(user -> logins.add(RpcLogin.of(url, user, "${" + PASSWORD_VARIABLE + "}")));
-        String failure = whyNoLogin(daemon);
+        String failure = missingLoginReason(daemon);
         if (logins.isEmpty() && daemon.seemsRunning() && daemon.hasHashedPasswords()) {
             Optional<String> password = askForPassword(daemon);
-            password.flatMap(given -> daemon.userWith(given).map(user -> RpcLogin.of(url, user, given)))
+            password.flatMap(entered -> daemon.userWithPassword(entered).map(user -> RpcLogin.of(url, user, entered)))
                     .ifPresent(logins::add);
             if (password.isPresent() || account.variable(PASSWORD_VARIABLE).isPresent()) {
                 failure = "the password " + (password.isPresent() ? "that you entered" : "in " + PASSWORD_VARIABLE)
@@ -115,7 +115,7 @@ final class NodeSearch {
             } catch (RpcException | ForbiddenException | UnsupportedChain e) {
                 return e.problem() + ". " + e.remedy();
             } catch (NodeException e) {
-                return "no node responds at " + login + ". " + startIt(daemon)
+                return "no node responds at " + login + ". " + startHint(daemon)
                         + "\n  If it was started with -rpcport, run init --node http://127.0.0.1:PORT --cookie "
                         + daemon.cookie();
             }
@@ -129,42 +129,42 @@ final class NodeSearch {
         for (int attempt = 1;
                 attempt < PASSWORD_ATTEMPTS
                         && password.isPresent()
-                        && password.flatMap(daemon::userWith).isEmpty();
+                        && password.flatMap(daemon::userWithPassword).isEmpty();
                 attempt++) {
-            Optional<String> again = dialogue.askSecret("That password matches no rpcauth line. Try again");
-            if (again.isEmpty()) {
+            Optional<String> retry = dialogue.askSecret("That password matches no rpcauth line. Try again");
+            if (retry.isEmpty()) {
                 break;
             }
-            password = again;
+            password = retry;
         }
         return password;
     }
 
-    private static String whyNoLogin(LocalDaemon daemon) {
+    private static String missingLoginReason(LocalDaemon daemon) {
         String password = daemon.hasHashedPasswords()
                 ? "\n  To log in as a user of rpcauth instead, put that user's password into " + PASSWORD_VARIABLE
                 : "";
-        boolean isClosed = Files.exists(daemon.directory()) && !Files.isExecutable(daemon.directory());
-        if (isClosed || Files.exists(daemon.cookie())) {
+        boolean isInaccessible = Files.exists(daemon.directory()) && !Files.isExecutable(daemon.directory());
+        if (isInaccessible || Files.exists(daemon.cookie())) {
             return "this user cannot read " + daemon.cookie() + ". Run init as the daemon's user, or join its group. "
-                    + addLine(daemon, "rpccookieperms=group") + password;
+                    + addLineHint(daemon, "rpccookieperms=group") + password;
         }
         if (daemon.seemsRunning() && daemon.isCookieDisabled()) {
             return "the daemon has no RPC cookie, and no valid password was given. Remove norpccookiefile from its"
                     + " configuration and restart it" + password;
         }
         return (daemon.seemsRunning()
-                        ? "the daemon has written no RPC cookie. " + addLine(daemon, "server=1")
-                        : "the daemon is not running. " + startIt(daemon))
+                        ? "the daemon has written no RPC cookie. " + addLineHint(daemon, "server=1")
+                        : "the daemon is not running. " + startHint(daemon))
                 + password;
     }
 
-    private static String startIt(LocalDaemon daemon) {
+    private static String startHint(LocalDaemon daemon) {
         return "Start it. The graphical wallet serves RPC only with this line at the top of " + daemon.configFile()
                 + ":\n    server=1";
     }
 
-    private static String addLine(LocalDaemon daemon, String line) {
+    private static String addLineHint(LocalDaemon daemon, String line) {
         return "Add this line at the top of " + daemon.configFile() + " and restart the daemon:\n    " + line;
     }
 
@@ -181,11 +181,11 @@ final class NodeSearch {
             Optional<List<String>> listed = blockPublishers(client);
             if (daemon != null && listed.filter(List::isEmpty).isPresent()) {
                 advice.add("Optional: with ZMQ the pool learns of new blocks sooner. "
-                        + addLine(daemon, "zmqpubhashblock=" + PoolPlan.USUAL_ZMQ)
+                        + addLineHint(daemon, "zmqpubhashblock=" + PoolPlan.DEFAULT_ZMQ)
                         + "\n  Then uncomment zmq in the pool's settings.");
             }
             List<String> publishers = listed.orElse(daemon == null ? List.of() : daemon.unlistedZmq());
-            return new FoundNode(login, endpoint, chain, zmq(publishers, endpoint.name()), advice);
+            return new FoundNode(login, endpoint, chain, reachableZmq(publishers, endpoint.name()), advice);
         }
     }
 
@@ -205,11 +205,11 @@ final class NodeSearch {
     }
 
     /** Returns the first publisher that this host can reach: not a Unix socket, nor another host's loopback. */
-    static @Nullable String zmq(List<String> publishers, String node) {
+    static @Nullable String reachableZmq(List<String> publishers, String node) {
         String host = node.substring(0, node.lastIndexOf(':'));
         return publishers.stream()
                 .filter(address -> address.matches(TCP + ".*:\\d+"))
-                .map(address -> LocalDaemon.reachable(address.substring(TCP.length()), "", host))
+                .map(address -> LocalDaemon.reachableAddress(address.substring(TCP.length()), "", host))
                 .filter(address -> isLoopback(host) || !isLoopback(address))
                 .map(address -> TCP + address)
                 .findFirst()

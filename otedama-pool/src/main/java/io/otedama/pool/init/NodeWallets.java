@@ -24,7 +24,7 @@ final class NodeWallets {
     /** The wallet name for a daemon that supports only one wallet, such as Dogecoin Core 1.14. */
     static final String ONLY_WALLET = "";
 
-    private static final String USUAL_NAME = "otedama";
+    private static final String DEFAULT_NAME = "otedama";
 
     /** Creating a wallet derives thousands of keys, and loading one may rescan blocks. */
     private static final Duration OPEN_TIMEOUT = Duration.ofMinutes(5);
@@ -41,17 +41,17 @@ final class NodeWallets {
      * wallet that this RPC user may use.
      */
     Optional<String> proposeName() {
-        return existing()
-                .map(taken -> IntStream.iterate(1, number -> number + 1)
-                        .mapToObj(number -> number == 1 ? USUAL_NAME : USUAL_NAME + "-" + number)
-                        .filter(name -> !taken.contains(name))
+        return existingWallets()
+                .map(usedNames -> IntStream.iterate(1, number -> number + 1)
+                        .mapToObj(number -> number == 1 ? DEFAULT_NAME : DEFAULT_NAME + "-" + number)
+                        .filter(name -> !usedNames.contains(name))
                         .findFirst()
                         .orElseThrow())
-                .or(() -> ask(node, "getwalletinfo").map(wallet -> ONLY_WALLET));
+                .or(() -> tryCall(node, "getwalletinfo").map(wallet -> ONLY_WALLET));
     }
 
     boolean exists(String name) {
-        return name.equals(ONLY_WALLET) || existing().orElse(List.of()).contains(name);
+        return name.equals(ONLY_WALLET) || existingWallets().orElse(List.of()).contains(name);
     }
 
     /** Creates or loads the wallet as needed, and asks the daemon to load it at every start. */
@@ -62,7 +62,7 @@ final class NodeWallets {
             openOnStartup("createwallet", "wallet_name", name);
             advice.add("Created the wallet '" + name + "' on the node. It holds miners' money and is not encrypted:"
                     + " back it up now with the RPC call backupwallet.");
-        } else if (loaded().contains(name)) {
+        } else if (loadedWallets().contains(name)) {
             advice.add("If the daemon does not load '" + name
                     + "' at every start, add this line to its configuration:\n" + "    wallet=" + name);
         } else {
@@ -85,7 +85,7 @@ final class NodeWallets {
                         && !e.nodeMessage().contains("settings")) {
                     throw e;
                 }
-                if (!loaded().contains(name)) {
+                if (!loadedWallets().contains(name)) {
                     client.callOnceByName(OPEN_TIMEOUT, method, Map.of(nameParameter, name));
                 }
             }
@@ -102,9 +102,9 @@ final class NodeWallets {
 
     /** Returns whether the wallet can spend from the address; true if the daemon does not report it. */
     boolean owns(String name, String address) {
-        return ask(endpoint(name), "getaddressinfo", address)
-                .or(() -> ask(endpoint(name), "validateaddress", address))
-                .map(about -> about.path("ismine").asBoolean(true))
+        return tryCall(endpoint(name), "getaddressinfo", address)
+                .or(() -> tryCall(endpoint(name), "validateaddress", address))
+                .map(addressInfo -> addressInfo.path("ismine").asBoolean(true))
                 .orElse(true);
     }
 
@@ -125,22 +125,22 @@ final class NodeWallets {
     }
 
     /** Returns the names of all wallets; empty if the daemon has no named wallets. */
-    private Optional<List<String>> existing() {
-        return ask(node, "listwalletdir").map(directory -> {
-            List<String> names = new ArrayList<>(loaded());
+    private Optional<List<String>> existingWallets() {
+        return tryCall(node, "listwalletdir").map(directory -> {
+            List<String> names = new ArrayList<>(loadedWallets());
             names.addAll(directory.findValuesAsText("name"));
             return names;
         });
     }
 
-    private List<String> loaded() {
+    private List<String> loadedWallets() {
         List<String> names = new ArrayList<>();
-        ask(node, "listwallets").ifPresent(list -> list.forEach(name -> names.add(name.asText())));
+        tryCall(node, "listwallets").ifPresent(list -> list.forEach(name -> names.add(name.asText())));
         return names;
     }
 
     /** Calls an RPC method; empty if the daemon lacks the method or does not let this user call it. */
-    private static Optional<JsonNode> ask(NodeEndpoint endpoint, String method, Object... parameters) {
+    private static Optional<JsonNode> tryCall(NodeEndpoint endpoint, String method, Object... parameters) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             return Optional.of(client.call(method, parameters));
         } catch (ForbiddenException e) {

@@ -31,7 +31,7 @@ record PoolPlan(
         InetSocketAddress listen,
         @Nullable InetSocketAddress http,
         Path data) {
-    static final String USUAL_ZMQ = "tcp://127.0.0.1:28332";
+    static final String DEFAULT_ZMQ = "tcp://127.0.0.1:28332";
 
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,2}(?:[.,]\\d{1,2})?|[.,]\\d{1,2}) ?(%?)");
 
@@ -79,8 +79,8 @@ record PoolPlan(
             lines.add("");
         }
         lines.add("# Stratum port and dashboard. 0.0.0.0 accepts other hosts; 127.0.0.1 accepts only this one.");
-        lines.add(entry("listen", ListenAddress.show(listen)));
-        lines.add(entry("http", http == null ? "off" : ListenAddress.show(http)));
+        lines.add(entry("listen", ListenAddress.format(listen)));
+        lines.add(entry("http", http == null ? "off" : ListenAddress.format(http)));
         lines.add("");
         lines.add("# The share journal, ledger, found blocks and keys.");
         lines.add(entry("data", data.toString()));
@@ -97,7 +97,7 @@ record PoolPlan(
         }
         String zmq = node.zmq();
         lines.add("# Its zmqpubhashblock endpoint, to learn of new blocks with the least delay.");
-        lines.add(zmq == null ? "# " + entry("zmq", USUAL_ZMQ) : entry("zmq", zmq));
+        lines.add(zmq == null ? "# " + entry("zmq", DEFAULT_ZMQ) : entry("zmq", zmq));
         List<String> algorithms = node.chain().rules().algorithms();
         if (algorithms.size() > 1) {
             lines.add("# The algorithm of your miners: " + String.join(", ", algorithms) + ".");
@@ -106,7 +106,7 @@ record PoolPlan(
     }
 
     private void addRewards(List<String> lines) {
-        lines.add("# " + mode.meaning());
+        lines.add("# " + mode.description());
         if (mode != Mode.OWN) {
             lines.add(entry("payout", mode.scheme() + (fee.signum() == 0 ? "" : ":fee=" + fee.toPlainString() + "%")));
         }

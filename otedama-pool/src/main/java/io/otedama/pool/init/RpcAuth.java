@@ -12,12 +12,12 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** A daemon's {@code rpcauth} entry, {@code USER:SALT$HASH}, whose hash is the password's HMAC-SHA256. Immutable. */
 record RpcAuth(String user, String salt, String hash) {
-    private static final Pattern FORM = Pattern.compile("([^:]+):([^$]+)\\$(\\p{XDigit}{64})");
+    private static final Pattern ENTRY_PATTERN = Pattern.compile("([^:]+):([^$]+)\\$(\\p{XDigit}{64})");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 16;
 
     static Optional<RpcAuth> parse(String entry) {
-        Matcher parts = FORM.matcher(entry);
+        Matcher parts = ENTRY_PATTERN.matcher(entry);
         return parts.matches()
                 ? Optional.of(new RpcAuth(
                         String.valueOf(parts.group(1)), String.valueOf(parts.group(2)), String.valueOf(parts.group(3))))

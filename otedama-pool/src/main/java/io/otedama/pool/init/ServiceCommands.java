@@ -62,8 +62,8 @@ public final class ServiceCommands extends CommandGroup {
                                 + ". Its settings and data are intact, under their own names"
                                 + " or with the suffix .imported");
             }
-            output().contract("Moved the pool to " + target + " and " + data + ".");
-            originals.forEach(path -> output().contract("Kept " + path + "; delete it once the service runs."));
+            output().printResult("Moved the pool to " + target + " and " + data + ".");
+            originals.forEach(path -> output().printResult("Kept " + path + "; delete it once the service runs."));
             printNextSteps(settings, target);
             return ExitCode.OK;
         }
@@ -84,19 +84,19 @@ public final class ServiceCommands extends CommandGroup {
 
         private void printNextSteps(ServiceSettings settings, Path target) {
             if (!settings.cookieNodes().isEmpty()) {
-                output().contract("The service cannot read the cookie of "
+                output().printResult("The service cannot read the cookie of "
                         + String.join(" and ", settings.cookieNodes()) + ".");
-                output().contract(
+                output().printResult(
                                 "Add this line at the top of each such daemon's configuration, and restart the daemon:");
-                output().contract("    " + settings.rpcAuthLine());
+                output().printResult("    " + settings.rpcAuthLine());
             }
             if (!settings.variables().isEmpty()) {
-                output().contract("Add these variables to " + target.resolveSibling("secrets") + ":");
-                settings.variables().forEach(name -> output().contract("    " + name + "=..."));
+                output().printResult("Add these variables to " + target.resolveSibling("secrets") + ":");
+                settings.variables().forEach(name -> output().printResult("    " + name + "=..."));
             }
-            output().contract("Then check and start the service:");
-            output().contract("    sudo -u otedama otedama-pool check");
-            output().contract("    sudo systemctl enable --now otedama");
+            output().printResult("Then check and start the service:");
+            output().printResult("    sudo -u otedama otedama-pool check");
+            output().printResult("    sudo systemctl enable --now otedama");
         }
     }
 }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * start, so that two copies of a ledger never pay from one wallet. Not thread-safe.
  */
 final class ServiceImport {
-    private static final String RETIRED = ".imported";
-    private static final String STAGED = ".importing";
+    private static final String RETIRED_SUFFIX = ".imported";
+    private static final String STAGING_SUFFIX = ".importing";
 
     private final Path file;
     private final Path serviceFile;
@@ -55,18 +55,18 @@ final class ServiceImport {
             throw new ConfigurationException("data", data + " is in use by a running pool", "Stop that pool first");
         }
         PosixFileAttributes service = Files.readAttributes(serviceData, PosixFileAttributes.class);
-        Path moving = data == null || Files.isSameFile(data, serviceData) ? null : data;
+        Path dataToMove = data == null || Files.isSameFile(data, serviceData) ? null : data;
         List<Path> originals =
-                Stream.concat(Stream.of(file), Stream.ofNullable(moving)).toList();
-        requireRoom(originals, moving);
+                Stream.concat(Stream.of(file), Stream.ofNullable(dataToMove)).toList();
+        requireNoConflicts(originals, dataToMove);
         List<Path> chainFiles = chainFilesToCopy();
 
-        Path stagedFile = withSuffix(serviceFile, STAGED);
-        Path stagedData = serviceData.resolve(STAGED);
+        Path stagedFile = withSuffix(serviceFile, STAGING_SUFFIX);
+        Path stagedData = serviceData.resolve(STAGING_SUFFIX);
         try {
             stageSettings(stagedFile, service);
-            stageData(moving, stagedData);
-            own(serviceData, service);
+            stageData(dataToMove, stagedData);
+            changeOwner(serviceData, service);
             retire(originals);
         } catch (IOException e) {
             Files.deleteIfExists(stagedFile);
@@ -82,40 +82,42 @@ final class ServiceImport {
             shareWithService(Files.copy(chainFile, besideServiceFile(chainFile)), service);
         }
         Files.move(stagedFile, serviceFile, StandardCopyOption.ATOMIC_MOVE);
-        return originals.stream().map(original -> withSuffix(original, RETIRED)).toList();
+        return originals.stream()
+                .map(original -> withSuffix(original, RETIRED_SUFFIX))
+                .toList();
     }
 
-    private void requireRoom(List<Path> originals, @Nullable Path moving) throws IOException {
+    private void requireNoConflicts(List<Path> originals, @Nullable Path dataToMove) throws IOException {
         if (ServiceSettings.isConfigured(serviceFile)) {
-            throw inTheWay("--service-config", serviceFile, "already describes a pool");
+            throw conflict("--service-config", serviceFile, "already describes a pool");
         }
-        List<Path> taken = new ArrayList<>();
-        if (moving != null) {
-            if (moving.startsWith(serviceData) || serviceData.startsWith(moving)) {
+        List<Path> targets = new ArrayList<>();
+        if (dataToMove != null) {
+            if (dataToMove.startsWith(serviceData) || serviceData.startsWith(dataToMove)) {
                 throw new ConfigurationException(
                         "--service-data",
-                        serviceData + " overlaps with " + moving,
+                        serviceData + " overlaps with " + dataToMove,
                         "Give the latter, to keep the data where it is");
             }
-            if (file.normalize().startsWith(moving)) {
+            if (file.normalize().startsWith(dataToMove)) {
                 throw new ConfigurationException(
                         "data",
-                        moving + " also holds the settings file",
+                        dataToMove + " also holds the settings file",
                         "Give the pool's data a directory of its own first");
             }
-            Directories.list(moving, "*").forEach(entry -> taken.add(serviceData.resolve(entry.getFileName())));
+            Directories.list(dataToMove, "*").forEach(entry -> targets.add(serviceData.resolve(entry.getFileName())));
         }
-        if (data == null || moving != null) {
-            taken.add(DataDirectory.JOURNAL.in(serviceData));
+        if (data == null || dataToMove != null) {
+            targets.add(DataDirectory.JOURNAL.in(serviceData));
         }
-        for (Path path : taken) {
+        for (Path path : targets) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-                throw inTheWay("--service-data", path, "already exists");
+                throw conflict("--service-data", path, "already exists");
             }
         }
         for (Path original : originals) {
-            if (Files.exists(withSuffix(original, RETIRED), LinkOption.NOFOLLOW_LINKS)) {
-                throw inTheWay("--config", withSuffix(original, RETIRED), "already exists");
+            if (Files.exists(withSuffix(original, RETIRED_SUFFIX), LinkOption.NOFOLLOW_LINKS)) {
+                throw conflict("--config", withSuffix(original, RETIRED_SUFFIX), "already exists");
             }
         }
     }
@@ -131,7 +133,7 @@ final class ServiceImport {
             if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 missing.add(chainFile);
             } else if (Files.mismatch(chainFile, target) >= 0) {
-                throw inTheWay("--service-config", target, "differs from " + chainFile);
+                throw conflict("--service-config", target, "differs from " + chainFile);
             }
         }
         return missing;
@@ -141,7 +143,7 @@ final class ServiceImport {
         return serviceFile.resolveSibling(original.getFileName());
     }
 
-    private static ConfigurationException inTheWay(String option, Path path, String problem) {
+    private static ConfigurationException conflict(String option, Path path, String problem) {
         return new ConfigurationException(
                 option,
                 path + " " + problem + ", and nothing is overwritten",
@@ -176,7 +178,7 @@ final class ServiceImport {
         }
     }
 
-    private static void own(Path directory, PosixFileAttributes service) throws IOException {
+    private static void changeOwner(Path directory, PosixFileAttributes service) throws IOException {
         for (Path path : tree(directory)) {
             attributes(path).setOwner(service.owner());
             attributes(path).setGroup(service.group());
@@ -188,12 +190,12 @@ final class ServiceImport {
         List<Path> renamed = new ArrayList<>();
         try {
             for (Path original : originals) {
-                Files.move(original, withSuffix(original, RETIRED), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(original, withSuffix(original, RETIRED_SUFFIX), StandardCopyOption.ATOMIC_MOVE);
                 renamed.add(original);
             }
         } catch (IOException e) {
             for (Path original : renamed) {
-                Files.move(withSuffix(original, RETIRED), original);
+                Files.move(withSuffix(original, RETIRED_SUFFIX), original);
             }
             throw e;
         }

@@ -39,14 +39,14 @@ final class ServiceSettings {
     private static final String RPC_USER = "otedama";
 
     /** The other keys whose value is a file. */
-    private static final Set<String> FILES =
+    private static final Set<String> FILE_KEYS =
             Set.of("chains", "firmware", "authorityKey", "tls.certificate", "tls.key", "dashboard.logo");
 
     /** The keys whose values may contain plug-in parameters. */
-    private static final List<String> PLUG_INS = List.of("login", "listeners", "metrics", "family", "payout");
+    private static final List<String> PLUGIN_KEYS = List.of("login", "listeners", "metrics", "family", "payout");
 
     /** The directories that {@code ProtectHome} and {@code PrivateTmp} hide from the service. */
-    private static final List<String> HIDDEN = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
+    private static final List<String> HIDDEN_DIRECTORIES = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
 
     private static final Pattern PATH_START = Pattern.compile("(~|\\.\\.?)?/");
     private static final Pattern DATA_LINE = Pattern.compile("(?m)^data:.*$");
@@ -69,7 +69,7 @@ final class ServiceSettings {
         this.original = YamlFile.document(source);
         this.translated = translateSection("", original);
         translated.put(DATA, serviceData.toString());
-        PLUG_INS.forEach(key -> checkPlugInFiles(key, original.get(key)));
+        PLUGIN_KEYS.forEach(key -> checkPlugInFiles(key, original.get(key)));
         problems.throwIfAny();
     }
 
@@ -86,11 +86,11 @@ final class ServiceSettings {
      *     variables
      */
     Optional<Path> data() {
-        Object named = original.get(DATA);
-        if (named == null && original.get("payout") == null) {
+        Object configured = original.get(DATA);
+        if (configured == null && original.get("payout") == null) {
             return Optional.empty();
         }
-        Path data = named == null ? DataDirectory.UNNAMED : Path.of(named.toString());
+        Path data = configured == null ? DataDirectory.DEFAULT_PATH : Path.of(configured.toString());
         if (Files.isDirectory(data)) {
             return Optional.of(data.toAbsolutePath().normalize());
         }
@@ -124,7 +124,7 @@ final class ServiceSettings {
                 : "\n# The RPC user " + RPC_USER + " needs this line in the node's configuration:\n# " + rpcAuthLine()
                         + "\n";
         Files.writeString(target, editedText() + note);
-        if (!hasTranslation(target)) {
+        if (!matchesTranslation(target)) {
             DumperOptions style = new DumperOptions();
             style.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
             Files.writeString(target, new Yaml(style).dump(translated) + note);
@@ -143,7 +143,7 @@ final class ServiceSettings {
         });
     }
 
-    private boolean hasTranslation(Path file) {
+    private boolean matchesTranslation(Path file) {
         try {
             return YamlFile.document(file).equals(translated);
         } catch (ConfigurationException e) {
@@ -177,7 +177,7 @@ final class ServiceSettings {
         }
         if (value instanceof String text && !key.equals(DATA)) {
             variables.addAll(EnvironmentText.variablesIn(text));
-            if (FILES.contains(key) && !isVisibleToService(text)) {
+            if (FILE_KEYS.contains(key) && !isVisibleToService(text)) {
                 reportHidden(key, "is " + text);
             }
         }
@@ -192,8 +192,8 @@ final class ServiceSettings {
         String text = value instanceof List<?> list
                 ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
                 : String.valueOf(value);
-        PluginChoice.parametersIn(text).forEach((parameter, given) -> {
-            String path = given.replaceFirst("^file:(//)?", "");
+        PluginChoice.parametersIn(text).forEach((parameter, parameterValue) -> {
+            String path = parameterValue.replaceFirst("^file:(//)?", "");
             if (looksLikeFile(path) && !isVisibleToService(path)) {
                 reportHidden(key + "." + parameter, "names a file");
             }
@@ -204,10 +204,10 @@ final class ServiceSettings {
         return PATH_START.matcher(text).lookingAt() || new File(text).isFile();
     }
 
-    private void reportHidden(String key, String what) {
+    private void reportHidden(String key, String description) {
         problems.add(
                 key,
-                what + ", which the service cannot reach",
+                description + ", which the service cannot reach",
                 "Copy the file to /etc/otedama, or to " + serviceData
                         + " after the import if the pool writes it. Give the user otedama access, and write that absolute path in "
                         + source);
@@ -216,6 +216,6 @@ final class ServiceSettings {
     private static boolean isVisibleToService(String path) {
         return path.startsWith("${")
                 || (path.startsWith("/")
-                        && HIDDEN.stream().noneMatch(Path.of(path).normalize()::startsWith));
+                        && HIDDEN_DIRECTORIES.stream().noneMatch(Path.of(path).normalize()::startsWith));
     }
 }

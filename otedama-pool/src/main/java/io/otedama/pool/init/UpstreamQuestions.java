@@ -17,7 +17,7 @@ final class UpstreamQuestions {
     private static final String NONE = "none";
 
     /** A placeholder that lets a URL be validated before the user name is known. */
-    private static final String ANY_USER = "nobody";
+    private static final String PLACEHOLDER_USER = "nobody";
 
     @Option(
             names = "--upstream",
@@ -46,7 +46,7 @@ final class UpstreamQuestions {
         return upstream != null;
     }
 
-    boolean namesBackup() {
+    boolean hasBackup() {
         return backup != null && !NONE.equalsIgnoreCase(backup.strip());
     }
 
@@ -55,7 +55,7 @@ final class UpstreamQuestions {
             throw new ConfigurationException(
                     "--user", "has no effect without --upstream", "Add --upstream, or use --backup-user for --backup");
         }
-        if (backupUser != null && !namesBackup()) {
+        if (backupUser != null && !hasBackup()) {
             throw new ConfigurationException("--backup-user", "has no effect without --backup", "Add --backup URL");
         }
     }
@@ -79,15 +79,15 @@ final class UpstreamQuestions {
                 "--backup-user",
                 "Your account or address at the backup pool",
                 primary == null ? address : primary.user());
-        StratumUpstream second = dialogue.ask(backupUrl, backup, UpstreamQuestions::parseBackup)
+        StratumUpstream backupPool = dialogue.ask(backupUrl, backup, UpstreamQuestions::parseBackup)
                 .map(url -> askForLogin(dialogue, url, backupLogin, backupUser))
                 .orElse(null);
-        int extranonceBytes = Stream.of(primary, second)
+        int extranonceBytes = Stream.of(primary, backupPool)
                 .filter(Objects::nonNull)
                 .mapToInt(pool -> UpstreamCheck.extranonceBytes(pool, chain))
                 .min()
                 .orElse(WorkSources.DEFAULT_EXTRANONCE_BYTES);
-        return new UpstreamPlan(primary, second, extranonceBytes);
+        return new UpstreamPlan(primary, backupPool, extranonceBytes);
     }
 
     private static Optional<String> parseBackup(String text) {
@@ -95,7 +95,7 @@ final class UpstreamQuestions {
     }
 
     private static String parseUrl(String option, String text) {
-        return InitCommand.asOption(option, () -> StratumUpstream.of(text, ANY_USER))
+        return InitCommand.asOption(option, () -> StratumUpstream.of(text, PLACEHOLDER_USER))
                 .url();
     }
 

@@ -46,8 +46,8 @@ record UserAccount(String system, Path javaHome, Map<String, String> variables) 
             return List.of(
                     home.resolve("Library").resolve("Application Support").resolve(kind.directory()));
         }
-        Path usual = home.resolve(kind.unixDirectory());
-        return kind.equals(DaemonKind.BITCOIN) ? List.of(usual, home.resolve(BITCOIN_SNAP)) : List.of(usual);
+        Path standard = home.resolve(kind.unixDirectory());
+        return kind.equals(DaemonKind.BITCOIN) ? List.of(standard, home.resolve(BITCOIN_SNAP)) : List.of(standard);
     }
 
     Optional<String> variable(String name) {

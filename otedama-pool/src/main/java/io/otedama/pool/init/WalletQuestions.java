@@ -22,7 +22,7 @@ final class WalletQuestions {
     /** Matches a valid wallet name. Slashes are excluded because a daemon would treat the name as a path. */
     private static final Pattern NAME = Pattern.compile("[^./\\\\\\p{Cntrl}][^/\\\\\\p{Cntrl}]*");
 
-    private static final String WHY = """
+    private static final String EXPLANATION = """
             A coinbase has room for a limited number of miners, with some ASICs fewer than 20.
             The rewards of the others go to the pool's address, and the pool owes them.
             """;
@@ -71,15 +71,15 @@ final class WalletQuestions {
     PaymentPlan ask(Dialogue dialogue, FoundNode node, @Nullable String address) {
         Network chain = node.chain();
         NodeWallets wallets = new NodeWallets(node.endpoint());
-        String given = address == null ? null : parseAddress(address.strip(), chain);
+        String givenAddress = address == null ? null : parseAddress(address.strip(), chain);
         if (wallet != null) {
-            return open(wallets, nameOnNode(wallets, wallet.strip()), given);
+            return open(wallets, nameOnNode(wallets, wallet.strip()), givenAddress);
         }
         if (manual) {
-            return PaymentPlan.manual(askForAddress(dialogue, chain, given));
+            return PaymentPlan.manual(askForAddress(dialogue, chain, givenAddress));
         }
-        if (given != null && !dialogue.hasTerminal()) {
-            return PaymentPlan.withoutWallet(given);
+        if (givenAddress != null && !dialogue.hasTerminal()) {
+            return PaymentPlan.withoutWallet(givenAddress);
         }
         if (!dialogue.isInteractive()) {
             throw new ConfigurationException(
@@ -88,15 +88,20 @@ final class WalletQuestions {
         Optional<String> proposed = wallets.proposeName();
         if (proposed.isEmpty()) {
             return confirmManual(
-                    dialogue, wallets, askForAddress(dialogue, chain, given), WHY + "The node has no wallet.\n", null);
+                    dialogue,
+                    wallets,
+                    askForAddress(dialogue, chain, givenAddress),
+                    EXPLANATION + "The node has no wallet.\n",
+                    null);
         }
         String name = proposed.get();
-        if (given != null) {
-            return confirmManual(dialogue, wallets, given, WHY, name);
+        if (givenAddress != null) {
+            return confirmManual(dialogue, wallets, givenAddress, EXPLANATION, name);
         }
         Question offer = new Question(
                 WALLET,
-                WHY + capitalize(action(name)) + " to pay them? Enter yes, or your own address to do without",
+                EXPLANATION + capitalize(describeAction(name))
+                        + " to pay them? Enter yes, or your own address to do without",
                 "yes");
         String answer = dialogue.ask(offer, null, text -> isYesOrNo(text) ? text : parseAddress(text, chain));
         if (isYesOrNo(answer) && parseYes(answer)) {
@@ -118,7 +123,7 @@ final class WalletQuestions {
                 MANUAL,
                 explanation + "Without a wallet, those miners get nothing until you pay them by hand.\n"
                         + "Will you do that? Enter yes, or no to "
-                        + (name == null ? "cancel" : action(name) + " instead"),
+                        + (name == null ? "cancel" : describeAction(name) + " instead"),
                 null);
         Optional<Boolean> accepts = dialogue.askUser(question, WalletQuestions::parseYes);
         if (accepts.isEmpty()) {
@@ -133,10 +138,10 @@ final class WalletQuestions {
         return open(wallets, name, null);
     }
 
-    private static String nameOnNode(NodeWallets wallets, String wanted) {
+    private static String nameOnNode(NodeWallets wallets, String requestedName) {
         return wallets.proposeName().orElseThrow(WalletQuestions::noWallet).equals(NodeWallets.ONLY_WALLET)
                 ? NodeWallets.ONLY_WALLET
-                : wanted;
+                : requestedName;
     }
 
     private static PaymentPlan open(NodeWallets wallets, String name, @Nullable String address) {
@@ -162,7 +167,7 @@ final class WalletQuestions {
         return new ConfigurationException(WALLET, "is not available, because the node offers no wallet", ENABLE_WALLET);
     }
 
-    private static String action(String name) {
+    private static String describeAction(String name) {
         return name.equals(NodeWallets.ONLY_WALLET)
                 ? "use the node's only wallet"
                 : "create the wallet '" + name + "' on the node";
@@ -172,10 +177,10 @@ final class WalletQuestions {
         return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    private static String askForAddress(Dialogue dialogue, Network chain, @Nullable String given) {
+    private static String askForAddress(Dialogue dialogue, Network chain, @Nullable String givenAddress) {
         return dialogue.ask(
                 new Question(ADDRESS, "Your " + chain.name() + " address, for the pool's part", null),
-                given,
+                givenAddress,
                 text -> parseAddress(text, chain));
     }
 

@@ -12,10 +12,10 @@ import picocli.CommandLine.TypeConversionException;
 public final class BaseUnits implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-        Long number = WrittenNumber.whole(text);
+        Long number = WrittenNumber.parseInteger(text);
         if (number == null) {
             throw new TypeConversionException(
-                    "'" + text + "' is not a whole number. Write base units in digits alone. " + scale());
+                    "'" + text + "' is not a whole number. Write base units in digits alone. " + describeScale());
         }
         return number;
     }
@@ -32,7 +32,7 @@ public final class BaseUnits implements ITypeConverter<Long> {
      * Explains how many base units make one coin. It lists every coin whose unit differs from Bitcoin's, because the
      * pool's chain may be known only once a node has responded.
      */
-    static String scale() {
+    static String describeScale() {
         CoinFamilies.load();
         return "One coin is " + oneCoin(CoinUnit.BITCOIN) + " base units"
                 + Network.known().stream()

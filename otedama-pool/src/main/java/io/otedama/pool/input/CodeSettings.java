@@ -29,7 +29,7 @@ public final class CodeSettings {
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
     /** The lists whose entries inherit from the file's entries of the same name. */
-    private final Map<String, NamedEntries> named = new HashMap<>();
+    private final Map<String, NamedEntries> namedLists = new HashMap<>();
 
     private final Set<String> warnIfReplaced = new TreeSet<>();
 
@@ -39,14 +39,14 @@ public final class CodeSettings {
     /**
      * A settings object, such as a {@code GuardConfig}, that its reader merges with the other sources of its key.
      *
-     * @param beneath the value of the key from those other sources
+     * @param underlying the value of the key from those other sources
      */
-    record Overlay(Object value, @Nullable Object beneath) {}
+    record Overlay(Object value, @Nullable Object underlying) {}
 
     /** Sets a key to a map, a collection, or any value whose {@code toString} is its form in the file. */
     public void put(String key, Object value) {
-        named.remove(key);
-        replace(key, written(key, value));
+        namedLists.remove(key);
+        replace(key, toSettingsValue(key, value));
     }
 
     /** Marks the value of a key as an object that {@link Section#typed} hands to the reader unchanged. */
@@ -65,13 +65,13 @@ public final class CodeSettings {
     /** Appends to a list. The list replaces that of the file. */
     public void add(String key, Object value) {
         List<Object> list = values.get(key) instanceof List<?> earlier ? new ArrayList<>(earlier) : new ArrayList<>();
-        list.add(written(key, value));
+        list.add(toSettingsValue(key, value));
         replace(key, list);
     }
 
     /** Like {@link #add}, but the entry keeps the other keys of the file's entry that has the same name. */
     public void add(NamedEntries list, Map<String, Object> entry) {
-        named.put(list.key(), list);
+        namedLists.put(list.key(), list);
         add(list.key(), entry);
     }
 
@@ -91,13 +91,13 @@ public final class CodeSettings {
 
     private void replace(String key, @Nullable Object value) {
         Object earlier = values.remove(key);
-        values.put(key, over(earlier, value));
+        values.put(key, combine(earlier, value));
     }
 
     /** Returns the keys that were set or removed, and that the environment therefore no longer sets. */
     public Set<String> keys() {
         return values.keySet().stream()
-                .filter(key -> !(values.get(key) instanceof Overlay overlay) || overlay.beneath() != null)
+                .filter(key -> !(values.get(key) instanceof Overlay overlay) || overlay.underlying() != null)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -105,7 +105,7 @@ public final class CodeSettings {
     public CodeSettings copy() {
         CodeSettings copy = new CodeSettings();
         copy.values.putAll(values);
-        copy.named.putAll(named);
+        copy.namedLists.putAll(namedLists);
         copy.warnIfReplaced.addAll(warnIfReplaced);
         return copy;
     }
@@ -125,15 +125,15 @@ public final class CodeSettings {
                         key);
             }
         }
-        for (String key : partlySet()) {
+        for (String key : partlySetKeys()) {
             Text text = environment.value(key, problems);
-            Object whole = text == null ? null : EnvironmentSettings.nested(key, text, problems);
-            if (whole instanceof Map || whole instanceof List) {
-                write(document, key, whole, problems);
+            Object parsed = text == null ? null : EnvironmentSettings.parseNested(key, text, problems);
+            if (parsed instanceof Map || parsed instanceof List) {
+                write(document, key, parsed, problems);
             }
         }
         values.forEach((key, value) -> {
-            NamedEntries list = named.get(key);
+            NamedEntries list = namedLists.get(key);
             Object merged =
                     list != null && value instanceof List<?> entries ? list.inherit(entries, document.get(key)) : value;
             write(document, key, merged, problems);
@@ -141,8 +141,8 @@ public final class CodeSettings {
     }
 
     /** Returns the sections and lists of which these settings replace only a part, outermost first. */
-    private Set<String> partlySet() {
-        Set<String> keys = new TreeSet<>(named.keySet());
+    private Set<String> partlySetKeys() {
+        Set<String> keys = new TreeSet<>(namedLists.keySet());
         for (String key : values.keySet()) {
             for (int dot = key.indexOf('.'); dot > 0; dot = key.indexOf('.', dot + 1)) {
                 keys.add(key.substring(0, dot));
@@ -164,16 +164,16 @@ public final class CodeSettings {
             section.put(path[i], inner);
             section = inner;
         }
-        section.compute(path[path.length - 1], (name, earlier) -> over(earlier, value));
+        section.compute(path[path.length - 1], (name, earlier) -> combine(earlier, value));
     }
 
     /**
      * Combines an earlier and a later value of a key. The later one wins, but an overlay keeps the earlier one as its
      * underlying value.
      */
-    static @Nullable Object over(@Nullable Object earlier, @Nullable Object later) {
-        if (later instanceof Overlay overlay && overlay.beneath() == null) {
-            return new Overlay(overlay.value(), earlier instanceof Overlay replaced ? replaced.beneath() : earlier);
+    static @Nullable Object combine(@Nullable Object earlier, @Nullable Object later) {
+        if (later instanceof Overlay overlay && overlay.underlying() == null) {
+            return new Overlay(overlay.value(), earlier instanceof Overlay replaced ? replaced.underlying() : earlier);
         }
         return later;
     }
@@ -188,18 +188,18 @@ public final class CodeSettings {
         return copy;
     }
 
-    private static Object written(String key, @Nullable Object given) {
-        Object value = Objects.requireNonNull(given, key);
+    private static Object toSettingsValue(String key, @Nullable Object input) {
+        Object value = Objects.requireNonNull(input, key);
         if (value instanceof Typed || value instanceof Overlay) {
             return value;
         }
         if (value instanceof Map<?, ?> map) {
             Map<String, Object> section = new LinkedHashMap<>();
-            map.forEach((name, inner) -> section.put(String.valueOf(name), written(key + "." + name, inner)));
+            map.forEach((name, inner) -> section.put(String.valueOf(name), toSettingsValue(key + "." + name, inner)));
             return section;
         }
         if (value instanceof Collection<?> list) {
-            return list.stream().map(element -> written(key, element)).toList();
+            return list.stream().map(element -> toSettingsValue(key, element)).toList();
         }
         boolean isNumber = value instanceof Number number && Double.isFinite(number.doubleValue());
         return new Text(

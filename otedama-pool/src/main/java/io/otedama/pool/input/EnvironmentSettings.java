@@ -26,27 +26,27 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal")
 public final class EnvironmentSettings {
     private static final String PREFIX = "OTEDAMA_";
-    private static final String FILE = "_FILE";
+    private static final String FILE_SUFFIX = "_FILE";
 
     /**
      * The value prefix of the variables, such as {@code OTEDAMA_PORT}, that Kubernetes injects into containers for a
      * service.
      */
-    private static final String KUBERNETES = "tcp://";
+    private static final String KUBERNETES_VALUE_PREFIX = "tcp://";
 
     private final Map<String, String> variables = new TreeMap<>();
     private final Map<String, Optional<Text>> values = new HashMap<>();
     private final Set<String> keys = new TreeSet<>();
-    private final Set<String> replaced;
+    private final Set<String> overriddenKeys;
 
     /**
      * A single-line value, which may be a comma-separated list.
      *
-     * @param refers whether references to variables are expanded in it; a variable's own value is taken literally
+     * @param expandsReferences whether references to variables are expanded in it; a variable's own value is taken literally
      */
-    record Text(String value, boolean refers) {
+    record Text(String value, boolean expandsReferences) {
         Text piece(String piece) {
-            return new Text(piece, refers);
+            return new Text(piece, expandsReferences);
         }
 
         @Override
@@ -58,32 +58,32 @@ public final class EnvironmentSettings {
     /**
      * @param environment the variables; an empty one counts as unset, because tools such as Docker Compose pass unset
      *     variables that way
-     * @param replaced keys that options or the application have set; no variable overrides them
+     * @param overriddenKeys keys that options or the application have set; no variable overrides them
      */
-    public EnvironmentSettings(Map<String, String> environment, Set<String> replaced) {
+    public EnvironmentSettings(Map<String, String> environment, Set<String> overriddenKeys) {
         environment.forEach((name, value) -> {
             if (name.startsWith(PREFIX) && !value.isBlank()) {
                 variables.put(name, value);
             }
         });
-        this.replaced = Set.copyOf(replaced);
+        this.overriddenKeys = Set.copyOf(overriddenKeys);
     }
 
     /**
      * Creates a section whose keys can also be set by environment variables. An error in such a variable is reported
      * under its name.
      *
-     * @param replaced root keys that no variable overrides
+     * @param overriddenKeys root keys that no variable overrides
      * @param names maps any other key to the form in which the user wrote it
      */
     public static Section section(
             String path,
             Map<?, ?> values,
             Map<String, String> variables,
-            Set<String> replaced,
+            Set<String> overriddenKeys,
             UnaryOperator<String> names) {
-        EnvironmentSettings settings = new EnvironmentSettings(variables, replaced);
-        Problems problems = new Problems(key -> settings.written(key).orElse(names.apply(key)));
+        EnvironmentSettings settings = new EnvironmentSettings(variables, overriddenKeys);
+        Problems problems = new Problems(key -> settings.sourceOf(key).orElse(names.apply(key)));
         return new Section(path, values, problems, new EnvironmentText(variables::get).with(settings));
     }
 
@@ -99,17 +99,17 @@ public final class EnvironmentSettings {
      * Like {@link #name}, but returns the spelling with underscores between the words of the key if only that variable
      * is set.
      */
-    private String spelled(String key) {
-        String apart = name(key.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_"));
-        return isSet(apart) && !isSet(name(key)) ? apart : name(key);
+    private String effectiveName(String key) {
+        String withUnderscores = name(key.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_"));
+        return isSet(withUnderscores) && !isSet(name(key)) ? withUnderscores : name(key);
     }
 
     private boolean isSet(String name) {
-        return variables.containsKey(name) || variables.containsKey(name + FILE);
+        return variables.containsKey(name) || variables.containsKey(name + FILE_SUFFIX);
     }
 
-    private boolean isReplaced(String key) {
-        return replaced.stream().anyMatch(other -> isWithin(key, other) || isWithin(other, key));
+    private boolean isOverridden(String key) {
+        return overriddenKeys.stream().anyMatch(other -> isWithin(key, other) || isWithin(other, key));
     }
 
     private static boolean isWithin(String key, String section) {
@@ -118,8 +118,9 @@ public final class EnvironmentSettings {
 
     /** Returns whether a variable sets this key or a key below it. */
     public boolean has(String key) {
-        String name = spelled(key);
-        return !isReplaced(key) && variables.keySet().stream().anyMatch(one -> (one + "_").startsWith(name + "_"));
+        String name = effectiveName(key);
+        return !isOverridden(key)
+                && variables.keySet().stream().anyMatch(variable -> (variable + "_").startsWith(name + "_"));
     }
 
     /**
@@ -128,9 +129,9 @@ public final class EnvironmentSettings {
      */
     @Nullable
     Text value(String key, Problems problems) {
-        String name = spelled(key);
+        String name = effectiveName(key);
         keys.add(name);
-        return isReplaced(key)
+        return isOverridden(key)
                 ? null
                 : values.computeIfAbsent(name, unread -> Optional.ofNullable(read(name, problems)))
                         .orElse(null);
@@ -138,20 +139,22 @@ public final class EnvironmentSettings {
 
     private @Nullable Text read(String name, Problems problems) {
         String value = variables.get(name);
-        String file = variables.get(name + FILE);
+        String file = variables.get(name + FILE_SUFFIX);
         if (value != null && file != null) {
-            problems.add(name, "cannot be combined with " + name + FILE, "Unset one of the two");
+            problems.add(name, "cannot be combined with " + name + FILE_SUFFIX, "Unset one of the two");
             return null;
         }
         if (file != null) {
             try {
                 value = EnvironmentText.withoutLineEnd(SavedText.decode(BoundedFile.readConfig(Path.of(file))));
             } catch (ConfigurationException e) {
-                e.problems().forEach(p -> problems.add(name + FILE, file + " " + p.problem(), p.remedy()));
+                e.problems().forEach(p -> problems.add(name + FILE_SUFFIX, file + " " + p.problem(), p.remedy()));
                 return null;
             } catch (IOException | RuntimeException e) {
                 problems.add(
-                        name + FILE, file + " cannot be read", "Name a readable UTF-8 file that contains the value");
+                        name + FILE_SUFFIX,
+                        file + " cannot be read",
+                        "Name a readable UTF-8 file that contains the value");
                 return null;
             }
         }
@@ -162,14 +165,14 @@ public final class EnvironmentSettings {
      * Parses the value of a key that takes a list or a section: a value in brackets or braces is YAML. Returns null
      * after recording a problem.
      */
-    static @Nullable Object nested(String key, Text text, Problems problems) {
+    static @Nullable Object parseNested(String key, Text text, Problems problems) {
         String bare = EnvironmentText.unquoted(text.value().strip());
         if (!bare.startsWith("[") && !bare.startsWith("{")) {
             return text;
         }
-        String name = text.refers() ? key : name(key);
+        String name = text.expandsReferences() ? key : name(key);
         return problems.attempt(
-                wrong -> name,
+                ignored -> name,
                 () -> YamlFile.read(Path.of(name), "value: " + bare).get("value"));
     }
 
@@ -177,33 +180,33 @@ public final class EnvironmentSettings {
      * Returns the name of the variable that sets a key, followed by the key's path within its value; empty if no
      * variable does.
      */
-    public Optional<String> written(String key) {
+    public Optional<String> sourceOf(String key) {
         for (int end = key.length();
                 end > 0;
                 end = Math.max(key.lastIndexOf('.', end - 1), key.lastIndexOf('[', end - 1))) {
-            String name = spelled(key.substring(0, end));
-            if (isSet(name) && !isReplaced(key)) {
-                return Optional.of((variables.containsKey(name) ? name : name + FILE) + key.substring(end));
+            String name = effectiveName(key.substring(0, end));
+            if (isSet(name) && !isOverridden(key)) {
+                return Optional.of((variables.containsKey(name) ? name : name + FILE_SUFFIX) + key.substring(end));
             }
         }
         return Optional.empty();
     }
 
     /** Returns a warning for each unused variable whose name resembles a known one. */
-    public List<String> doubts() {
-        List<String> doubts = new ArrayList<>();
-        List<String> endings =
+    public List<String> typoWarnings() {
+        List<String> warnings = new ArrayList<>();
+        List<String> knownSuffixes =
                 keys.stream().map(key -> key.substring(PREFIX.length())).toList();
         for (String name : variables.keySet()) {
-            String key = name.endsWith(FILE) ? name.substring(0, name.length() - FILE.length()) : name;
+            String key = name.endsWith(FILE_SUFFIX) ? name.substring(0, name.length() - FILE_SUFFIX.length()) : name;
             boolean isKnown = keys.contains(key)
                     || keys.contains(name)
-                    || replaced.stream().anyMatch(root -> name.startsWith(name(root) + "_"));
-            if (!isKnown && !variables.getOrDefault(name, "").startsWith(KUBERNETES)) {
-                NearestKey.of(key.substring(PREFIX.length()), endings)
-                        .ifPresent(near -> doubts.add(name + "; did you mean " + PREFIX + near + "?"));
+                    || overriddenKeys.stream().anyMatch(root -> name.startsWith(name(root) + "_"));
+            if (!isKnown && !variables.getOrDefault(name, "").startsWith(KUBERNETES_VALUE_PREFIX)) {
+                NearestKey.of(key.substring(PREFIX.length()), knownSuffixes)
+                        .ifPresent(nearest -> warnings.add(name + "; did you mean " + PREFIX + nearest + "?"));
             }
         }
-        return doubts;
+        return warnings;
     }
 }

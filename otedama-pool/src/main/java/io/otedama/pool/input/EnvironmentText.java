@@ -21,9 +21,9 @@ public final class EnvironmentText {
      * Match {@code $NAME} references, which a shell would expand but this class does not: at the start of any value,
      * and anywhere in a path.
      */
-    private static final Pattern BARE = Pattern.compile("^\\$([A-Za-z_][A-Za-z0-9_]*)(?=/|$)");
+    private static final Pattern BARE_REFERENCE = Pattern.compile("^\\$([A-Za-z_][A-Za-z0-9_]*)(?=/|$)");
 
-    private static final Pattern BARE_IN_PATH = Pattern.compile("\\$([A-Za-z_][A-Za-z0-9_]*)");
+    private static final Pattern BARE_REFERENCE_IN_PATH = Pattern.compile("\\$([A-Za-z_][A-Za-z0-9_]*)");
 
     /** Matches the trailing line endings, Unix or Windows, of a value that was read from a file. */
     private static final Pattern LINE_END = Pattern.compile("(?<![\r\n])[\r\n]++$");
@@ -32,14 +32,14 @@ public final class EnvironmentText {
      * The replacement character for input that the JVM could not decode: with {@code LC_ALL=C}, arguments and variables
      * keep only their ASCII characters.
      */
-    private static final char LOST = '\ufffd';
+    private static final char REPLACEMENT_CHAR = '\ufffd';
 
-    static final String LOST_REMEDY =
+    static final String LOCALE_REMEDY =
             "Start the pool with LC_ALL=C.UTF-8 in its environment, or use only ASCII characters";
 
     private final Function<String, @Nullable String> variables;
     private final EnvironmentSettings settings;
-    private final Set<String> quoted = new TreeSet<>();
+    private final Set<String> quotedVariables = new TreeSet<>();
 
     /** @param variables returns the value of a variable, or null if it is not set */
     public EnvironmentText(Function<String, @Nullable String> variables) {
@@ -52,8 +52,8 @@ public final class EnvironmentText {
     }
 
     /** Returns a copy that also takes settings from environment variables. */
-    public EnvironmentText with(EnvironmentSettings own) {
-        return new EnvironmentText(variables, own);
+    public EnvironmentText with(EnvironmentSettings settings) {
+        return new EnvironmentText(variables, settings);
     }
 
     EnvironmentSettings settings() {
@@ -64,8 +64,8 @@ public final class EnvironmentText {
      * Returns the names of the referenced variables whose values are in quotes. The quotes count as part of the value;
      * Docker, for example, does not strip them from its environment files.
      */
-    public Set<String> quoted() {
-        return quoted;
+    public Set<String> quotedVariables() {
+        return quotedVariables;
     }
 
     /** Returns the names of the variables that a text refers to. */
@@ -82,8 +82,8 @@ public final class EnvironmentText {
         return LINE_END.matcher(value).replaceAll("");
     }
 
-    static boolean hasLostLetters(String text) {
-        return text.indexOf(LOST) >= 0;
+    static boolean hasUndecodableChars(String text) {
+        return text.indexOf(REPLACEMENT_CHAR) >= 0;
     }
 
     /** Returns whether the text is enclosed in matching quotes, which may have been meant for a shell. */
@@ -100,34 +100,34 @@ public final class EnvironmentText {
     /** Returns the text with its references expanded, or null after recording a problem. */
     @Nullable
     public String expand(String key, String text, Problems problems) {
-        if (refuses(key, BARE.matcher(text), problems)) {
+        if (rejectsBareReference(key, BARE_REFERENCE.matcher(text), problems)) {
             return null;
         }
         Matcher matcher = REFERENCE.matcher(text);
         StringBuilder out = new StringBuilder();
-        boolean good = true;
+        boolean valid = true;
         while (matcher.find()) {
             String value = value(key, String.valueOf(matcher.group(1)), problems);
-            good &= value != null;
+            valid &= value != null;
             matcher.appendReplacement(out, Matcher.quoteReplacement(value == null ? "" : value));
         }
         matcher.appendTail(out);
-        if (good && out.length() == 0 && !text.isEmpty()) {
+        if (valid && out.length() == 0 && !text.isEmpty()) {
             problems.add(key, "the environment variable " + text + " is empty", "Set it, or write the value");
             return null;
         }
-        return good ? out.toString() : null;
+        return valid ? out.toString() : null;
     }
 
     /**
      * Records a problem and returns true if a path contains a shell-style {@code $NAME} reference to a variable that is
      * set.
      */
-    boolean refusesPath(String key, String path, Problems problems) {
-        return refuses(key, BARE_IN_PATH.matcher(path), problems);
+    boolean rejectsPath(String key, String path, Problems problems) {
+        return rejectsBareReference(key, BARE_REFERENCE_IN_PATH.matcher(path), problems);
     }
 
-    private boolean refuses(String key, Matcher bare, Problems problems) {
+    private boolean rejectsBareReference(String key, Matcher bare, Problems problems) {
         while (bare.find()) {
             String name = String.valueOf(bare.group(1));
             if (variables.apply(name) != null) {
@@ -155,16 +155,16 @@ public final class EnvironmentText {
                             + "variable");
             return null;
         }
-        if (hasLostLetters(value)) {
+        if (hasUndecodableChars(value)) {
             problems.add(
                     key,
                     "the environment variable ${" + name + "} has characters that this locale cannot represent",
-                    LOST_REMEDY);
+                    LOCALE_REMEDY);
             return null;
         }
         String line = withoutLineEnd(value);
         if (isQuoted(line)) {
-            quoted.add(name);
+            quotedVariables.add(name);
         }
         return line;
     }

@@ -45,13 +45,13 @@ public final class FlatSettings {
     public static Map<String, Object> document(Map<?, ?> settings, Problems problems) {
         Map<String, Object> root = new TreeMap<>(RELAXED);
         settings.forEach((key, value) -> {
-            String name = asSaved(String.valueOf(key));
+            String name = repairEncoding(String.valueOf(key));
             if (!name.startsWith("#")
                     && !name.startsWith("!")) { // After a byte order mark, Properties mistakes a comment for a key.
                 add(root, name, value, problems);
             }
         });
-        root.replaceAll((key, value) -> withLists(key, value, problems));
+        root.replaceAll((key, value) -> convertIndexedToLists(key, value, problems));
         return root;
     }
 
@@ -59,7 +59,7 @@ public final class FlatSettings {
      * Re-decodes text that was misread as Latin-1, and strips a byte order mark. Java and Spring read a properties file
      * as Latin-1, but editors save it as UTF-8, some with a byte order mark.
      */
-    public static String asSaved(String text) {
+    public static String repairEncoding(String text) {
         String utf8 = new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         boolean isMisread = new String(utf8.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).equals(text);
         return (isMisread ? utf8 : text).replaceFirst("^\ufeff", "");
@@ -93,7 +93,7 @@ public final class FlatSettings {
         boolean isNumber = value instanceof Number number && Double.isFinite(number.doubleValue());
         return isNumber
                 ? new BigDecimal(value.toString()).stripTrailingZeros().toPlainString()
-                : asSaved(value.toString());
+                : repairEncoding(value.toString());
     }
 
     @SuppressWarnings("unchecked") // Every map in the tree is created by this class.
@@ -114,12 +114,13 @@ public final class FlatSettings {
     }
 
     @SuppressWarnings("unchecked")
-    private static Object withLists(String key, Object value, Problems problems) {
+    private static Object convertIndexedToLists(String key, Object value, Problems problems) {
         if (!(value instanceof Map)) {
             return value;
         }
         Map<String, Object> section = (Map<String, Object>) value;
-        section.replaceAll((name, inner) -> withLists(key + (name.startsWith("[") ? "" : ".") + name, inner, problems));
+        section.replaceAll((name, inner) ->
+                convertIndexedToLists(key + (name.startsWith("[") ? "" : ".") + name, inner, problems));
         if (section.keySet().stream().noneMatch(INDEX.asMatchPredicate())) {
             return section;
         }

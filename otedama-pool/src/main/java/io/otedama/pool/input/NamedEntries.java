@@ -31,23 +31,23 @@ public record NamedEntries(
      * Completes each entry that the application has added with the other keys of the settings entry of the same name,
      * and warns about settings entries that match none.
      *
-     * @param written the value under {@link #key} in the settings: a list, a single entry or null
+     * @param configured the value under {@link #key} in the settings: a list, a single entry or null
      */
-    List<Object> inherit(List<?> added, @Nullable Object written) {
-        List<?> inSettings = written instanceof List<?> list
+    List<Object> inherit(List<?> added, @Nullable Object configured) {
+        List<?> inSettings = configured instanceof List<?> list
                 ? list
-                : Stream.ofNullable(written).toList();
+                : Stream.ofNullable(configured).toList();
         List<Object> unmatched = new ArrayList<>(inSettings);
         List<Object> completed = new ArrayList<>();
         for (Object entry : added) {
-            Object namesake = unmatched.stream()
+            Object sameNamed = unmatched.stream()
                     .filter(other -> nameOf(other).equals(nameOf(entry)))
                     .findFirst()
                     .orElse(null);
-            if (namesake != null) {
-                unmatched.remove(namesake);
+            if (sameNamed != null) {
+                unmatched.remove(sameNamed);
             }
-            completed.add(namesake != null && entry instanceof Map<?, ?> keys ? merged(keys, namesake) : entry);
+            completed.add(sameNamed != null && entry instanceof Map<?, ?> keys ? merge(keys, sameNamed) : entry);
         }
         if (!unmatched.isEmpty()) {
             LOG.warn(
@@ -59,11 +59,11 @@ public record NamedEntries(
         return completed;
     }
 
-    private Map<String, Object> merged(Map<?, ?> keys, Object namesake) {
-        Map<String, Object> all = CodeSettings.editableCopy(namesake);
+    private Map<String, Object> merge(Map<?, ?> keys, Object sameNamed) {
+        Map<String, Object> all = CodeSettings.editableCopy(sameNamed);
         keys.keySet().forEach(name -> all.keySet().removeAll(conflicts.getOrDefault(String.valueOf(name), Set.of())));
         keys.forEach((name, value) ->
-                all.compute(String.valueOf(name), (unused, earlier) -> CodeSettings.over(earlier, value)));
+                all.compute(String.valueOf(name), (unused, earlier) -> CodeSettings.combine(earlier, value)));
         return all;
     }
 

@@ -34,10 +34,11 @@ record NumberValue(String key, @Nullable String text, long defaultValue, Problem
         if (text == null) {
             return defaultValue;
         }
-        Long number = WrittenNumber.whole(text);
+        Long number = WrittenNumber.parseInteger(text);
         if (number == null) {
-            String scale =
-                    unitWords.equals(BASE_UNITS) && BaseUnits.looksLikeCoins(text) ? ". " + BaseUnits.scale() : "";
+            String scale = unitWords.equals(BASE_UNITS) && BaseUnits.looksLikeCoins(text)
+                    ? ". " + BaseUnits.describeScale()
+                    : "";
             return invalid(
                     "is not a whole number", "Write " + unitWords + "digits alone, such as " + defaultValue + scale);
         }
@@ -45,7 +46,7 @@ record NumberValue(String key, @Nullable String text, long defaultValue, Problem
     }
 
     private long time(ChronoUnit unit, String unitWords) {
-        if (text == null || WrittenNumber.whole(text) != null) {
+        if (text == null || WrittenNumber.parseInteger(text) != null) {
             return whole(Integer.MAX_VALUE, unitWords);
         }
         Duration duration = WrittenDuration.parse(text);

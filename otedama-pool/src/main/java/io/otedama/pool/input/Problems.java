@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * under its key as the user wrote it: a file key, an option or a variable. Not thread-safe.
  */
 public final class Problems {
-    private final Set<ConfigProblem> found = new LinkedHashSet<>();
+    private final Set<ConfigProblem> problems = new LinkedHashSet<>();
     private final UnaryOperator<String> keyNames;
 
     /**
@@ -27,34 +27,34 @@ public final class Problems {
     }
 
     /** Returns a key as the user wrote it. */
-    public String written(String key) {
+    public String displayKey(String key) {
         return keyNames.apply(key);
     }
 
     public void add(String key, String problem, String remedy) {
-        found.add(new ConfigProblem(written(key), problem, remedy));
+        problems.add(new ConfigProblem(displayKey(key), problem, remedy));
     }
 
     /** Adds the problems of an exception, with their keys mapped to settings keys. */
-    public void addAll(ConfigurationException wrong, UnaryOperator<String> toKey) {
-        wrong.problems().forEach(p -> add(toKey.apply(p.key()), p.problem(), p.remedy()));
+    public void addAll(ConfigurationException exception, UnaryOperator<String> toKey) {
+        exception.problems().forEach(p -> add(toKey.apply(p.key()), p.problem(), p.remedy()));
     }
 
     /**
      * Adds problems, except for keys that already have one, so that an unreadable value is not also reported as
      * missing.
      */
-    public void addFurther(List<ConfigProblem> others) {
-        Set<String> told = found.stream().map(ConfigProblem::key).collect(Collectors.toSet());
+    public void addForNewKeys(List<ConfigProblem> others) {
+        Set<String> reportedKeys = problems.stream().map(ConfigProblem::key).collect(Collectors.toSet());
         others.stream()
-                .filter(p -> !told.contains(written(p.key())))
+                .filter(p -> !reportedKeys.contains(displayKey(p.key())))
                 .forEach(p -> add(p.key(), p.problem(), p.remedy()));
     }
 
     /** Returns the supplier's result, or null after recording its configuration problems. */
-    public <T> @Nullable T attempt(UnaryOperator<String> toKey, Supplier<T> maker) {
+    public <T> @Nullable T attempt(UnaryOperator<String> toKey, Supplier<T> supplier) {
         try {
-            return maker.get();
+            return supplier.get();
         } catch (ConfigurationException e) {
             addAll(e, toKey);
             return null;
@@ -62,7 +62,7 @@ public final class Problems {
     }
 
     /** Runs a step that the pool will need later, and records its failure as a problem. */
-    public void tryOut(String key, Runnable step, String remedy) {
+    public void tryStep(String key, Runnable step, String remedy) {
         try {
             step.run();
         } catch (PoolException e) {
@@ -71,11 +71,11 @@ public final class Problems {
     }
 
     public boolean isEmpty() {
-        return found.isEmpty();
+        return problems.isEmpty();
     }
 
     public List<ConfigProblem> list() {
-        return List.copyOf(found);
+        return List.copyOf(problems);
     }
 
     /**
@@ -84,14 +84,14 @@ public final class Problems {
      * @throws ConfigurationException listing every error
      */
     public void throwIfAny() {
-        if (!found.isEmpty()) {
+        if (!problems.isEmpty()) {
             throw new ConfigurationException(list());
         }
     }
 
     /** Returns an exception with the same problems under the keys that the user knows. */
-    public static ConfigurationException renamed(ConfigurationException wrong, UnaryOperator<String> names) {
-        return new ConfigurationException(wrong.problems().stream()
+    public static ConfigurationException renamed(ConfigurationException exception, UnaryOperator<String> names) {
+        return new ConfigurationException(exception.problems().stream()
                 .map(p -> new ConfigProblem(names.apply(p.key()), p.problem(), p.remedy()))
                 .toList());
     }

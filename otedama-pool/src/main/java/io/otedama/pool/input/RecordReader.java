@@ -52,29 +52,38 @@ final class RecordReader {
     }
 
     /** The syntax of one value type in the settings. */
-    private interface Form {
+    private interface ValueReader {
         /**
          * Reads one value.
          *
-         * @param unset returned if the key is absent, or if its value is invalid, which is recorded as a problem
+         * @param defaultValue returned if the key is absent, or if its value is invalid, which is recorded as a problem
          */
         @Nullable
-        Object read(Section section, String name, @Nullable Object unset);
+        Object read(Section section, String name, @Nullable Object defaultValue);
     }
 
-    private static final Map<Type, Form> FORMS = Map.ofEntries(
-            entry(int.class, (section, name, unset) -> section.integer(name, (int) Objects.requireNonNull(unset))),
-            entry(long.class, (section, name, unset) -> section.baseUnits(name, (long) Objects.requireNonNull(unset))),
-            entry(boolean.class, (section, name, unset) -> section.has(name) ? section.flag(name) : unset),
+    private static final Map<Type, ValueReader> READERS = Map.ofEntries(
+            entry(
+                    int.class,
+                    (section, name, defaultValue) -> section.integer(name, (int) Objects.requireNonNull(defaultValue))),
+            entry(
+                    long.class,
+                    (section, name, defaultValue) ->
+                            section.baseUnits(name, (long) Objects.requireNonNull(defaultValue))),
+            entry(
+                    boolean.class,
+                    (section, name, defaultValue) -> section.has(name) ? section.flag(name) : defaultValue),
             entry(
                     Duration.class,
-                    (section, name, unset) -> section.seconds(name, (Duration) Objects.requireNonNull(unset))),
-            entry(String.class, (section, name, unset) -> or(section.text(name), unset)),
-            entry(Path.class, (section, name, unset) -> or(section.path(name), unset)),
+                    (section, name, defaultValue) ->
+                            section.seconds(name, (Duration) Objects.requireNonNull(defaultValue))),
+            entry(String.class, (section, name, defaultValue) -> orDefault(section.text(name), defaultValue)),
+            entry(Path.class, (section, name, defaultValue) -> orDefault(section.path(name), defaultValue)),
             entry(
                     RateLimit.class,
-                    (section, name, unset) -> rate(section, name, (RateLimit) Objects.requireNonNull(unset))),
-            entry(Difficulty.class, (section, name, unset) -> or(section.difficulty(name), unset)),
+                    (section, name, defaultValue) ->
+                            rate(section, name, (RateLimit) Objects.requireNonNull(defaultValue))),
+            entry(Difficulty.class, (section, name, defaultValue) -> orDefault(section.difficulty(name), defaultValue)),
             entry(InetSocketAddress.class, parsed(Section::text, ListenAddress::parse)),
             entry(ProofOfWork.class, parsed(Section::word, ProofOfWorks::byName)),
             entry(Durability.class, parsed(Section::word, Durability::parse)));
@@ -87,47 +96,48 @@ final class RecordReader {
      *
      * @param unbound components that keep their default value
      */
-    <T extends Record> T read(T unset, Set<String> unbound) {
+    <T extends Record> T read(T defaultValue, Set<String> unbound) {
         Map<String, @Nullable Object> values = new HashMap<>();
-        for (RecordComponent component : unset.getClass().getRecordComponents()) {
+        for (RecordComponent component : defaultValue.getClass().getRecordComponents()) {
             if (!unbound.contains(component.getName())) {
-                values.put(component.getName(), value(component, RecordCopy.value(component, unset)));
+                values.put(component.getName(), value(component, RecordCopy.value(component, defaultValue)));
             }
         }
-        T made = section.problems().attempt(this::written, () -> RecordCopy.with(unset, values));
-        return made == null ? unset : made;
+        T result = section.problems().attempt(this::toSettingsKey, () -> RecordCopy.with(defaultValue, values));
+        return result == null ? defaultValue : result;
     }
 
     /** Reads the values that the object does not set explicitly. Only their combination has to be valid. */
-    <T extends Record> T readBeneath(T object) {
+    <T extends Record> T readWithOverrides(T object) {
         Map<String, @Nullable Object> values = new HashMap<>();
         List<String> inSection = new ArrayList<>();
         for (RecordComponent component : object.getClass().getRecordComponents()) {
             String name = component.getName();
-            Object own = RecordCopy.value(component, object);
-            values.put(name, merged(object, name, own, value(component, own)));
+            Object objectValue = RecordCopy.value(component, object);
+            values.put(name, merge(object, name, objectValue, value(component, objectValue)));
             String key = names.getOrDefault(name, name).split("\\.", -1)[0];
             if (!key.isEmpty() && section.has(key)) {
                 inSection.add(name);
             }
         }
-        T made = section.problems().attempt(this::written, () -> RecordCopy.with(object, values));
-        return made == null ? object : ExplicitValues.derived(object, made, inSection);
+        T result = section.problems().attempt(this::toSettingsKey, () -> RecordCopy.with(object, values));
+        return result == null ? object : ExplicitValues.derived(object, result, inSection);
     }
 
     /** Returns the value that was read, except for the parts of it that the object sets. */
-    private static @Nullable Object merged(Record object, String name, @Nullable Object own, @Nullable Object read) {
+    private static @Nullable Object merge(
+            Record object, String name, @Nullable Object objectValue, @Nullable Object read) {
         if (ExplicitValues.isSet(object, name)) {
-            return own;
+            return objectValue;
         }
-        if (own instanceof Record ownParts && read instanceof Record readParts) {
+        if (objectValue instanceof Record ownParts && read instanceof Record readParts) {
             Map<String, @Nullable Object> kept = new HashMap<>();
             Stream.of(ownParts.getClass().getRecordComponents())
                     .filter(part -> ExplicitValues.isSet(object, name + "." + part.getName()))
                     .forEach(part -> kept.put(part.getName(), RecordCopy.value(part, ownParts)));
             return RecordCopy.with(readParts, kept);
         }
-        if (own instanceof Map<?, ?> ownEntries && read instanceof Map<?, ?> readEntries) {
+        if (objectValue instanceof Map<?, ?> ownEntries && read instanceof Map<?, ?> readEntries) {
             Map<Object, Object> entries = new HashMap<>(readEntries);
             ownEntries.entrySet().stream()
                     .filter(entry -> ExplicitValues.isSet(object, name + "." + entry.getKey()))
@@ -137,84 +147,88 @@ final class RecordReader {
         return read;
     }
 
-    private @Nullable Object value(RecordComponent component, @Nullable Object unset) {
+    private @Nullable Object value(RecordComponent component, @Nullable Object defaultValue) {
         String name = names.getOrDefault(component.getName(), component.getName());
         int dot = name.indexOf('.');
         if (dot < 0) {
-            return name.isEmpty() ? unset : value(section, name, component.getGenericType(), unset);
+            return name.isEmpty() ? defaultValue : value(section, name, component.getGenericType(), defaultValue);
         }
         Section inner = section.section(name.substring(0, dot));
-        Object value = value(inner, name.substring(dot + 1), component.getGenericType(), unset);
+        Object value = value(inner, name.substring(dot + 1), component.getGenericType(), defaultValue);
         inner.end();
         return value;
     }
 
-    private @Nullable Object value(Section from, String name, Type type, @Nullable Object unset) {
+    private @Nullable Object value(Section from, String name, Type type, @Nullable Object defaultValue) {
         Object typed = from.typed(name, Object.class);
         if (typed != null) {
             return typed;
         }
-        if (unset instanceof Integer millis && name.endsWith("Millis")) {
+        if (defaultValue instanceof Integer millis && name.endsWith("Millis")) {
             return from.millis(name, millis);
         }
-        Form form = FORMS.get(type);
-        if (form != null) {
-            return form.read(from, name, unset);
+        ValueReader reader = READERS.get(type);
+        if (reader != null) {
+            return reader.read(from, name, defaultValue);
         }
-        if (unset instanceof Record inner) {
+        if (defaultValue instanceof Record inner) {
             Record object = from.overlay(name, Record.class);
             Section keys = from.section(name);
-            return object == null ? keys.record(inner, names) : keys.recordBeneath(object, names);
+            return object == null ? keys.record(inner, names) : keys.recordWithOverrides(object, names);
         }
-        if (unset instanceof Enum<?> constant) {
+        if (defaultValue instanceof Enum<?> constant) {
             return word(from, name, constant);
         }
-        if (unset instanceof List<?> && type instanceof ParameterizedType list) {
+        if (defaultValue instanceof List<?> && type instanceof ParameterizedType list) {
             boolean networks = list.getActualTypeArguments()[0] == AddressRange.class;
-            return !from.has(name) ? unset : networks ? from.networks(name) : from.texts(name);
+            return !from.has(name) ? defaultValue : networks ? from.networks(name) : from.texts(name);
         }
-        if (unset instanceof Map<?, ?> numbers) {
-            boolean named = type instanceof ParameterizedType map && map.getActualTypeArguments()[0] == String.class;
-            return named ? from.amounts(name) : numbers(from.section(name), numbers);
+        if (defaultValue instanceof Map<?, ?> numbers) {
+            boolean hasStringKeys =
+                    type instanceof ParameterizedType map && map.getActualTypeArguments()[0] == String.class;
+            return hasStringKeys ? from.amounts(name) : numbers(from.section(name), numbers);
         }
         throw new IllegalArgumentException("a " + type + " cannot be read from a settings file");
     }
 
-    private static Form parsed(BiFunction<Section, String, @Nullable String> written, Function<String, Object> parser) {
-        return (section, name, unset) -> {
-            String text = written.apply(section, name);
-            return text == null ? unset : or(section.attempt(name, () -> parser.apply(text)), unset);
+    private static ValueReader parsed(
+            BiFunction<Section, String, @Nullable String> accessor, Function<String, Object> parser) {
+        return (section, name, defaultValue) -> {
+            String text = accessor.apply(section, name);
+            return text == null
+                    ? defaultValue
+                    : orDefault(section.attempt(name, () -> parser.apply(text)), defaultValue);
         };
     }
 
     /** Reads a token bucket's burst and rate; returns {@code defaultValue} if the key is absent or invalid. */
-    private static RateLimit rate(Section section, String name, RateLimit unset) {
+    private static RateLimit rate(Section section, String name, RateLimit defaultValue) {
         String text = section.text(name);
         if (text == null) {
-            return unset;
+            return defaultValue;
         }
         String[] parts = text.split("/", -1);
-        Long burst = WrittenNumber.whole(parts[0]);
-        Long perSecond = parts.length == 2 ? WrittenNumber.whole(parts[1]) : null;
+        Long burst = WrittenNumber.parseInteger(parts[0]);
+        Long perSecond = parts.length == 2 ? WrittenNumber.parseInteger(parts[1]) : null;
         if (burst != null && perSecond != null) {
             return new RateLimit(burst, perSecond);
         }
-        section.wrong(
+        section.addProblem(
                 name,
                 "is not a rate limit",
-                "Write BURST/PER_SECOND, default " + unset.burst() + "/" + unset.perSecond());
-        return unset;
+                "Write BURST/PER_SECOND, default " + defaultValue.burst() + "/" + defaultValue.perSecond());
+        return defaultValue;
     }
 
-    private static @Nullable Object or(@Nullable Object read, @Nullable Object unset) {
-        return read == null ? unset : read;
+    private static @Nullable Object orDefault(@Nullable Object read, @Nullable Object defaultValue) {
+        return read == null ? defaultValue : read;
     }
 
-    private Object word(Section from, String name, Enum<?> unset) {
-        List<Enum<?>> all = List.of(unset.getDeclaringClass().getEnumConstants());
+    private Object word(Section from, String name, Enum<?> defaultValue) {
+        List<Enum<?>> all = List.of(defaultValue.getDeclaringClass().getEnumConstants());
         List<String> words = all.stream().map(this::word).toList();
         int chosen = from.choice(name, words);
-        return chosen < 0 ? unset : all.get(chosen);
+        return chosen < 0 ? defaultValue : all.get(chosen);
     }
 
     private String word(Enum<?> constant) {
@@ -223,15 +237,15 @@ final class RecordReader {
     }
 
     /** Reads one number for each enum constant. */
-    private static Map<Object, Object> numbers(Section from, Map<?, ?> unset) {
-        Map<Object, Object> numbers = new HashMap<>(unset);
+    private static Map<Object, Object> numbers(Section from, Map<?, ?> defaultValue) {
+        Map<Object, Object> numbers = new HashMap<>(defaultValue);
         numbers.replaceAll((constant, number) -> from.integer(camelCase(constant.toString()), (int) number));
         from.end();
         return numbers;
     }
 
     /** Converts an engine key such as {@code guard.points.STALE_SHARE} to its spelling in the settings file. */
-    private String written(String engineKey) {
+    private String toSettingsKey(String engineKey) {
         String inner = section.withoutPath(engineKey);
         return section.key(Stream.of(inner.split("\\.", -1))
                 .map(part -> CONSTANT.matcher(part).matches() ? camelCase(part) : part)

@@ -32,7 +32,7 @@ public final class Section {
     private static final Set<String> NO = Set.of("false", "no", "off", "none");
 
     /** Null in YAML, but the home directory in a shell. */
-    private static final String NOTHING = "~";
+    private static final String YAML_NULL = "~";
 
     /** Examples for keys that take a single string but that users tend to write as sections. */
     private static final Map<String, String> EXAMPLES = Map.of(
@@ -52,7 +52,7 @@ public final class Section {
     private final Problems problems;
     private final EnvironmentText environment;
     private final StringValues strings;
-    private final Set<String> known = new LinkedHashSet<>();
+    private final Set<String> knownKeys = new LinkedHashSet<>();
     private final Set<String> sections = new HashSet<>();
 
     /** @param path the section's key followed by a dot; empty for the root */
@@ -86,13 +86,13 @@ public final class Section {
     }
 
     private @Nullable Object raw(String name) {
-        known.add(name);
-        Object set = environment.settings().value(key(name), problems);
-        Object value = set == null ? values.get(name) : set;
+        knownKeys.add(name);
+        Object fromEnvironment = environment.settings().value(key(name), problems);
+        Object value = fromEnvironment == null ? values.get(name) : fromEnvironment;
         if (value instanceof CodeSettings.Overlay overlay) {
-            value = overlay.beneath();
+            value = overlay.underlying();
         }
-        return NOTHING.equals(value) ? null : value;
+        return YAML_NULL.equals(value) ? null : value;
     }
 
     /**
@@ -102,7 +102,7 @@ public final class Section {
     private @Nullable Object nested(String name) {
         Object value = raw(name);
         return value instanceof EnvironmentSettings.Text text
-                ? EnvironmentSettings.nested(key(name), text, problems)
+                ? EnvironmentSettings.parseNested(key(name), text, problems)
                 : value;
     }
 
@@ -116,7 +116,7 @@ public final class Section {
         String text = strings.text(key(name), raw(name), "true or false");
         String word = text == null ? null : text.toLowerCase(Locale.ROOT);
         if (word != null && !YES.contains(word) && !NO.contains(word)) {
-            wrong(name, "is neither true nor false", "Write true or false");
+            addProblem(name, "is neither true nor false", "Write true or false");
         }
         return word != null && YES.contains(word);
     }
@@ -127,12 +127,12 @@ public final class Section {
      */
     @Nullable
     public String text(String name) {
-        return strings.text(key(name), raw(name), aText(name));
+        return strings.text(key(name), raw(name), expectedString(name));
     }
 
     /** Like {@link #text}, for a name that is only displayed and may use any script or emoji. */
     public @Nullable String label(String name) {
-        return strings.label(key(name), raw(name), aText(name));
+        return strings.label(key(name), raw(name), expectedString(name));
     }
 
     /** Reads a difficulty greater than 0; null if the key is absent or invalid. */
@@ -142,9 +142,9 @@ public final class Section {
             return null;
         }
         try {
-            return Difficulty.of(WrittenNumber.plain(text));
+            return Difficulty.of(WrittenNumber.stripSeparators(text));
         } catch (IllegalArgumentException e) {
-            wrong(name, "is not a number greater than 0", "Write a decimal number, for example 1024");
+            addProblem(name, "is not a number greater than 0", "Write a decimal number, for example 1024");
             return null;
         }
     }
@@ -159,10 +159,10 @@ public final class Section {
     /** Reads a string verbatim, apart from expanding references to environment variables. Use it for secrets. */
     @Nullable
     public String exact(String name) {
-        return strings.exact(key(name), raw(name), aText(name));
+        return strings.exact(key(name), raw(name), expectedString(name));
     }
 
-    private static String aText(String name) {
+    private static String expectedString(String name) {
         String example = EXAMPLES.get(name);
         return example == null ? "a text" : "a single string, such as " + example;
     }
@@ -170,9 +170,9 @@ public final class Section {
     /** Reads a file or directory path, as {@link TypedPath} parses it. */
     @Nullable
     public Path path(String name) {
-        if (NOTHING.equals(values.get(name))) {
-            known.add(name);
-            wrong(name, "'~' alone means null in YAML", "Write ${HOME}, or leave it out");
+        if (YAML_NULL.equals(values.get(name))) {
+            knownKeys.add(name);
+            addProblem(name, "'~' alone means null in YAML", "Write ${HOME}, or leave it out");
             return null;
         }
         String text = text(name);
@@ -182,7 +182,7 @@ public final class Section {
         Path path = problems.attempt(k -> key(name), () -> TypedPath.parse(text));
         // If the path exists, a $ in it is really part of its name.
         boolean exists = path != null && Files.exists(path);
-        return exists || path == null || !environment.refusesPath(key(name), text, problems) ? path : null;
+        return exists || path == null || !environment.rejectsPath(key(name), text, problems) ? path : null;
     }
 
     /** Reads a list of strings; a single string need not be written as a list. */
@@ -200,19 +200,19 @@ public final class Section {
      */
     public String joined(String name, String expected) {
         Object value = nested(name);
-        List<?> list = value instanceof List<?> several
-                ? several
+        List<?> list = value instanceof List<?> items
+                ? items
                 : Stream.ofNullable(value).toList();
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
-            Object one = list.get(i);
-            if (one instanceof Map || one instanceof List) {
+            Object element = list.get(i);
+            if (element instanceof Map || element instanceof List) {
                 problems.add(
                         value instanceof List ? elementKey(name, i) : key(name),
-                        "is " + kind(one),
+                        "is " + describeType(element),
                         "Write " + expected);
-            } else if (one != null) {
-                texts.add(EnvironmentText.unquoted(one.toString().strip()));
+            } else if (element != null) {
+                texts.add(EnvironmentText.unquoted(element.toString().strip()));
             }
         }
         String all = String.join(",", texts);
@@ -226,24 +226,24 @@ public final class Section {
     }
 
     /** Reads an integer; {@code defaultValue} if the key is absent or invalid. */
-    public int integer(String name, int unset) {
-        return number(name, unset).asInt();
+    public int integer(String name, int defaultValue) {
+        return number(name, defaultValue).asInt();
     }
 
     /**
      * Reads a number of seconds or a duration such as {@code 5m}; {@code defaultValue} if the key is absent or invalid.
      */
-    Duration seconds(String name, Duration unset) {
-        long seconds = number(name, unset.toSeconds()).asSeconds();
-        return seconds == unset.toSeconds() ? unset : Duration.ofSeconds(seconds);
+    Duration seconds(String name, Duration defaultValue) {
+        long seconds = number(name, defaultValue.toSeconds()).asSeconds();
+        return seconds == defaultValue.toSeconds() ? defaultValue : Duration.ofSeconds(seconds);
     }
 
     /**
      * Reads a number of milliseconds or a duration such as {@code 30s}; {@code defaultValue} if the key is absent or
      * invalid.
      */
-    int millis(String name, int unset) {
-        return number(name, unset).asMillis();
+    int millis(String name, int defaultValue) {
+        return number(name, defaultValue).asMillis();
     }
 
     /** Returns the object that an application has set for this key in Java, or null if the key is text or absent. */
@@ -261,18 +261,21 @@ public final class Section {
      * what the file or the environment has for the same key.
      */
     public <T> @Nullable T overlay(String name, Class<T> type) {
-        known.add(name);
+        knownKeys.add(name);
         return values.get(name) instanceof CodeSettings.Overlay overlay ? type.cast(overlay.value()) : null;
     }
 
     /** Reads an amount in base units; {@code defaultValue} if the key is absent or invalid. */
-    public long baseUnits(String name, long unset) {
-        return number(name, unset).asBaseUnits();
+    public long baseUnits(String name, long defaultValue) {
+        return number(name, defaultValue).asBaseUnits();
     }
 
-    private NumberValue number(String name, long unset) {
+    private NumberValue number(String name, long defaultValue) {
         return new NumberValue(
-                key(name), strings.text(key(name), raw(name), "a whole number, default " + unset), unset, problems);
+                key(name),
+                strings.text(key(name), raw(name), "a whole number, default " + defaultValue),
+                defaultValue,
+                problems);
     }
 
     /**
@@ -285,7 +288,7 @@ public final class Section {
         if (text != null && chosen < 0) {
             int last = words.size() - 1;
             String all = String.join(", ", words.subList(0, last)) + " or " + words.get(last);
-            wrong(name, "'" + text + "' does not exist", "Use " + all);
+            addProblem(name, "'" + text + "' does not exist", "Use " + all);
         }
         return chosen;
     }
@@ -297,7 +300,7 @@ public final class Section {
             try {
                 networks.add(AddressRange.parse(text));
             } catch (IllegalArgumentException e) {
-                wrong(name, String.valueOf(e.getMessage()), "Write 203.0.113.0/24 or 2001:db8::/32");
+                addProblem(name, String.valueOf(e.getMessage()), "Write 203.0.113.0/24 or 2001:db8::/32");
             }
         }
         return networks;
@@ -318,8 +321,8 @@ public final class Section {
      * Returns a copy of the record in which each component is replaced by this section's key of the same name, if set.
      * Ends the section.
      */
-    public <T extends Record> T record(T unset) {
-        return record(unset, Map.of());
+    public <T extends Record> T record(T defaultValue) {
+        return record(defaultValue, Map.of());
     }
 
     /**
@@ -328,8 +331,8 @@ public final class Section {
      * @param names the key names of components or enum constants that differ from their Java names; an empty name means
      *     that it cannot be set
      */
-    public <T extends Record> T record(T unset, Map<String, String> names) {
-        T read = part(unset, names, Set.of());
+    public <T extends Record> T record(T defaultValue, Map<String, String> names) {
+        T read = partialRecord(defaultValue, names, Set.of());
         end();
         return read;
     }
@@ -338,8 +341,8 @@ public final class Section {
      * Like {@link #record(Record, Map)}, but the values that were set explicitly in the object override this section.
      * In the result, the values from both count as set.
      */
-    public <T extends Record> T recordBeneath(T object, Map<String, String> names) {
-        T read = new RecordReader(this, names).readBeneath(object);
+    public <T extends Record> T recordWithOverrides(T object, Map<String, String> names) {
+        T read = new RecordReader(this, names).readWithOverrides(object);
         end();
         return read;
     }
@@ -349,30 +352,30 @@ public final class Section {
      *
      * @param unbound components that keep their value in {@code defaultValue}, whatever the section contains
      */
-    public <T extends Record> T part(T unset, Map<String, String> names, Set<String> unbound) {
-        return new RecordReader(this, names).read(unset, unbound);
+    public <T extends Record> T partialRecord(T defaultValue, Map<String, String> names, Set<String> unbound) {
+        return new RecordReader(this, names).read(defaultValue, unbound);
     }
 
     /** Records a problem with the value of a key. */
-    public void wrong(String name, String problem, String remedy) {
+    public void addProblem(String name, String problem, String remedy) {
         problems.add(key(name), problem, remedy);
     }
 
     /** Marks keys as valid settings even though they are not read now. */
     public void skip(String... names) {
-        known.addAll(List.of(names));
+        knownKeys.addAll(List.of(names));
     }
 
     /** Records a problem if the key is absent. */
     public void require(String name, String remedy) {
         if (!has(name)) {
-            wrong(name, "is missing", remedy);
+            addProblem(name, "is missing", remedy);
         }
     }
 
     /** Returns the supplier's result, or null after recording its problems under this key. */
-    public <T> @Nullable T attempt(String name, Supplier<T> maker) {
-        return problems.attempt(wrong -> key(name), maker);
+    public <T> @Nullable T attempt(String name, Supplier<T> supplier) {
+        return problems.attempt(ignored -> key(name), supplier);
     }
 
     /** Reads a string and parses it. Returns null if the key is absent, or after recording the parser's problems. */
@@ -382,15 +385,17 @@ public final class Section {
     }
 
     /** Records a problem for each of these keys that is set although the setting it depends on is not. */
-    public void refuseWithout(String needed, String remedy, String... names) {
-        Stream.of(names).filter(this::has).forEach(name -> wrong(name, "has no effect without " + needed, remedy));
+    public void rejectWithout(String requiredKey, String remedy, String... names) {
+        Stream.of(names)
+                .filter(this::has)
+                .forEach(name -> addProblem(name, "has no effect without " + requiredKey, remedy));
     }
 
     /** Strips this section's path from an engine key: {@code stratum.limits.idleMillis} becomes {@code idleMillis}. */
     String withoutPath(String engineKey) {
-        String own = path.replaceAll("(\\[\\d+])?\\.$", "").replaceFirst("^.*\\.", "") + '.';
-        int at = engineKey.indexOf(own);
-        return at < 0 ? engineKey : engineKey.substring(at + own.length());
+        String sectionName = path.replaceAll("(\\[\\d+])?\\.$", "").replaceFirst("^.*\\.", "") + '.';
+        int index = engineKey.indexOf(sectionName);
+        return index < 0 ? engineKey : engineKey.substring(index + sectionName.length());
     }
 
     public boolean isSection(String name) {
@@ -403,7 +408,7 @@ public final class Section {
         sections.add(name);
         Object value = nested(name);
         if (value != null && !(value instanceof Map)) {
-            wrong(name, "is " + kind(value), "Write its keys below it, indented, or leave it out");
+            addProblem(name, "is " + describeType(value), "Write its keys below it, indented, or leave it out");
         }
         return new Section(key(name) + '.', value instanceof Map<?, ?> map ? map : Map.of(), problems, environment);
     }
@@ -418,23 +423,23 @@ public final class Section {
      * Returns the elements of a list of sections. A single section may be absent from the file if environment variables
      * set its keys.
      *
-     * @param needed a key that every section must have
+     * @param requiredKey a key that every section must have
      */
-    public List<?> elements(String name, String needed) {
+    public List<?> elements(String name, String requiredKey) {
         sections.add(name);
         List<?> written = elements(name);
         if (written.size() > MAX_SECTIONS) {
-            wrong(name, "lists " + written.size() + " entries", "List at most " + MAX_SECTIONS);
+            addProblem(name, "lists " + written.size() + " entries", "List at most " + MAX_SECTIONS);
             return List.of();
         }
-        return written.isEmpty() && element(name, 0, Map.of()).has(needed) ? List.of(Map.of()) : written;
+        return written.isEmpty() && element(name, 0, Map.of()).has(requiredKey) ? List.of(Map.of()) : written;
     }
 
     /** Converts a value to a list. A single value becomes a list of one, and a variable's value is split at commas. */
     private static List<?> listOf(Object value) {
         if (value instanceof EnvironmentSettings.Text text) {
             return Stream.of(EnvironmentText.unquoted(text.value().strip()).split(","))
-                    .filter(one -> !one.isBlank())
+                    .filter(element -> !element.isBlank())
                     .map(text::piece)
                     .toList();
         }
@@ -442,9 +447,9 @@ public final class Section {
     }
 
     /** Returns the sections of a list, and records a problem for each element that is not a section. */
-    public List<Section> sections(String name, String needed, String remedy) {
+    public List<Section> sections(String name, String requiredKey, String remedy) {
         List<Section> found = new ArrayList<>();
-        List<?> elements = elements(name, needed);
+        List<?> elements = elements(name, requiredKey);
         for (int i = 0; i < elements.size(); i++) {
             if (elements.get(i) instanceof Map<?, ?> map) {
                 found.add(element(name, i, map));
@@ -465,21 +470,21 @@ public final class Section {
 
     /** Ends the section by reporting every key that was never read. */
     public void end() {
-        String empty = null;
-        Set<String> asked = FlatSettings.isRelaxed(values) ? new TreeSet<>(FlatSettings.RELAXED) : new HashSet<>();
-        asked.addAll(known);
+        String emptySection = null;
+        Set<String> readKeys = FlatSettings.isRelaxed(values) ? new TreeSet<>(FlatSettings.RELAXED) : new HashSet<>();
+        readKeys.addAll(knownKeys);
         for (Map.Entry<?, ?> entry : values.entrySet()) {
             String name = String.valueOf(entry.getKey());
-            if (!asked.contains(name)) {
-                wrong(name, "is not a setting", UnknownKey.remedy(path, name, known, empty));
+            if (!readKeys.contains(name)) {
+                addProblem(name, "is not a setting", UnknownKey.remedy(path, name, knownKeys, emptySection));
             } else if (entry.getValue() == null && sections.contains(name)) {
-                empty = name;
+                emptySection = name;
             }
         }
     }
 
     /** Describes the type of a value without showing it, because it may be a misplaced secret. */
-    static String kind(Object value) {
+    static String describeType(Object value) {
         if (value instanceof Map) {
             return "a section";
         }

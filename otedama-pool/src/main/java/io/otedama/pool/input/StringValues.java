@@ -54,15 +54,15 @@ final class StringValues {
             return null;
         }
         if (value instanceof Map || value instanceof List) {
-            problems.add(key, "is " + Section.kind(value), "Write " + expected);
+            problems.add(key, "is " + Section.describeType(value), "Write " + expected);
             return null;
         }
         String text = value.toString();
         if (isTooLong(key, text)) {
             return null;
         }
-        if (EnvironmentText.hasLostLetters(text)) {
-            problems.add(key, "has characters that this locale cannot represent", EnvironmentText.LOST_REMEDY);
+        if (EnvironmentText.hasUndecodableChars(text)) {
+            problems.add(key, "has characters that this locale cannot represent", EnvironmentText.LOCALE_REMEDY);
             return null;
         }
         if (text.chars().anyMatch(Character::isISOControl)) {
@@ -72,7 +72,7 @@ final class StringValues {
                     "Use 'single quotes': in double quotes a backslash starts an escape sequence");
             return null;
         }
-        return value instanceof EnvironmentSettings.Text line && !line.refers()
+        return value instanceof EnvironmentSettings.Text line && !line.expandsReferences()
                 ? text
                 : environment.expand(key, text, problems);
     }

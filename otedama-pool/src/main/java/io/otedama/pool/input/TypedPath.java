@@ -28,17 +28,17 @@ public final class TypedPath {
         if (URL.matcher(text).matches()) {
             throw problem("is a URL", "Write the path alone, such as /var/lib/otedama");
         }
-        boolean home = text.equals("~") || text.startsWith("~/") || text.startsWith("~\\");
-        if (text.startsWith("~") && !home) {
+        boolean startsAtHome = text.equals("~") || text.startsWith("~/") || text.startsWith("~\\");
+        if (text.startsWith("~") && !startsAtHome) {
             throw problem("begins with the home directory of another user", "Write an absolute path");
         }
         try {
-            return home ? Path.of(home(), text.substring(1)) : Path.of(text);
+            return startsAtHome ? Path.of(home(), text.substring(1)) : Path.of(text);
         } catch (InvalidPathException e) {
-            boolean letters = text.chars().anyMatch(c -> c > '~');
+            boolean hasNonAscii = text.chars().anyMatch(c -> c > '~');
             throw problem(
                     "is not a path: " + e.getReason(),
-                    letters ? EnvironmentText.LOST_REMEDY : "Name a file or directory");
+                    hasNonAscii ? EnvironmentText.LOCALE_REMEDY : "Name a file or directory");
         }
     }
 

@@ -25,7 +25,7 @@ final class WrittenDuration {
 
     /** Returns null if the text is not a duration. A bare number is not one: its unit depends on the key. */
     static @Nullable Duration parse(String text) {
-        String lower = WrittenNumber.plain(text).toLowerCase(Locale.ROOT);
+        String lower = WrittenNumber.stripSeparators(text).toLowerCase(Locale.ROOT);
         try {
             return lower.startsWith("p") ? Duration.parse(lower) : sumOfParts(lower);
         } catch (DateTimeParseException | ArithmeticException e) {
@@ -36,12 +36,12 @@ final class WrittenDuration {
     private static @Nullable Duration sumOfParts(String text) {
         Duration sum = null;
         Matcher part = PART.matcher(text);
-        for (int at = 0; at < text.length(); at = part.end()) {
-            if (!part.region(at, text.length()).lookingAt()) {
+        for (int position = 0; position < text.length(); position = part.end()) {
+            if (!part.region(position, text.length()).lookingAt()) {
                 return null;
             }
-            Duration one = Duration.of(Long.parseLong(part.group(1)), UNITS.get(part.group(2)));
-            sum = sum == null ? one : sum.plus(one);
+            Duration duration = Duration.of(Long.parseLong(part.group(1)), UNITS.get(part.group(2)));
+            sum = sum == null ? duration : sum.plus(duration);
         }
         return sum;
     }

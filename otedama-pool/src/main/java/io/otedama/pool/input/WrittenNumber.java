@@ -9,26 +9,26 @@ import picocli.CommandLine.TypeConversionException;
  * underscores may group digits ({@code 1_000_000}).
  */
 public final class WrittenNumber {
-    private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,18}");
+    private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Pattern SEPARATOR = Pattern.compile("(?<=[0-9])_(?=[0-9])");
 
     private WrittenNumber() {}
 
     /** Parses an integer; null if the text is not one, or has more than 18 digits. */
-    public static @Nullable Long whole(String text) {
-        String digits = plain(text.strip());
-        return WHOLE.matcher(digits).matches() ? Long.valueOf(digits) : null;
+    public static @Nullable Long parseInteger(String text) {
+        String digits = stripSeparators(text.strip());
+        return INTEGER.matcher(digits).matches() ? Long.valueOf(digits) : null;
     }
 
     /** Removes the underscores that group digits. */
-    public static String plain(String text) {
+    public static String stripSeparators(String text) {
         return SEPARATOR.matcher(text).replaceAll("");
     }
 
     /** Parses an option's integer whose magnitude is at most {@code max}, as a picocli converter. */
-    public static long upTo(long most, String text) {
-        Long number = whole(text);
-        if (number == null || Math.abs(number) > most) {
+    public static long parseOption(long max, String text) {
+        Long number = parseInteger(text);
+        if (number == null || Math.abs(number) > max) {
             throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
         }
         return number;

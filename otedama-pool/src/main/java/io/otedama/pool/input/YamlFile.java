@@ -51,10 +51,10 @@ public final class YamlFile {
      * Matches what YAML would reject: some kinds of trailing white space, and the Markdown code fences of text copied
      * from a chat.
      */
-    private static final Pattern LINE_REST = Pattern.compile("(?m)(?<!\\h)\\h++$|^```[a-z]*$");
+    private static final Pattern TRAILING_JUNK = Pattern.compile("(?m)(?<!\\h)\\h++$|^```[a-z]*$");
 
     /** Matches the characters that editors and web pages put in place of a space. */
-    private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
+    private static final Pattern UNUSUAL_SPACE = Pattern.compile("[\\h&&[^ \t]]");
 
     private static final Pattern ZERO_WIDTH = Pattern.compile("[\u200b\ufeff]");
 
@@ -68,16 +68,17 @@ public final class YamlFile {
     private static final Pattern REST_OF_LOGIN = Pattern.compile("#\\S*@");
 
     /** Matches a token on which the scanner failed because it is a plain or fully quoted string where a key belongs. */
-    private static final Pattern NO_KEY = Pattern.compile("[^*&!|>%\"']|\"[^\"\\\\]*\"|'[^']*'(?!')");
+    private static final Pattern MISSING_KEY = Pattern.compile("[^*&!|>%\"']|\"[^\"\\\\]*\"|'[^']*'(?!')");
 
     /** Matches a double-quoted token on which the scanner failed, up to an invalid backslash escape. */
-    private static final Pattern ESCAPE = Pattern.compile("(?s)\".*\\\\[xuU]?");
+    private static final Pattern BAD_ESCAPE = Pattern.compile("(?s)\".*\\\\[xuU]?");
 
     private static final Pattern OPEN_QUOTE = Pattern.compile("\"[^\"]*|'[^']*");
 
     private static final Pattern ALIAS = Pattern.compile("(?m)^(?:[^#\\v]*[\\h,\\[])?\\*\\S");
 
-    private static final String SECRET_SIGNS = "Put a value that begins with one of !&*%@`|>{[ in 'single quotes'";
+    private static final String SPECIAL_CHARS_HINT =
+            "Put a value that begins with one of !&*%@`|>{[ in 'single quotes'";
 
     private YamlFile() {}
 
@@ -89,9 +90,9 @@ public final class YamlFile {
      *     there
      */
     public static Map<?, ?> read(Path file) {
-        String text = text(file);
-        ForeignSettings.refuse(file, text);
-        lineNumbers(text, YamlFile::cutsSecret)
+        String text = readText(file);
+        ForeignSettings.reject(file, text);
+        lineNumbers(text, YamlFile::commentTruncatesSecret)
                 .limit(SavedText.MAX_PROBLEMS)
                 .forEach(line -> LOG.warn(
                         "{}, line {}: ' #' begins a comment. If it is part of the password, put the whole value in"
@@ -111,7 +112,7 @@ public final class YamlFile {
      * Returns whether an unquoted secret, under its key or in a URL, is followed by a comment that looks like the rest
      * of it.
      */
-    private static boolean cutsSecret(String line) {
+    private static boolean commentTruncatesSecret(String line) {
         int hash = line.indexOf('#');
         if (hash < 1
                 || hash == line.length() - 1
@@ -129,8 +130,9 @@ public final class YamlFile {
 
     /** Returns whether a line has bytes that could not be decoded, other than in its comment. */
     private static boolean isUndecodable(String line) {
-        int lost = line.indexOf('\ufffd');
-        return lost >= 0 && !COMMENT.matcher(line.substring(0, lost)).find();
+        int undecodable = line.indexOf('\ufffd');
+        return undecodable >= 0
+                && !COMMENT.matcher(line.substring(0, undecodable)).find();
     }
 
     /**
@@ -162,10 +164,15 @@ public final class YamlFile {
         DumperOptions unused = new DumperOptions();
         Object root;
         try {
-            root = new Yaml(new AsWritten(options), new Representer(unused), unused, options, new TextsOnly())
+            root = new Yaml(
+                            new TrimmingConstructor(options),
+                            new Representer(unused),
+                            unused,
+                            options,
+                            new StringOnlyResolver())
                     .load(text);
         } catch (MarkedYAMLException e) {
-            throw notValid(file, text, e);
+            throw syntaxError(file, text, e);
         } catch (YAMLException e) { // The cause is a character that YAML does not allow, or one of the limits above.
             throw !(e instanceof ReaderException) && ALIAS.matcher(text).find()
                     ? problem(
@@ -175,24 +182,26 @@ public final class YamlFile {
                     : problem(file, "is not valid YAML", "Fix it: " + e.getMessage());
         } catch (IllegalArgumentException
                 | ClassCastException e) { // The exception's message is not used, because it may contain the value.
-            throw problem(file, "is not valid YAML", "Fix the value that does not match its !!tag. " + SECRET_SIGNS);
+            throw problem(
+                    file, "is not valid YAML", "Fix the value that does not match its !!tag. " + SPECIAL_CHARS_HINT);
         }
         if (root == null) {
             return Map.of();
         }
         if (!(root instanceof Map<?, ?> map)) {
-            throw problem(file, "is " + Section.kind(root), "Write lines of the form key: value");
+            throw problem(file, "is " + Section.describeType(root), "Write lines of the form key: value");
         }
         return map;
     }
 
-    private static ConfigurationException notValid(Path file, String text, MarkedYAMLException e) {
+    private static ConfigurationException syntaxError(Path file, String text, MarkedYAMLException e) {
         Mark mark = e.getProblemMark();
         int end = text.offsetByCodePoints(0, mark.getIndex());
-        Mark begin = e instanceof ScannerException && e.getContextMark() != null ? e.getContextMark() : mark;
-        String token = text.substring(text.offsetByCodePoints(0, begin.getIndex()), end);
+        Mark start = e instanceof ScannerException && e.getContextMark() != null ? e.getContextMark() : mark;
+        String token = text.substring(text.offsetByCodePoints(0, start.getIndex()), end);
         // A missing colon or quote is only detected on a later line, so show where the token starts.
-        Mark shown = begin.getLine() < mark.getLine() || NO_KEY.matcher(token).lookingAt() ? begin : mark;
+        Mark shown =
+                start.getLine() < mark.getLine() || MISSING_KEY.matcher(token).lookingAt() ? start : mark;
         String advice = advice(e, token, end < text.length() ? text.charAt(end) : ' ');
         return problem(
                 file,
@@ -211,29 +220,29 @@ public final class YamlFile {
         if (e instanceof CurlyQuotes || e instanceof DuplicateKeyException) {
             return e.getProblem();
         }
-        if (NO_KEY.matcher(token).lookingAt()) {
+        if (MISSING_KEY.matcher(token).lookingAt()) {
             return "write key: value, with a space after the colon";
         }
-        if (ESCAPE.matcher(token).matches()) {
+        if (BAD_ESCAPE.matcher(token).matches()) {
             return "use 'single quotes': in double quotes a backslash starts an escape sequence";
         }
         if (OPEN_QUOTE.matcher(token).matches()) {
             return "close the quote that begins there, or put the whole text in 'single quotes'";
         }
         if (token.matches("(?s)[*&!|>].*") || "*&!".indexOf(next) >= 0) {
-            return SECRET_SIGNS;
+            return SPECIAL_CHARS_HINT;
         }
         if (next == '\t') {
             return "indent with spaces, not with tabs";
         }
         return e.getProblem() + ". "
                 + ("@`%|>".indexOf(next) >= 0
-                        ? SECRET_SIGNS
+                        ? SPECIAL_CHARS_HINT
                         : "Put a value that contains ': ' or ' #' in 'single quotes', and indent all keys of a "
                                 + "section equally");
     }
 
-    private static String text(Path file) {
+    private static String readText(Path file) {
         try {
             if (Files.isDirectory(file)) {
                 throw problem(
@@ -245,13 +254,15 @@ public final class YamlFile {
             if (text.indexOf('\0') >= 0) {
                 throw problem(file, "is not UTF-8 text", "Save it as UTF-8");
             }
-            OptionalInt lost = lineNumbers(text, YamlFile::isUndecodable).findFirst();
-            if (lost.isPresent()) {
+            OptionalInt undecodable = lineNumbers(text, YamlFile::isUndecodable).findFirst();
+            if (undecodable.isPresent()) {
                 throw problem(
-                        file, "has characters in line " + lost.getAsInt() + " that are not UTF-8", "Save it as UTF-8");
+                        file,
+                        "has characters in line " + undecodable.getAsInt() + " that are not UTF-8",
+                        "Save it as UTF-8");
             }
-            String lines = LINE_REST.matcher(text).replaceAll("");
-            return BEFORE_VALUE.matcher(lines).replaceAll(head -> plain(head.group()));
+            String lines = TRAILING_JUNK.matcher(text).replaceAll("");
+            return BEFORE_VALUE.matcher(lines).replaceAll(head -> normalizeWhitespace(head.group()));
         } catch (NoSuchFileException e) {
             throw problem(file, "does not exist", "Name an existing file");
         } catch (AccessDeniedException e) {
@@ -261,11 +272,11 @@ public final class YamlFile {
         }
     }
 
-    private static String plain(String head) {
+    private static String normalizeWhitespace(String head) {
         if (head.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             return head;
         }
-        return ODD_BLANK
+        return UNUSUAL_SPACE
                 .matcher(ZERO_WIDTH.matcher(head).replaceAll(""))
                 .replaceAll(" ")
                 .replaceFirst(":\\h*\t\\h*$", ": ");
@@ -276,7 +287,7 @@ public final class YamlFile {
     }
 
     /** Resolves every scalar as a string, never as a number, boolean or date. Only an empty value is null. */
-    private static final class TextsOnly extends Resolver {
+    private static final class StringOnlyResolver extends Resolver {
         @Override
         protected void addImplicitResolvers() {
             addImplicitResolver(Tag.MERGE, MERGE, "<");
@@ -286,12 +297,12 @@ public final class YamlFile {
     }
 
     /** Trims every kind of white space from unquoted values. */
-    private static final class AsWritten extends SafeConstructor {
+    private static final class TrimmingConstructor extends SafeConstructor {
         private static final Pattern EDGES =
                 Pattern.compile("^[\\h\u200b\ufeff]+|(?<![\\h\u200b\ufeff])[\\h\u200b\ufeff]++$");
         private static final String CURLY = "\u201c\u201d\u201e\u2018\u2019\u201a";
 
-        AsWritten(LoaderOptions options) {
+        TrimmingConstructor(LoaderOptions options) {
             super(options);
         }
 
@@ -312,8 +323,8 @@ public final class YamlFile {
     private static final class CurlyQuotes extends MarkedYAMLException {
         private static final long serialVersionUID = 1L;
 
-        CurlyQuotes(ScalarNode at) {
-            super(null, null, "it has curly quotes; write \" or '", at.getStartMark());
+        CurlyQuotes(ScalarNode node) {
+            super(null, null, "it has curly quotes; write \" or '", node.getStartMark());
         }
     }
 }

@@ -52,9 +52,9 @@ final class ClusterAuthority {
     private static final String CURVE = "secp256r1";
     private static final X500Name NAME = new X500Name("CN=otedama group");
     private static final AlgorithmIdentifier ALGORITHM = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-    private static final Instant LAST_DAY = Instant.parse("9999-12-31T23:59:59Z");
+    private static final Instant NOT_AFTER = Instant.parse("9999-12-31T23:59:59Z");
     private static final int SERIAL_BITS = 63;
-    private static final Pattern IP = Pattern.compile("[0-9.]+|.*:.*");
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     private final BigInteger secret;
 
@@ -77,28 +77,29 @@ final class ClusterAuthority {
      * @param host the address at which the other nodes reach this one; an IPv6 address may be in brackets
      * @throws PoolException if the files cannot be written
      */
-    TlsFiles issue(Path directory, String member, String host) {
+    TlsFiles issue(Path directory, String nodeName, String host) {
         TlsFiles files = new TlsFiles(directory.resolve("member.crt"), directory.resolve("member.key"));
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec(CURVE));
-            KeyPair own = generator.generateKeyPair();
-            PrivateKey signer = signer(own);
-            Extension authority = Extension.create(Extension.basicConstraints, true, new BasicConstraints(true));
-            int kind = IP.matcher(host).matches() ? GeneralName.iPAddress : GeneralName.dNSName;
-            Extension place = Extension.create(
+            KeyPair nodeKeys = generator.generateKeyPair();
+            PrivateKey signingKey = signingKey(nodeKeys);
+            Extension caConstraint = Extension.create(Extension.basicConstraints, true, new BasicConstraints(true));
+            int nameType = IP_ADDRESS.matcher(host).matches() ? GeneralName.iPAddress : GeneralName.dNSName;
+            Extension subjectAltName = Extension.create(
                     Extension.subjectAlternativeName,
                     false,
-                    new GeneralNames(new GeneralName(kind, host.replaceAll("[\\[\\]]", ""))));
-            X500Name name = new X500Name("CN=" + member);
+                    new GeneralNames(new GeneralName(nameType, host.replaceAll("[\\[\\]]", ""))));
+            X500Name name = new X500Name("CN=" + nodeName);
             SubjectPublicKeyInfo key =
-                    SubjectPublicKeyInfo.getInstance(own.getPublic().getEncoded());
-            Files.writeString(certificate(directory), pem("CERTIFICATE", sign(NAME, publicKey(), authority, signer)));
-            Files.writeString(files.certificates(), pem("CERTIFICATE", sign(name, key, place, signer)));
+                    SubjectPublicKeyInfo.getInstance(nodeKeys.getPublic().getEncoded());
+            Files.writeString(
+                    certificate(directory), pem("CERTIFICATE", sign(NAME, publicKey(), caConstraint, signingKey)));
+            Files.writeString(files.certificates(), pem("CERTIFICATE", sign(name, key, subjectAltName, signingKey)));
             Files.deleteIfExists(files.key());
             SecretFile.create(
                     files.key(),
-                    pem("PRIVATE KEY", own.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
+                    pem("PRIVATE KEY", nodeKeys.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
             return files;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This Java runtime does not support ECDSA with " + CURVE, e);
@@ -110,11 +111,11 @@ final class ClusterAuthority {
     /**
      * Returns the authority's private key.
      *
-     * @param any any key pair on the same curve, which supplies the curve parameters
+     * @param sameCurve any key pair on the same curve, which supplies the curve parameters
      */
-    private PrivateKey signer(KeyPair any) throws GeneralSecurityException {
+    private PrivateKey signingKey(KeyPair sameCurve) throws GeneralSecurityException {
         return KeyFactory.getInstance("EC")
-                .generatePrivate(new ECPrivateKeySpec(secret, ((ECPrivateKey) any.getPrivate()).getParams()));
+                .generatePrivate(new ECPrivateKeySpec(secret, ((ECPrivateKey) sameCurve.getPrivate()).getParams()));
     }
 
     private SubjectPublicKeyInfo publicKey() {
@@ -124,7 +125,7 @@ final class ClusterAuthority {
                 curve.getG().multiply(secret).normalize().getEncoded(false));
     }
 
-    private static byte[] sign(X500Name subject, SubjectPublicKeyInfo key, Extension extension, PrivateKey signer)
+    private static byte[] sign(X500Name subject, SubjectPublicKeyInfo key, Extension extension, PrivateKey signingKey)
             throws GeneralSecurityException, IOException {
         V3TBSCertificateGenerator body = new V3TBSCertificateGenerator();
         body.setSerialNumber(new ASN1Integer(new BigInteger(SERIAL_BITS, new SecureRandom())));
@@ -132,11 +133,11 @@ final class ClusterAuthority {
         body.setSubject(subject);
         body.setSignature(ALGORITHM);
         body.setStartDate(new Time(Date.from(Instant.EPOCH)));
-        body.setEndDate(new Time(Date.from(LAST_DAY)));
+        body.setEndDate(new Time(Date.from(NOT_AFTER)));
         body.setSubjectPublicKeyInfo(key);
         body.setExtensions(new Extensions(extension));
         Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(signer);
+        signature.initSign(signingKey);
         signature.update(body.generateTBSCertificate().getEncoded());
         return new DERSequence(new ASN1Encodable[] {
                     body.generateTBSCertificate(), ALGORITHM, new DERBitString(signature.sign())

@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
 public final class ClusterKey {
     private static final int BYTES = 32;
     private static final int MAX_FILE_BYTES = 256;
-    private static final Pattern FORM = Pattern.compile("(?<!\\p{Alnum})(\\p{XDigit}{" + 2 * BYTES + "})[\"'\\s]*$");
+    private static final Pattern KEY_PATTERN =
+            Pattern.compile("(?<!\\p{Alnum})(\\p{XDigit}{" + 2 * BYTES + "})[\"'\\s]*$");
 
     private final String text;
 
@@ -49,7 +50,7 @@ public final class ClusterKey {
      * @throws ConfigurationException if the text does not end with a key
      */
     static ClusterKey parse(String text) {
-        Matcher key = FORM.matcher(text);
+        Matcher key = KEY_PATTERN.matcher(text);
         if (!key.find()) {
             throw new ConfigurationException(
                     "KEY", "is not a cluster key", "Copy the whole line that `replica found` printed");
@@ -83,9 +84,9 @@ public final class ClusterKey {
      *
      * @throws ConfigurationException also if this node was removed from the cluster
      */
-    public static ClusterKey ofMember(Path data) {
+    public static ClusterKey ofActiveNode(Path data) {
         if (Files.exists(DataDirectory.LEFT_GROUP.in(data))) {
-            throw removed(data);
+            throw removedException(data);
         }
         return of(data);
     }
@@ -94,8 +95,8 @@ public final class ClusterKey {
      * Records that this node was removed, so that it does not rejoin automatically. Returns the exception with which
      * the process should exit.
      */
-    public static ConfigurationException retire(Path data) {
-        ConfigurationException removed = removed(data);
+    public static ConfigurationException markRemoved(Path data) {
+        ConfigurationException removed = removedException(data);
         try {
             Files.writeString(DataDirectory.LEFT_GROUP.in(data), "");
         } catch (IOException e) {
@@ -104,7 +105,7 @@ public final class ClusterKey {
         return removed;
     }
 
-    private static ConfigurationException removed(Path data) {
+    private static ConfigurationException removedException(Path data) {
         return new ConfigurationException(
                 "replica",
                 "this node was removed from its cluster",
@@ -114,17 +115,17 @@ public final class ClusterKey {
     /**
      * Stores the key on this host, which may have it already.
      *
-     * @param isFirst whether this host founds the cluster
+     * @param isFounder whether this host founds the cluster
      * @throws ConfigurationException if the host already belongs to a cluster, or the key cannot be written
      */
-    public void keep(Path data, boolean isFirst) {
+    public void store(Path data, boolean isFounder) {
         Path file = DataDirectory.GROUP_KEY.in(data);
         try {
             Files.createDirectories(DataDirectory.REPLICA.in(data));
-            if (!isFirst) {
+            if (!isFounder) {
                 Files.deleteIfExists(DataDirectory.LEFT_GROUP.in(data));
             }
-            if (isFirst && !Files.exists(file)) {
+            if (isFounder && !Files.exists(file)) {
                 Files.writeString(DataDirectory.FOUNDS_GROUP.in(data), "");
             }
             SecretFile.create(file, (text + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -148,18 +149,19 @@ public final class ClusterKey {
      *
      * @param members the cluster nodes, including the one called {@code name}
      * @param directory the directory for the node's Raft state
-     * @param files the directory for the certificates
+     * @param certificateDirectory the directory for the certificates
      */
-    public ReplicaConfig config(String name, List<Member> members, Path directory, Path files) {
+    public ReplicaConfig config(String name, List<Member> members, Path directory, Path certificateDirectory) {
         String host = members.stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow()
                 .host();
-        TlsFiles tls = new ClusterAuthority(Hex.decode(text)).issue(files, name, host);
+        TlsFiles tls = new ClusterAuthority(Hex.decode(text)).issue(certificateDirectory, name, host);
         // The group ID is derived from the key, so nodes of different clusters do not communicate.
-        UUID group = UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
-        return new ReplicaConfig(group, name, members, directory, tls, ClusterAuthority.certificate(files));
+        UUID groupId = UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
+        return new ReplicaConfig(
+                groupId, name, members, directory, tls, ClusterAuthority.certificate(certificateDirectory));
     }
 
     /** Like {@link #config(String, List, Path, Path)}, using the standard locations in a data directory. */

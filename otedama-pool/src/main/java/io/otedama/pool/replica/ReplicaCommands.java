@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
             ReplicaCommands.Status.class,
             ReplicaCommands.Remove.class,
             ReplicaCommands.Promote.class,
-            ReplicaCommands.Vote.class
+            ReplicaCommands.WitnessCommand.class
         })
 public final class ReplicaCommands extends CommandGroup {
     /** Creates a cluster from this host's ledger. */
@@ -66,8 +66,8 @@ public final class ReplicaCommands extends CommandGroup {
         public Integer call() {
             Path data = location.data();
             ClusterKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? ClusterKey.of(data) : ClusterKey.create();
-            key.keep(data, true);
-            output().contract("otedama-pool replica join --data " + data + " " + key.text());
+            key.store(data, true);
+            output().printResult("otedama-pool replica join --data " + data + " " + key.text());
             return ExitCode.OK;
         }
     }
@@ -76,23 +76,23 @@ public final class ReplicaCommands extends CommandGroup {
     @Command(name = "status", description = "Lists the cluster nodes with their roles and replication progress.")
     static final class Status extends ClusterCommand {
         @Override
-        protected int run(Membership group) {
+        protected int run(Membership membership) {
             TextTable table = new TextTable("member", "address", "state", ">entries");
-            for (MemberState one : group.members()) {
-                String state = lower(one.role());
+            for (MemberState node : membership.members()) {
+                String state = lowerCase(node.role());
                 table.row(
-                        one.member().name(),
-                        one.member().host() + ":" + one.member().port(),
-                        one.member().kind() == Kind.MACHINE
+                        node.member().name(),
+                        node.member().host() + ":" + node.member().port(),
+                        node.member().kind() == Kind.MACHINE
                                 ? state
-                                : state + " (" + lower(one.member().kind()) + ")",
-                        one.applied() < 0 ? "" : String.valueOf(one.applied()));
+                                : state + " (" + lowerCase(node.member().kind()) + ")",
+                        node.applied() < 0 ? "" : String.valueOf(node.applied()));
             }
             output().table(table);
             return ExitCode.OK;
         }
 
-        private static String lower(Enum<?> name) {
+        private static String lowerCase(Enum<?> name) {
             return name.name().toLowerCase(Locale.ROOT);
         }
     }
@@ -107,9 +107,9 @@ public final class ReplicaCommands extends CommandGroup {
         private String name = "";
 
         @Override
-        protected int run(Membership group) {
-            group.remove(name);
-            output().contract("replica: removed=" + name);
+        protected int run(Membership membership) {
+            membership.remove(name);
+            output().printResult("replica: removed=" + name);
             return ExitCode.OK;
         }
     }
@@ -124,10 +124,10 @@ public final class ReplicaCommands extends CommandGroup {
         private String name = "";
 
         @Override
-        protected int run(Membership group) {
-            group.promote(name);
-            output().contract("replica: promoted=" + name);
-            output().tell("Remove `votes: false` from the settings of " + name
+        protected int run(Membership membership) {
+            membership.promote(name);
+            output().printResult("replica: promoted=" + name);
+            output().printMessage("Remove `votes: false` from the settings of " + name
                     + "; otherwise it rejoins as a non-voting node if its data directory is ever wiped");
             return ExitCode.OK;
         }
@@ -155,8 +155,8 @@ public final class ReplicaCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            ClusterKey.parse(text()).keep(location.data(), false);
-            output().tell("Cluster key stored. The next run with replica settings joins the cluster");
+            ClusterKey.parse(text()).store(location.data(), false);
+            output().printMessage("Cluster key stored. The next run with replica settings joins the cluster");
             return ExitCode.OK;
         }
 
@@ -200,7 +200,7 @@ public final class ReplicaCommands extends CommandGroup {
             description = "Runs a witness: a lightweight cluster node that votes and keeps the log entries that "
                     + "another node still lacks, but never runs the pool.",
             footer = {"", "Before the first start, run the line that `replica found` printed on this host."})
-    static final class Vote extends PoolCommand {
+    static final class WitnessCommand extends PoolCommand {
         @Mixin
         private final PoolLocation location = new PoolLocation();
 
@@ -209,7 +209,7 @@ public final class ReplicaCommands extends CommandGroup {
                 paramLabel = "NAME@HOST:PORT",
                 required = true,
                 description = "A running cluster node to contact. Repeat it for each node.")
-        private List<String> others = List.of();
+        private List<String> contactNodes = List.of();
 
         @Parameters(
                 index = "0",
@@ -220,42 +220,43 @@ public final class ReplicaCommands extends CommandGroup {
         @Override
         public Integer call() {
             ReplicaEngine.require();
-            Member own = ReplicaSettings.member(self);
+            Member witnessNode = ReplicaSettings.parseMember(self);
             Path data = location.data();
-            ClusterKey key = ClusterKey.ofMember(data);
+            ClusterKey key = ClusterKey.ofActiveNode(data);
 
-            List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
-            others.forEach(other -> members.add(ReplicaSettings.member(other)));
-            ReplicaConfig config = key.config(own.name(), members, data);
+            List<Member> members = new ArrayList<>(List.of(witnessNode.as(Kind.WITNESS)));
+            contactNodes.forEach(other -> members.add(ReplicaSettings.parseMember(other)));
+            ReplicaConfig config = key.config(witnessNode.name(), members, data);
             try (Witness witness = Replica.isMember(config) ? Witness.start(config) : join(config)) {
                 if (witness != null) {
-                    output().contract("replica: " + own.name() + " votes");
-                    output().tell(witness.health().detail());
-                    awaitEnd(witness);
+                    output().printResult("replica: " + witnessNode.name() + " votes");
+                    output().printMessage(witness.health().detail());
+                    awaitTermination(witness);
                 }
             }
             return ExitCode.OK;
         }
 
-        private void awaitEnd(Witness witness) {
-            CompletableFuture<PoolException> ended = witness.ended();
-            var unused = CompletableFuture.anyOf(stop().requested(), ended).join();
-            if (ended.isDone()) {
-                throw ended.join() instanceof MemberRemovedException
-                        ? ClusterKey.retire(location.data())
-                        : ended.join();
+        private void awaitTermination(Witness witness) {
+            CompletableFuture<PoolException> termination = witness.ended();
+            var unused = CompletableFuture.anyOf(stopSignal().requested(), termination)
+                    .join();
+            if (termination.isDone()) {
+                throw termination.join() instanceof MemberRemovedException
+                        ? ClusterKey.markRemoved(location.data())
+                        : termination.join();
             }
         }
 
         /** Waits until the cluster admits this witness. Returns null if a stop signal arrives first. */
         private @Nullable Witness join(ReplicaConfig config) {
-            output().contract("replica: " + config.self() + " joins");
-            output().tell("Waiting to be admitted to the cluster by " + String.join(", ", others));
-            try (ThreadBreak breakOff = new ThreadBreak()) {
-                var unused = stop().requested().thenRun(breakOff);
+            output().printResult("replica: " + config.self() + " joins");
+            output().printMessage("Waiting to be admitted to the cluster by " + String.join(", ", contactNodes));
+            try (ThreadBreak interrupter = new ThreadBreak()) {
+                var unused = stopSignal().requested().thenRun(interrupter);
                 return Witness.join(config);
             } catch (PoolException e) {
-                if (stop().isRequested()) {
+                if (stopSignal().isRequested()) {
                     return null;
                 }
                 throw e;
@@ -279,26 +280,30 @@ public final class ReplicaCommands extends CommandGroup {
         public final Integer call() {
             ReplicaEngine.require();
             PoolSettings settings = PoolOptions.ofFile(config).load();
-            ReplicaSettings group = settings.replica();
+            ReplicaSettings replicaSettings = settings.replica();
             Path data = settings.data();
-            if (group == null || data == null) {
+            if (replicaSettings == null || data == null) {
                 throw new ConfigurationException(
                         "replica", "is missing in " + config, "Use the settings file of a cluster node");
             }
             ClusterKey key = ClusterKey.of(data);
             try {
                 // A temporary directory leaves the running node's certificates untouched.
-                Path own = Files.createTempDirectory("otedama-replica");
-                own.toFile().deleteOnExit();
+                Path tempDirectory = Files.createTempDirectory("otedama-replica");
+                tempDirectory.toFile().deleteOnExit();
                 try {
-                    ReplicaConfig member = key.config(group.name(), group.roster(), own, own);
-                    List.of(member.tls().key(), member.tls().certificates(), ClusterAuthority.certificate(own))
+                    ReplicaConfig replicaConfig =
+                            key.config(replicaSettings.name(), replicaSettings.roster(), tempDirectory, tempDirectory);
+                    List.of(
+                                    replicaConfig.tls().key(),
+                                    replicaConfig.tls().certificates(),
+                                    ClusterAuthority.certificate(tempDirectory))
                             .forEach(file -> file.toFile()
                                     .deleteOnExit()); // Do not leave the private key behind if a signal ends the
-                                                      // process.
-                    return run(new Membership(member));
+                    // process.
+                    return run(new Membership(replicaConfig));
                 } finally {
-                    Directories.delete(own);
+                    Directories.delete(tempDirectory);
                 }
             } catch (IOException e) {
                 throw new PoolException("the system's temporary directory cannot be used: " + e, e);
@@ -306,6 +311,6 @@ public final class ReplicaCommands extends CommandGroup {
         }
 
         /** Does the work and returns the exit code. */
-        protected abstract int run(Membership group);
+        protected abstract int run(Membership membership);
     }
 }

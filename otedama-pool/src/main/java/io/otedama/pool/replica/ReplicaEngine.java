@@ -10,7 +10,7 @@ import java.util.logging.Logger;
  * clusters need them.
  */
 public final class ReplicaEngine {
-    private static final String SERVER = "org.apache.ratis.server.RaftServer";
+    private static final String RAFT_SERVER_CLASS = "org.apache.ratis.server.RaftServer";
 
     /**
      * Parts of Ratis log through {@code java.util.logging} instead of our log. The reference is held because Java
@@ -26,7 +26,7 @@ public final class ReplicaEngine {
      * @throws ConfigurationException if they are missing
      */
     public static void require() {
-        if (!Libraries.hasClass(ReplicaEngine.class, SERVER)) {
+        if (!Libraries.hasClass(ReplicaEngine.class, RAFT_SERVER_CLASS)) {
             throw new ConfigurationException(
                     "replica",
                     "needs the folder otedama-replica beside otedama-pool.jar",

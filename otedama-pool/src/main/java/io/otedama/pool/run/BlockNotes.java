@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * version cannot mistake it for a block of the primary chain.
  */
 public final class BlockNotes {
-    private static final String CLAIMS = "*.claim";
+    private static final String CLAIM_GLOB = "*.claim";
     private static final Pattern MERGED = Pattern.compile("merged ([0-9]{1,9}) (\\S+)");
     private static final Logger LOG = LoggerFactory.getLogger(BlockNotes.class);
 
@@ -43,20 +43,23 @@ public final class BlockNotes {
      * Returns one message for each claim that is still on disk because its block did not reach the coin's nodes or the
      * journal.
      */
-    public static List<String> left(Path data) {
+    public static List<String> pending(Path data) {
         List<String> notes = new ArrayList<>();
-        for (Path file : list(DataDirectory.BLOCKS.in(data), CLAIMS)) {
+        for (Path file : list(DataDirectory.BLOCKS.in(data), CLAIM_GLOB)) {
             add(notes, file, claim -> new String(claim, StandardCharsets.UTF_8));
         }
         for (Path file : list(DataDirectory.MERGED.in(data), "[0-9]*")) {
             String chainId = file.getFileName().toString().split("-", 2)[0];
-            list(file, CLAIMS).forEach(each -> add(notes, each, claim -> merged(chainId, claim)));
+            list(file, CLAIM_GLOB).forEach(claimFile -> add(notes, claimFile, claim -> merged(chainId, claim)));
             // Older versions stored the claim after its AuxPoW proof in the same file.
             if (file.toString().endsWith(".auxpow")) {
                 add(
                         notes,
                         file,
-                        both -> merged(chainId, Arrays.copyOfRange(both, AuxPowRules.length(both, 0), both.length)));
+                        proofAndClaim -> merged(
+                                chainId,
+                                Arrays.copyOfRange(
+                                        proofAndClaim, AuxPowRules.length(proofAndClaim, 0), proofAndClaim.length)));
             }
         }
         return notes;
@@ -67,17 +70,17 @@ public final class BlockNotes {
     }
 
     /** Adds the message for one claim file. An unreadable file is skipped, so that it does not hold back the others. */
-    private static void add(List<String> notes, Path file, Function<byte[], String> note) {
+    private static void add(List<String> notes, Path file, Function<byte[], String> toNote) {
         try {
-            notes.add(note.apply(BoundedFile.read(file, BoundedFile.MIB)));
+            notes.add(toNote.apply(BoundedFile.read(file, BoundedFile.MIB)));
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("Cannot read block claim {}; if it still exists, the next pool on this host reports it", file, e);
         }
     }
 
-    private static List<Path> list(Path directory, String names) {
+    private static List<Path> list(Path directory, String glob) {
         try {
-            return Directories.list(directory, names);
+            return Directories.list(directory, glob);
         } catch (IOException e) {
             throw new PoolException(directory + " cannot be read: " + e.getMessage(), e);
         }
@@ -87,7 +90,7 @@ public final class BlockNotes {
     static CompletableFuture<?> recover(Pool pool, String note) {
         Matcher merged = MERGED.matcher(
                 note); // For compatibility with released versions, a block of the primary chain is sent as the bare
-                       // claim.
+        // claim.
         if (!merged.matches()) {
             return recover(pool.coins().stream(), note);
         }
@@ -99,8 +102,9 @@ public final class BlockNotes {
                 new String(Base64.getDecoder().decode(merged.group(2)), StandardCharsets.UTF_8));
     }
 
-    private static CompletableFuture<?> recover(Stream<PoolCoin> its, String claim) {
-        return its.findFirst()
+    private static CompletableFuture<?> recover(Stream<PoolCoin> candidates, String claim) {
+        return candidates
+                .findFirst()
                 .<CompletableFuture<?>>map(coin -> coin.recover(BlockClaim.parse(claim)))
                 .orElseGet(() -> CompletableFuture.failedFuture(new PoolException(
                         "Cannot recover the block: the pool has not started, or does not mine its chain")));

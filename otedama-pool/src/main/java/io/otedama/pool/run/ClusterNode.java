@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration JOIN_RETRY_DELAY = Duration.ofSeconds(1);
 
     private final PoolSettings settings;
     private final String name;
@@ -42,7 +42,7 @@ public final class ClusterNode implements AutoCloseable {
     private final FileJournal journal;
     private final Replica replica;
     private final Path data;
-    private final ProblemTimes times = new ProblemTimes();
+    private final ProblemTimes problemTimes = new ProblemTimes();
 
     private ClusterNode(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
         this.settings = settings;
@@ -53,17 +53,17 @@ public final class ClusterNode implements AutoCloseable {
         // The Raft log makes each batch durable, so an fsync of the journal would only delay the response.
         this.journal = PoolAssembly.openJournal(settings, data, Durability.OPERATING_SYSTEM);
         try {
-            Path founds = DataDirectory.FOUNDS_GROUP.in(data);
+            Path founderMarker = DataDirectory.FOUNDS_GROUP.in(data);
             this.replica = Replica.isMember(config)
                     ? Replica.start(config, journal)
-                    : Files.exists(founds) ? Replica.found(config, journal) : Replica.join(config, journal);
-            replica.leaveNotes(() -> BlockNotes.left(data));
+                    : Files.exists(founderMarker) ? Replica.found(config, journal) : Replica.join(config, journal);
+            replica.leaveNotes(() -> BlockNotes.pending(data));
             replica.compareSettings(MoneySettings.of(settings));
-            Files.deleteIfExists(founds);
+            Files.deleteIfExists(founderMarker);
         } catch (IOException | RuntimeException e) {
             journal.close();
-            throw e instanceof RuntimeException failed
-                    ? failed
+            throw e instanceof RuntimeException unchecked
+                    ? unchecked
                     : new PoolException("Cannot start the cluster node: " + e, e);
         }
     }
@@ -79,29 +79,32 @@ public final class ClusterNode implements AutoCloseable {
      */
     public static @Nullable ClusterNode open(PoolSettings settings, CommandOutput output, StopSignal stop)
             throws InterruptedException {
-        ReplicaSettings group = Objects.requireNonNull(settings.replica());
+        ReplicaSettings replicaSettings = Objects.requireNonNull(settings.replica());
         Path data = Objects.requireNonNull(settings.data());
         DataDirectory.requireNoFileInTheWay(data);
         ReplicaEngine.require();
-        boolean isFirst = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
-        ReplicaConfig config =
-                ClusterKey.ofMember(data).config(group.name(), (isFirst ? group.alone() : group).roster(), data);
-        if (isFirst || Replica.isMember(config)) {
+        boolean isFounder = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
+        ReplicaConfig config = ClusterKey.ofActiveNode(data)
+                .config(
+                        replicaSettings.name(),
+                        (isFounder ? replicaSettings.asFounder() : replicaSettings).roster(),
+                        data);
+        if (isFounder || Replica.isMember(config)) {
             return new ClusterNode(settings, data, config, output, stop);
         }
-        output.contract("replica: " + group.name() + " joins");
+        output.printResult("replica: " + replicaSettings.name() + " joins");
         while (true) {
-            try (ThreadBreak breakOff = new ThreadBreak()) {
-                var unused = stop.requested().thenRun(breakOff);
+            try (ThreadBreak interrupter = new ThreadBreak()) {
+                var unused = stop.requested().thenRun(interrupter);
                 Replica.copyJournal(config, DataDirectory.JOURNAL.in(data), sequence -> {});
                 return new ClusterNode(settings, data, config, output, stop);
             } catch (PoolException e) {
                 // Once the directory exists, a failure can only be caused by the other nodes, so it is retried.
-                boolean hasBegun = Files.exists(config.directory());
-                if (!hasBegun && !stop.isRequested()) {
+                boolean hasStartedJoining = Files.exists(config.directory());
+                if (!hasStartedJoining && !stop.isRequested()) {
                     throw e;
                 }
-                if (stop.isRequestedWithin(ASK_AGAIN)) {
+                if (stop.isRequestedWithin(JOIN_RETRY_DELAY)) {
                     return null;
                 }
                 LOG.info("This node has not joined the cluster yet; retrying: {}", e.getMessage());
@@ -117,35 +120,35 @@ public final class ClusterNode implements AutoCloseable {
      * @return a pool that has not been started; null if a stop signal arrived first
      */
     public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
-        output.contract("replica: " + name + " follows");
-        ReplicatedJournal leading;
-        try (FollowerWork meanwhile = new FollowerWork(settings, data, journal, replica, startCheck)) {
-            meanwhile.start(output);
+        output.printResult("replica: " + name + " follows");
+        ReplicatedJournal leaderJournal;
+        try (FollowerServices followerServices = new FollowerServices(settings, data, journal, replica, startCheck)) {
+            followerServices.start(output);
             // Interrupt only the wait, so that the HTTP server and the store open and close cleanly.
-            try (ThreadBreak breakOff = new ThreadBreak()) {
-                var unused = stop.requested().thenRun(breakOff);
-                leading = replica.awaitLeadership();
+            try (ThreadBreak interrupter = new ThreadBreak()) {
+                var unused = stop.requested().thenRun(interrupter);
+                leaderJournal = replica.awaitLeadership();
             }
         } catch (InterruptedException e) {
             return null;
         } catch (MemberRemovedException e) {
-            throw ClusterKey.retire(data);
+            throw ClusterKey.markRemoved(data);
         }
-        output.contract("replica: " + name + " leads");
-        PoolAssembly assembly = PoolAssembly.of(settings, leading);
+        output.printResult("replica: " + name + " leads");
+        PoolAssembly assembly = PoolAssembly.of(settings, leaderJournal);
         replica.cannotLead("");
         assembly.pool().addHealth(replica::health);
-        leading.onNote(note -> BlockNotes.recover(assembly.pool(), note));
+        leaderJournal.onNote(note -> BlockNotes.recover(assembly.pool(), note));
         return assembly;
     }
 
     /** The health of this node while it runs no pool. Thread-safe. */
     public PoolHealth health() {
-        return new FollowerPage(replica, times).health();
+        return new FollowerStatus(replica, problemTimes).health();
     }
 
     /** Whether this node is still the leader. */
-    public boolean leads() {
+    public boolean isLeader() {
         return replica.role() == Role.LEADS;
     }
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class EventLog implements PoolListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
-    private final RepeatLog repeats = new RepeatLog(LOG);
+    private final RepeatLog repeatLog = new RepeatLog(LOG);
 
     private final Supplier<CoinUnit> unit;
 
@@ -52,18 +52,18 @@ public final class EventLog implements PoolListener {
         } else if (event instanceof PoolEvent.JobIssued job && job.newBlock()) {
             LOG.info("mining block {}", job.height());
         } else {
-            onConduct(event);
+            logAlarmOrBan(event);
         }
     }
 
-    private void onConduct(PoolEvent event) {
+    private void logAlarmOrBan(PoolEvent event) {
         if (event instanceof PoolEvent.Alarm alarm) {
             LOG.atWarn()
                     .addKeyValue("kind", alarm.kind())
                     .addKeyValue("subject", alarm.subject())
                     .log("alarm: {}", alarm.detail());
         } else if (event instanceof PoolEvent.Banned banned) {
-            repeats.warn(
+            repeatLog.warn(
                     "banned " + banned.network(),
                     "banned " + RepeatLog.clean(banned.network()) + " until "
                             + Instant.ofEpochMilli(banned.untilMillis()) + ": " + banned.reason());

@@ -108,8 +108,8 @@ public final class GatewayRun implements AutoCloseable {
      *
      * @throws ConfigurationException if the configured port is already in use
      */
-    void requirePort() {
-        if (port != null && port.chosen()) {
+    void requirePortFree() {
+        if (port != null && port.explicit()) {
             Gateway.requireFree(port.listen());
         }
     }
@@ -121,43 +121,43 @@ public final class GatewayRun implements AutoCloseable {
      * @throws ConfigurationException with the key {@code http.listen} if the configured address cannot be used
      */
     public synchronized void open(PoolSource pool, CommandOutput output) {
-        HttpPort wanted = port;
-        if (wanted == null || gateway != null || closed) {
+        HttpPort httpPort = port;
+        if (httpPort == null || gateway != null || closed) {
             return;
         }
         exposition.watch(pool::health);
         try {
-            gateway = started(pool, output, wanted);
+            gateway = startGateway(pool, output, httpPort);
         } catch (ConfigurationException e) {
-            if (wanted.chosen() || !HttpPort.isBusy(e)) {
+            if (httpPort.explicit() || !HttpPort.isAddressInUse(e)) {
                 throw e;
             }
             LOG.info("{} is in use; HTTP listens on a free port instead", HttpPort.DEFAULT_LISTEN);
-            gateway = started(pool, output, wanted.onFreePort());
+            gateway = startGateway(pool, output, httpPort.onFreePort());
         }
     }
 
-    private Gateway started(PoolSource pool, CommandOutput output, HttpPort wanted) {
+    private Gateway startGateway(PoolSource pool, CommandOutput output, HttpPort httpPort) {
         GatewayBuilder builder = Gateway.builder()
                 .pool(pool)
                 .card(card())
-                .listen(wanted.listen())
-                .origins(wanted.origins())
-                .proxies(wanted.proxies())
+                .listen(httpPort.listen())
+                .origins(httpPort.origins())
+                .proxies(httpPort.proxies())
                 .metrics(exposition::scrape)
-                .access(wanted.access())
+                .access(httpPort.access())
                 .requestLimit(requestLimit())
-                .oneTimeKey(key -> handOver(key, output));
+                .oneTimeKey(key -> deliverAdminKey(key, output));
         if (data != null) {
             builder.dataDirectory(data);
         }
-        if (wanted.tls() != null) {
-            builder.tls(wanted.tls());
+        if (httpPort.tls() != null) {
+            builder.tls(httpPort.tls());
         }
-        Optional.ofNullable(wanted.dashboard().logo()).ifPresent(builder::logo);
-        Gateway made = builder.build();
-        made.start();
-        return made;
+        Optional.ofNullable(httpPort.dashboard().logo()).ifPresent(builder::logo);
+        Gateway created = builder.build();
+        created.start();
+        return created;
     }
 
     /**
@@ -167,7 +167,8 @@ public final class GatewayRun implements AutoCloseable {
     private RequestLimit requestLimit() {
         RateLimit rate = guard.address().requests();
         RequestLimit perAddress = ApiContext.perAddress(
-                HttpLimits.DEFAULT.withRate(clamped(rate.perSecond()), clamped(rate.burst())), PoolClock.system());
+                HttpLimits.DEFAULT.withRate(clampToInt(rate.perSecond()), clampToInt(rate.burst())),
+                PoolClock.system());
         return new RequestLimit() {
             @Override
             public long waitNs(InetAddress address) {
@@ -182,7 +183,7 @@ public final class GatewayRun implements AutoCloseable {
         };
     }
 
-    private static int clamped(long rate) {
+    private static int clampToInt(long rate) {
         return (int) Math.min(rate, Integer.MAX_VALUE);
     }
 
@@ -190,7 +191,7 @@ public final class GatewayRun implements AutoCloseable {
      * Delivers the first admin key. An embedding application has no terminal and its log has many readers, so there the
      * key is written to a file.
      */
-    private void handOver(String key, CommandOutput output) {
+    private void deliverAdminKey(String key, CommandOutput output) {
         if (!output.equals(CommandOutput.NONE)) {
             output.note("http: admin key, shown this once: " + key);
         } else if (data == null) {
@@ -213,15 +214,15 @@ public final class GatewayRun implements AutoCloseable {
 
     private PoolCard card() {
         PoolCard card = PoolCard.of("Otedama")
-                .withStratum(only(() -> accepting.getAsBoolean(), addresses))
-                .withEndpoints(only(() -> accepting.getAsBoolean(), endpoints))
+                .withStratum(viewWhile(() -> accepting.getAsBoolean(), addresses))
+                .withEndpoints(viewWhile(() -> accepting.getAsBoolean(), endpoints))
                 .withSite((port == null ? PoolSite.DEFAULT : port.dashboard().site()).withPasswordRequired(hasPassword))
                 .withLinks(port == null ? List.of() : port.links());
-        return payout == null ? card : card.withPayout(words(payout));
+        return payout == null ? card : card.withPayout(describePayout(payout));
     }
 
     /** Publishes the Stratum ports that were bound in this run on the dashboard and in the API. */
-    void showPorts(PoolSettings settings, StratumServer server) {
+    void publishPorts(PoolSettings settings, StratumServer server) {
         accepting = server::isAccepting;
         endpoints.addAll(new PublicPorts(settings).of(server));
         addresses.addAll(endpoints.stream()
@@ -231,40 +232,41 @@ public final class GatewayRun implements AutoCloseable {
     }
 
     /** Returns a view of a list that is empty while the condition is false. Thread-safe. */
-    static <T> List<T> only(BooleanSupplier condition, List<T> all) {
+    static <T> List<T> viewWhile(BooleanSupplier condition, List<T> all) {
         return new AbstractList<>() {
-            private List<T> now() {
+            private List<T> current() {
                 return condition.getAsBoolean() ? all : List.of();
             }
 
             @Override
             public T get(int index) {
-                return now().get(index);
+                return current().get(index);
             }
 
             @Override
             public int size() {
-                return now().size();
+                return current().size();
             }
 
             @Override
             public Iterator<T> iterator() {
-                return now().iterator(); // Check the condition only once, because the ports may close during iteration.
+                return current()
+                        .iterator(); // Check the condition only once, because the ports may close during iteration.
             }
         };
     }
 
     /** Describes the payout scheme, its parameters, the fee and the donation in human-readable form. */
-    public static String words(PayoutTerms terms) {
-        StringBuilder words = new StringBuilder(terms.scheme().toUpperCase(Locale.ROOT));
+    public static String describePayout(PayoutTerms terms) {
+        StringBuilder text = new StringBuilder(terms.scheme().toUpperCase(Locale.ROOT));
         new TreeMap<>(terms.parameters())
                 .forEach((key, value) ->
-                        words.append(", ").append(key).append(' ').append(value));
-        words.append(", fee ").append(percent(terms.feeBasisPoints()));
+                        text.append(", ").append(key).append(' ').append(value));
+        text.append(", fee ").append(percent(terms.feeBasisPoints()));
         if (terms.donationBasisPoints() > 0) {
-            words.append(", donation ").append(percent(terms.donationBasisPoints()));
+            text.append(", donation ").append(percent(terms.donationBasisPoints()));
         }
-        return words.toString();
+        return text.toString();
     }
 
     /** Formats basis points as a percentage, such as {@code 1.5 %}. */
@@ -278,42 +280,43 @@ public final class GatewayRun implements AutoCloseable {
      */
     @Nullable
     ComponentHealth health() {
-        Gateway open = gateway;
-        return open == null || !open.isTls() ? null : open.health();
+        Gateway running = gateway;
+        return running == null || !running.isTls() ? null : running.health();
     }
 
     /** Returns the pool description that is published to gateways on other hosts. */
     PoolSource.About about() {
-        Gateway open = gateway;
-        return open == null ? new PoolSource.About(card(), startedAt, "", null) : open.about();
+        Gateway running = gateway;
+        return running == null ? new PoolSource.About(card(), startedAt, "", null) : running.about();
     }
 
     /** Returns the dashboard's URL; empty if HTTP is off. */
     Optional<String> url() {
-        return Optional.ofNullable(gateway).map(open -> (open.isTls() ? "https://" : "http://") + address(open) + "/");
+        return Optional.ofNullable(gateway)
+                .map(running -> (running.isTls() ? "https://" : "http://") + address(running) + "/");
     }
 
     /** Returns the host as it was configured, with the port that was actually bound. */
-    private String address(Gateway open) {
-        return ListenAddress.show(
-                Objects.requireNonNull(port).listen(), open.localAddress().getPort());
+    private String address(Gateway running) {
+        return ListenAddress.format(
+                Objects.requireNonNull(port).listen(), running.localAddress().getPort());
     }
 
     /** Prints the listen address for scripts; prints nothing if HTTP is off. */
     public void announce(CommandOutput output) {
-        Gateway open = gateway;
-        if (open != null) {
-            output.contract("http: listening on " + address(open) + (open.isTls() ? " tls" : ""));
+        Gateway running = gateway;
+        if (running != null) {
+            output.printResult("http: listening on " + address(running) + (running.isTls() ? " tls" : ""));
         }
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        Gateway open = gateway;
-        if (open != null) {
+        Gateway running = gateway;
+        if (running != null) {
             gateway = null;
-            open.close();
+            running.close();
         }
         exposition.close();
     }

@@ -24,14 +24,14 @@ final class MoneySettings {
 
     /** Returns the values by settings key. A setting that is not set has an empty value. */
     static Map<String, String> of(PoolSettings settings) {
-        Map<String, String> all = new HashMap<>();
-        all.put("address", address(Objects.toString(settings.address(), "")));
-        addPayout(all, settings.payout());
-        addWallet(all, "", settings.wallet());
-        all.putAll(settings.coin().selectingKeys());
+        Map<String, String> values = new HashMap<>();
+        values.put("address", normalizeAddress(Objects.toString(settings.address(), "")));
+        addPayout(values, settings.payout());
+        addWallet(values, "", settings.wallet());
+        values.putAll(settings.coin().selectingKeys());
         // Leave out the login's parameters, which may be secrets.
-        all.put("login", Objects.toString(settings.plugins().login(), ""));
-        all.put(
+        values.put("login", Objects.toString(settings.plugins().login(), ""));
+        values.put(
                 "merged",
                 settings.merged().stream()
                         .map(coin -> coin.chain().name())
@@ -39,58 +39,58 @@ final class MoneySettings {
                         .collect(Collectors.joining(", ")));
         for (MergedSettings coin : settings.merged()) {
             String prefix = "merged[" + coin.chain().name() + "].";
-            all.put(prefix + "address", address(coin.address()));
-            addWallet(all, prefix, coin.wallet());
+            values.put(prefix + "address", normalizeAddress(coin.address()));
+            addWallet(values, prefix, coin.wallet());
         }
-        return all;
+        return values;
     }
 
     /** Normalizes an address. An all-uppercase address is Bech32, which is case-insensitive. */
-    private static String address(String text) {
+    private static String normalizeAddress(String text) {
         return text.equals(text.toUpperCase(Locale.ROOT)) ? text.toLowerCase(Locale.ROOT) : text;
     }
 
-    private static void addPayout(Map<String, String> all, @Nullable PayoutTerms terms) {
-        all.put("payout", terms == null ? "" : GatewayRun.words(terms.withDefaults()));
+    private static void addPayout(Map<String, String> values, @Nullable PayoutTerms terms) {
+        values.put("payout", terms == null ? "" : GatewayRun.describePayout(terms.withDefaults()));
         if (terms != null && terms.donationBasisPoints() > 0) {
-            all.put("payout donation-to", address(terms.donationAccount()));
+            values.put("payout donation-to", normalizeAddress(terms.donationAccount()));
         }
     }
 
-    private static void addWallet(Map<String, String> all, String prefix, @Nullable WalletSettings wallet) {
-        all.put(prefix + "wallet", wallet == null ? "" : wallet.identity());
+    private static void addWallet(Map<String, String> values, String prefix, @Nullable WalletSettings wallet) {
+        values.put(prefix + "wallet", wallet == null ? "" : wallet.identity());
         if (wallet != null) {
-            addPolicy(all, prefix + "payments.", wallet.policy());
+            addPolicy(values, prefix + "payments.", wallet.policy());
         }
     }
 
-    private static void addPolicy(Map<String, String> all, String payments, PaymentPolicy policy) {
-        all.put(payments + "threshold", String.valueOf(policy.threshold()));
-        all.put(payments + "thresholds", thresholds(policy));
-        all.put(payments + "interval", policy.interval().toSeconds() + " s");
-        all.put(payments + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
-        all.put(payments + "maxFee", String.valueOf(policy.maxFee()));
+    private static void addPolicy(Map<String, String> values, String prefix, PaymentPolicy policy) {
+        values.put(prefix + "threshold", String.valueOf(policy.threshold()));
+        values.put(prefix + "thresholds", summarizeThresholds(policy));
+        values.put(prefix + "interval", policy.interval().toSeconds() + " s");
+        values.put(prefix + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
+        values.put(prefix + "maxFee", String.valueOf(policy.maxFee()));
         // Added only when set, so that the settings still match those of a cluster node that runs an older version.
         FeeRate rate = policy.feeRate();
         if (!rate.isEstimated()) {
-            all.put(payments + "feeRate", String.valueOf(rate.unitsPerKilobyte()));
+            values.put(prefix + "feeRate", String.valueOf(rate.unitsPerKilobyte()));
         } else if (!rate.equals(PaymentPolicy.defaults().feeRate())) {
-            all.put(payments + "feeTarget", String.valueOf(rate.targetBlocks()));
+            values.put(prefix + "feeTarget", String.valueOf(rate.targetBlocks()));
         }
         if (policy.maxFeeRate() > 0) {
-            all.put(payments + "maxFeeRate", String.valueOf(policy.maxFeeRate()));
+            values.put(prefix + "maxFeeRate", String.valueOf(policy.maxFeeRate()));
         }
-        all.put(payments + "confirmations", String.valueOf(policy.confirmations()));
-        all.put(payments + "approval", policy.approval().name().toLowerCase(Locale.ROOT));
+        values.put(prefix + "confirmations", String.valueOf(policy.confirmations()));
+        values.put(prefix + "approval", policy.approval().name().toLowerCase(Locale.ROOT));
     }
 
     /** Summarizes the per-account thresholds as a count and a hash, because there may be thousands. */
-    private static String thresholds(PaymentPolicy policy) {
-        Map<String, Long> own = new TreeMap<>();
-        policy.thresholds().forEach((account, units) -> own.put(address(account), units));
-        return own.isEmpty()
+    private static String summarizeThresholds(PaymentPolicy policy) {
+        Map<String, Long> byAccount = new TreeMap<>();
+        policy.thresholds().forEach((account, units) -> byAccount.put(normalizeAddress(account), units));
+        return byAccount.isEmpty()
                 ? ""
-                : "a list of " + own.size() + " ("
-                        + Integer.toHexString(own.toString().hashCode()) + ")";
+                : "a list of " + byAccount.size() + " ("
+                        + Integer.toHexString(byAccount.toString().hashCode()) + ")";
     }
 }

@@ -47,15 +47,15 @@ public final class OpenPlugins implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenPlugins.class);
 
     private final PluginSettings settings;
-    private final Duration patience;
+    private final Duration startTimeout;
     private final ErrorHandler errors = new LoggedErrors();
-    private final List<AutoCloseable> closing = new ArrayList<>();
+    private final List<AutoCloseable> closeables = new ArrayList<>();
     private final List<Supplier<@Nullable ComponentHealth>> health = new ArrayList<>();
     private @Nullable Pool pool;
 
-    OpenPlugins(PoolSettings all) {
-        settings = all.plugins();
-        patience = all.engine().startTimeout();
+    OpenPlugins(PoolSettings poolSettings) {
+        settings = poolSettings.plugins();
+        startTimeout = poolSettings.engine().startTimeout();
     }
 
     /**
@@ -64,25 +64,25 @@ public final class OpenPlugins implements AutoCloseable {
      * @param chain null if no daemon has reported the chain, in which case the login plug-in is not opened
      * @param hints receives port-in-use failures, since the port may be held by the pool that this one will replace
      */
-    public static void check(PoolSettings all, @Nullable Network chain, Problems problems, Problems hints) {
-        PluginSettings settings = all.plugins();
-        try (OpenPlugins plugins = new OpenPlugins(all)) {
+    public static void check(PoolSettings poolSettings, @Nullable Network chain, Problems problems, Problems hints) {
+        PluginSettings settings = poolSettings.plugins();
+        try (OpenPlugins plugins = new OpenPlugins(poolSettings)) {
             PluginChoice<LoginPlugin.Opener> login = settings.login();
             if (login != null && chain != null) {
                 plugins.check(login, () -> login.opener().open(chain), problems, hints);
             }
-            settings.listeners().forEach(one -> plugins.check(one, one.opener(), problems, hints));
-            settings.metrics().forEach(one -> plugins.check(one, one.opener(), problems, hints));
+            settings.listeners().forEach(plugin -> plugins.check(plugin, plugin.opener(), problems, hints));
+            settings.metrics().forEach(plugin -> plugins.check(plugin, plugin.opener(), problems, hints));
         }
     }
 
     private void check(PluginChoice<?> choice, Callable<?> opener, Problems problems, Problems hints) {
         try {
-            keep(choice, opener);
+            openAndRegister(choice, opener);
         } catch (CompletionException failed) {
             Throwable e = Objects.requireNonNull(failed.getCause());
-            boolean taken = e instanceof BindException || e.getCause() instanceof BindException;
-            (taken ? hints : problems).add(choice.key(), choice.failure("cannot be opened", e), remedy(e));
+            boolean portInUse = e instanceof BindException || e.getCause() instanceof BindException;
+            (portInUse ? hints : problems).add(choice.key(), choice.describeFailure("cannot be opened", e), remedy(e));
         }
     }
 
@@ -95,10 +95,10 @@ public final class OpenPlugins implements AutoCloseable {
     /**
      * Adds the plug-ins to the builder. Opens listeners and metrics now, and the login once the pool knows its chain.
      *
-     * @param own the sink behind {@code /metrics}; null if HTTP is off
+     * @param httpMetrics the sink behind {@code /metrics}; null if HTTP is off
      * @throws PoolException if a plug-in cannot be opened
      */
-    void addTo(PoolBuilder builder, @Nullable MetricsSink own) {
+    void addTo(PoolBuilder builder, @Nullable MetricsSink httpMetrics) {
         PluginChoice<LoginPlugin.Opener> login = settings.login();
         Optional.ofNullable(settings.host().login()).ifPresent(builder::authenticator);
         Optional.ofNullable(settings.minerPassword()).ifPresent(builder::minerPassword);
@@ -107,20 +107,20 @@ public final class OpenPlugins implements AutoCloseable {
                     open(login, MinerAuthenticator.class, () -> login.opener().open(chain)));
         }
         settings.host().listeners().forEach(builder::listener);
-        settings.listeners().forEach(one -> builder.listener(open(one, PoolListener.class, one.opener())));
+        settings.listeners().forEach(plugin -> builder.listener(open(plugin, PoolListener.class, plugin.opener())));
 
-        List<MetricsSink> sinks = new ArrayList<>(Stream.ofNullable(own).toList());
+        List<MetricsSink> sinks = new ArrayList<>(Stream.ofNullable(httpMetrics).toList());
         settings.host().metrics().forEach(sink -> sinks.add(new HostMetrics(sink, errors)));
-        for (PluginChoice<Callable<MetricsSink>> one : settings.metrics()) {
+        for (PluginChoice<Callable<MetricsSink>> plugin : settings.metrics()) {
             sinks.add(new HostMetrics(
-                    open(one, MetricsSink.class, one.opener()),
-                    (where, e, fatal) -> errors.onError(where, thrown(one, e), fatal)));
+                    open(plugin, MetricsSink.class, plugin.opener()),
+                    (where, e, fatal) -> errors.onError(where, wrapException(plugin, e), fatal)));
         }
         sinks.stream().reduce(TeeMetrics::new).ifPresent(builder::metrics);
     }
 
     /** Adds the plug-ins' health to that of the pool, and closes them when the pool terminates. */
-    synchronized void belongTo(Pool owner) {
+    synchronized void attachTo(Pool owner) {
         pool = owner;
         health.forEach(owner::addHealth);
         var unused = owner.termination().thenRun(this::close);
@@ -130,14 +130,15 @@ public final class OpenPlugins implements AutoCloseable {
      * Opens a plug-in. A failure here is not a configuration error: an unreachable database may be back at the next
      * start.
      */
-    private <T> T open(PluginChoice<?> choice, Class<T> kind, Callable<T> opener) {
+    private <T> T open(PluginChoice<?> choice, Class<T> type, Callable<T> opener) {
         try {
-            T part = keep(choice, opener);
+            T instance = openAndRegister(choice, opener);
             LOG.info("Loaded plug-in {}: {}", choice.key(), choice.origin());
-            return named(choice, kind, part);
+            return withNamedErrors(choice, type, instance);
         } catch (CompletionException failed) {
             Throwable e = Objects.requireNonNull(failed.getCause());
-            throw new PoolException(choice.key() + ": " + choice.failure("cannot be opened", e) + ". " + remedy(e));
+            throw new PoolException(
+                    choice.key() + ": " + choice.describeFailure("cannot be opened", e) + ". " + remedy(e));
         }
     }
 
@@ -148,57 +149,57 @@ public final class OpenPlugins implements AutoCloseable {
      *
      * @throws CompletionException with the failure as its cause
      */
-    private synchronized <T> T keep(PluginChoice<?> choice, Callable<T> opener) {
+    private synchronized <T> T openAndRegister(PluginChoice<?> choice, Callable<T> opener) {
         CompletableFuture<T> opened = new CompletableFuture<>();
         Thread thread = Threads.of("otedama-open-" + choice.key(), () -> start(choice, opener, opened));
         thread.start();
-        if (!Threads.join(thread, patience.toMillis())
+        if (!Threads.join(thread, startTimeout.toMillis())
                 && opened.completeExceptionally(
-                        new TimeoutException("timed out after startTimeout, " + patience.toSeconds() + " s"))) {
+                        new TimeoutException("timed out after startTimeout, " + startTimeout.toSeconds() + " s"))) {
             thread.interrupt();
         }
-        T part = opened.join();
-        if (part instanceof AutoCloseable closeable) {
-            closing.add(0, named(choice, AutoCloseable.class, closeable));
+        T instance = opened.join();
+        if (instance instanceof AutoCloseable closeable) {
+            closeables.add(0, withNamedErrors(choice, AutoCloseable.class, closeable));
         }
-        if (part instanceof PoolComponent component) {
-            Supplier<@Nullable ComponentHealth> shown = () -> health(choice, component);
+        if (instance instanceof PoolComponent component) {
+            Supplier<@Nullable ComponentHealth> healthSupplier = () -> health(choice, component);
             if (pool == null) {
-                health.add(shown);
+                health.add(healthSupplier);
             } else {
-                pool.addHealth(shown);
+                pool.addHealth(healthSupplier);
             }
         }
-        return part;
+        return instance;
     }
 
     /** Opens and starts a plug-in. Closes it again if it fails to start or the caller has stopped waiting. */
     private static <T> void start(PluginChoice<?> choice, Callable<T> opener, CompletableFuture<T> opened) {
-        Object part = null;
+        Object instance = null;
         try {
-            T made = Objects.requireNonNull(opener.call(), "its opener returned null");
-            part = made;
-            if (made instanceof PoolComponent component) {
+            T created = Objects.requireNonNull(opener.call(), "its opener returned null");
+            instance = created;
+            if (created instanceof PoolComponent component) {
                 component.start();
             }
-            if (opened.complete(made)) {
+            if (opened.complete(created)) {
                 return;
             }
         } catch (Exception | Error e) {
             opened.completeExceptionally(new CompletionException(e));
         }
-        if (part instanceof AutoCloseable closeable) {
+        if (instance instanceof AutoCloseable closeable) {
             var unused = Thread.interrupted();
-            SafeClose.close(named(choice, AutoCloseable.class, closeable));
+            SafeClose.close(withNamedErrors(choice, AutoCloseable.class, closeable));
         }
     }
 
     private static ComponentHealth health(PluginChoice<?> choice, PoolComponent component) {
         try {
-            ComponentHealth told = component.health();
-            return told.saying(told.status(), choice.parameters().hide(told.detail()));
+            ComponentHealth reported = component.health();
+            return reported.saying(reported.status(), choice.parameters().hide(reported.detail()));
         } catch (RuntimeException | Error e) {
-            return ComponentHealth.degraded(choice.key(), choice.failure("failed to report its health", e));
+            return ComponentHealth.degraded(choice.key(), choice.describeFailure("failed to report its health", e));
         }
     }
 
@@ -206,26 +207,26 @@ public final class OpenPlugins implements AutoCloseable {
      * Wraps a plug-in in a proxy that names it in any exception. The counters and recorders that a sink returns are not
      * wrapped, because each proxy call allocates.
      */
-    private static <T> T named(PluginChoice<?> choice, Class<T> kind, T part) {
-        return kind.cast(Proxy.newProxyInstance(
-                OpenPlugins.class.getClassLoader(), new Class<?>[] {kind}, (proxy, method, arguments) -> {
+    private static <T> T withNamedErrors(PluginChoice<?> choice, Class<T> type, T instance) {
+        return type.cast(Proxy.newProxyInstance(
+                OpenPlugins.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
                         return method.getName().equals("toString")
                                 ? choice.key() + " (" + choice.origin() + ")"
-                                : method.invoke(part, arguments);
+                                : method.invoke(instance, arguments);
                     } catch (InvocationTargetException e) {
-                        throw thrown(choice, e.getTargetException());
+                        throw wrapException(choice, e.getTargetException());
                     }
                 }));
     }
 
-    private static PoolException thrown(PluginChoice<?> choice, Throwable e) {
-        return new PoolException(choice.key() + ": " + choice.failure("threw an exception", e));
+    private static PoolException wrapException(PluginChoice<?> choice, Throwable e) {
+        return new PoolException(choice.key() + ": " + choice.describeFailure("threw an exception", e));
     }
 
     @Override
     public synchronized void close() {
-        closing.forEach(part -> SafeClose.closeWithTimeout(part, part.toString()));
-        closing.clear();
+        closeables.forEach(instance -> SafeClose.closeWithTimeout(instance, instance.toString()));
+        closeables.clear();
     }
 }

@@ -60,7 +60,7 @@ public record PoolAssembly(
         StratumServer server,
         PoolSettings settings,
         GatewayRun http,
-        @Nullable FederationNotes federation,
+        @Nullable FederationStatusFile federation,
         WorkFetchErrors feedErrors,
         OpenPlugins plugins,
         @Nullable ShareJournal journal) {
@@ -75,32 +75,35 @@ public record PoolAssembly(
     public static PoolAssembly of(PoolSettings settings) {
         if (settings.data() != null) {
             DataDirectory.requireNoFileInTheWay(settings.data());
-            DataDirectory.requireAlone(settings.data());
+            DataDirectory.requireStandalone(settings.data());
         }
         return of(settings, null);
     }
 
     /** Returns a future that completes when this cluster node loses the leadership. */
-    CompletableFuture<String> leadershipEnd() {
-        return journal instanceof ReplicatedJournal shared ? shared.ended() : new CompletableFuture<>();
+    CompletableFuture<String> leadershipLost() {
+        return journal instanceof ReplicatedJournal replicatedJournal
+                ? replicatedJournal.ended()
+                : new CompletableFuture<>();
     }
 
     /**
      * Assembles a pool.
      *
-     * @param shared the replicated journal, valid while this node is the cluster leader; if null, the pool opens its
+     * @param replicatedJournal the replicated journal, valid while this node is the cluster leader; if null, the pool opens its
      *     own journal
      */
-    static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal shared) {
-        try (Opened opened = new Opened()) {
-            opened.addIfCloseable(shared);
-            PoolAssembly assembly = assemble(settings, shared, opened);
-            opened.handOver();
+    static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal replicatedJournal) {
+        try (OpenedComponents opened = new OpenedComponents()) {
+            opened.addIfCloseable(replicatedJournal);
+            PoolAssembly assembly = assemble(settings, replicatedJournal, opened);
+            opened.transferOwnership();
             return assembly;
         }
     }
 
-    private static PoolAssembly assemble(PoolSettings settings, @Nullable ReplicatedJournal shared, Opened opened) {
+    private static PoolAssembly assemble(
+            PoolSettings settings, @Nullable ReplicatedJournal replicatedJournal, OpenedComponents opened) {
         SessionStores.requireAvailable(settings.sessionStore());
         if (settings.http() != null) {
             // Checked now, because HTTP starts only after miners have connected.
@@ -109,26 +112,26 @@ public record PoolAssembly(
         WorkFetchErrors errors = new WorkFetchErrors();
         OpenPlugins plugins = opened.add(new OpenPlugins(settings));
         CoinNode custom = settings.custom().node();
-        CoinNode source = custom == null ? opened.add(source(settings, errors)) : custom;
-        ShareJournal journal = shared;
-        if (shared == null) {
-            askAhead(source);
+        CoinNode node = custom == null ? opened.add(openNode(settings, errors)) : custom;
+        ShareJournal journal = replicatedJournal;
+        if (replicatedJournal == null) {
+            prefetchNetwork(node);
             if (settings.data() != null) {
                 journal = opened.add(openJournal(settings, settings.data(), settings.durability()));
             }
         }
         GatewayRun http = opened.add(new GatewayRun(settings));
         PoolBuilder builder =
-                Pool.builder().config(settings.engine()).node(source).listener(new EventLog(unitOf(source)));
+                Pool.builder().config(settings.engine()).node(node).listener(new EventLog(unitOf(node)));
         plugins.addTo(builder, http.metrics());
         StratumServer server = opened.add(server(settings));
         configure(builder.frontEnd(server), settings, journal, opened);
-        FederationNotes federation = federation(settings, server);
+        FederationStatusFile federation = federation(settings, server);
         if (federation != null) {
             builder.relay(opened.add(federation.federation()));
         }
         Pool pool = builder.build();
-        plugins.belongTo(pool);
+        plugins.attachTo(pool);
         return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal);
     }
 
@@ -136,23 +139,23 @@ public record PoolAssembly(
      * Queries the node's chain in the background while this thread opens the journal, because the first RPC call of a
      * process takes about as long. The node caches the result; on failure, the next caller gets the error.
      */
-    private static void askAhead(CoinNode source) {
-        Runnable ask = () -> {
+    private static void prefetchNetwork(CoinNode node) {
+        Runnable query = () -> {
             try {
-                source.network();
+                node.network();
             } catch (RuntimeException e) {
                 LOG.debug("No node has reported its chain yet: {}", e.toString());
             }
         };
-        Threads.of("otedama-ask-ahead", ask).start();
+        Threads.of("otedama-ask-ahead", query).start();
     }
 
     /**
      * Returns a supplier of the coin's unit. It is called only after a block was found, when the node knows its chain
      * and the call does not block.
      */
-    private static Supplier<CoinUnit> unitOf(CoinNode source) {
-        return () -> CoinUnit.of(source.network());
+    private static Supplier<CoinUnit> unitOf(CoinNode node) {
+        return () -> CoinUnit.of(node.network());
     }
 
     static FileJournal openJournal(PoolSettings settings, Path data, Durability durability) {
@@ -164,7 +167,7 @@ public record PoolAssembly(
         return ChainSearch.minedWith(settings.upstreams().chainWithoutNodes(), settings.algorithmName());
     }
 
-    private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
+    private static CoinNode openNode(PoolSettings settings, WorkFetchErrors errors) {
         if (settings.isWithoutNodes()) {
             return new NoNode(upstreamChain(settings));
         }
@@ -177,15 +180,15 @@ public record PoolAssembly(
         });
     }
 
-    private static @Nullable FederationNotes federation(PoolSettings settings, StratumServer server) {
+    private static @Nullable FederationStatusFile federation(PoolSettings settings, StratumServer server) {
         FederationSettings federation = settings.federation();
         if (federation == null) {
             if (settings.data() != null) {
-                FederationNotes.forget(DataDirectory.FEDERATION_NOTES.in(settings.data()));
+                FederationStatusFile.delete(DataDirectory.FEDERATION_NOTES.in(settings.data()));
             }
             return null;
         }
-        return new FederationNotes(
+        return new FederationStatusFile(
                 federation.open(settings, server),
                 DataDirectory.FEDERATION_NOTES.in(federation.keyFile().resolveSibling("")));
     }
@@ -224,7 +227,7 @@ public record PoolAssembly(
     }
 
     private static void configure(
-            PoolBuilder builder, PoolSettings settings, @Nullable ShareJournal journal, Opened opened) {
+            PoolBuilder builder, PoolSettings settings, @Nullable ShareJournal journal, OpenedComponents opened) {
         ShareDifficulty difficulty = settings.difficulty();
         if (difficulty.fixed() != null) {
             builder.fixedDifficulty(difficulty.fixed());
@@ -284,25 +287,25 @@ public record PoolAssembly(
      */
     @SuppressWarnings("removal")
     static final class WorkFetchErrors implements ErrorHandler {
-        private final RepeatLog repeats = new RepeatLog(LOG);
+        private final RepeatLog repeatLog = new RepeatLog(LOG);
         private final MemoryShortage memory = new MemoryShortage();
-        private final CompletableFuture<Void> spent = new CompletableFuture<>();
+        private final CompletableFuture<Void> memoryExhausted = new CompletableFuture<>();
 
         @Override
         public void onError(String where, Throwable error, boolean fatal) {
-            if (memory.isLasting(error, System.nanoTime()) && spent.complete(null)) {
+            if (memory.isLasting(error, System.nanoTime()) && memoryExhausted.complete(null)) {
                 LOG.error(
                         "Stopping the pool: there is too little memory to process the node's block templates. {}",
                         MemoryShortage.advice());
             } else {
-                repeats.warn(
+                repeatLog.warn(
                         where, where + ": " + (error instanceof PoolException ? error.getMessage() : error.toString()));
             }
         }
 
         /** Returns a future that completes when out-of-memory errors persist. */
-        CompletableFuture<Void> spent() {
-            return spent;
+        CompletableFuture<Void> memoryExhausted() {
+            return memoryExhausted;
         }
     }
 }

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  */
 public final class PoolRun implements AutoCloseable {
-    private static final Set<String> LISTEN = Set.of("stratum.listen", "http.listen", "federation.listen");
+    private static final Set<String> LISTEN_KEYS = Set.of("stratum.listen", "http.listen", "federation.listen");
 
-    private static final long HTTP_MS = 5_000;
+    private static final long HTTP_START_DELAY_MS = 5_000;
 
     private final PoolAssembly assembly;
     private final CommandOutput output;
@@ -45,9 +45,9 @@ public final class PoolRun implements AutoCloseable {
     private final @Nullable Notifier notifier;
     private final @Nullable RequestInbox inbox;
     private volatile @Nullable Throwable httpFailure;
-    private boolean brokenOff;
+    private boolean startAborted;
     private boolean lostLeadership;
-    private @Nullable PostgresStore reports;
+    private @Nullable PostgresStore reportStore;
     private @Nullable PoolReporter reporter;
 
     public PoolRun(PoolAssembly assembly, CommandOutput output, StopSignal stop) {
@@ -73,35 +73,37 @@ public final class PoolRun implements AutoCloseable {
      * @throws PoolException if the start failed for another reason
      */
     public boolean start() {
-        ThreadBreak breakOff = new ThreadBreak();
-        var unused = stop.requested().thenRun(breakOff);
-        openHttpSoon(breakOff);
+        ThreadBreak interrupter = new ThreadBreak();
+        var unused = stop.requested().thenRun(interrupter);
+        scheduleHttpOpen(interrupter);
         try {
-            try (breakOff) {
-                assembly.http().requirePort();
+            try (interrupter) {
+                assembly.http().requirePortFree();
                 pool().start();
             }
             if (inbox != null) {
                 inbox.start();
             }
-            sayWhereMinersConnect(); // Announce the Stratum ports before opening HTTP, which takes a second to set up.
+            announceStratumPorts(); // Announce the Stratum ports before opening HTTP, which takes a second to set up.
             assembly.http().open(PoolSource.of(pool()), output);
-            assembly.http().showPorts(assembly.settings(), assembly.server());
+            assembly.http().publishPorts(assembly.settings(), assembly.server());
             assembly.http().announce(output);
-            startWhatIsBeside();
+            startAuxiliaryServices();
             return true;
         } catch (ConfigurationException e) {
             throw translate(e);
         } catch (PoolException e) {
             if (stop.isRequested()) {
-                brokenOff = true;
+                startAborted = true;
                 return false;
             }
-            Throwable first = httpFailure;
-            if (first instanceof ConfigurationException wrong) {
-                throw translate(wrong);
+            Throwable httpError = httpFailure;
+            if (httpError instanceof ConfigurationException configError) {
+                throw translate(configError);
             }
-            throw first == null ? e : first instanceof PoolException known ? known : new CompletionException(first);
+            throw httpError == null
+                    ? e
+                    : httpError instanceof PoolException poolError ? poolError : new CompletionException(httpError);
         }
     }
 
@@ -109,29 +111,29 @@ public final class PoolRun implements AutoCloseable {
      * Schedules HTTP and the notifier to start after a delay. Miners that wait for a restart have priority, but a pool
      * that is itself waiting for its node should report its health in the meantime.
      */
-    private void openHttpSoon(Runnable failed) {
+    private void scheduleHttpOpen(Runnable onFailure) {
         Runnable open = () -> {
             try {
                 assembly.http().open(PoolSource.of(pool()), output);
                 startNotifier();
             } catch (RuntimeException | Error e) {
                 httpFailure = e;
-                failed.run();
+                onFailure.run();
             }
         };
-        Timeouts.after(HTTP_MS).execute(Threads.of("otedama-http", open)::start);
+        Timeouts.after(HTTP_START_DELAY_MS).execute(Threads.of("otedama-http", open)::start);
     }
 
-    private void startWhatIsBeside() {
+    private void startAuxiliaryServices() {
         pool().addHealth(assembly.http()::health);
         if (assembly.federation() != null) {
             assembly.federation().start();
         }
         startNotifier();
         if (assembly.settings().store() != null && assembly.journal() != null) {
-            reports = assembly.settings().store().open();
-            reports.belongTo(assembly.journal());
-            reporter = new PoolReporter(PoolSource.of(pool()), reports, assembly.http()::about);
+            reportStore = assembly.settings().store().open();
+            reportStore.belongTo(assembly.journal());
+            reporter = new PoolReporter(PoolSource.of(pool()), reportStore, assembly.http()::about);
             reporter.start();
         }
     }
@@ -142,23 +144,23 @@ public final class PoolRun implements AutoCloseable {
         }
     }
 
-    private void sayWhereMinersConnect() {
+    private void announceStratumPorts() {
         for (OpenPort port : OpenPort.of(assembly.settings(), assembly.server())) {
-            output.contract("stratum: listening on " + port.address() + (port.isTls() ? " tls" : ""));
+            output.printResult("stratum: listening on " + port.address() + (port.isTls() ? " tls" : ""));
         }
         Sv2Port sv2 = assembly.settings().sv2();
         if (sv2 != null) {
             int port = assembly.server().sv2Address().getPort();
-            output.contract("sv2: listening on " + ListenAddress.show(sv2.listen(), port) + " authority="
+            output.printResult("sv2: listening on " + ListenAddress.format(sv2.listen(), port) + " authority="
                     + assembly.server().authorityKey());
         }
     }
 
     /** Converts a port-in-use failure to a plain {@link PoolException}, because it is not a mistake in the settings. */
     private static PoolException translate(ConfigurationException e) {
-        boolean onlyPort = e.problems().stream().allMatch(p -> LISTEN.contains(p.key()));
+        boolean onlyPortProblems = e.problems().stream().allMatch(p -> LISTEN_KEYS.contains(p.key()));
         ConfigProblem first = e.problems().get(0);
-        return onlyPort ? new PoolException(first.problem() + ". " + first.remedy()) : e;
+        return onlyPortProblems ? new PoolException(first.problem() + ". " + first.remedy()) : e;
     }
 
     /** Returns the Stratum server. */
@@ -181,9 +183,12 @@ public final class PoolRun implements AutoCloseable {
     }
 
     /** Returns a future that completes when the pool should stop, or has stopped by itself. */
-    public CompletableFuture<?> ending() {
+    public CompletableFuture<?> shutdownTrigger() {
         return CompletableFuture.anyOf(
-                stop.requested(), pool().termination(), assembly.feedErrors().spent(), assembly.leadershipEnd());
+                stop.requested(),
+                pool().termination(),
+                assembly.feedErrors().memoryExhausted(),
+                assembly.leadershipLost());
     }
 
     /** Drains the pool. */
@@ -191,7 +196,7 @@ public final class PoolRun implements AutoCloseable {
     public void close() {
         lostLeadership = pool().state() == PoolState.RUNNING
                 && !stop.isRequested()
-                && assembly.leadershipEnd().isDone();
+                && assembly.leadershipLost().isDone();
         SafeClose.close(inbox);
         SafeClose.close(assembly.http());
         SafeClose.close(notifier);
@@ -199,9 +204,9 @@ public final class PoolRun implements AutoCloseable {
         pool().close();
         // If the pool terminated on another thread, this waits until the plug-ins are closed.
         assembly.plugins().close();
-        if (reporter != null && reports != null) {
+        if (reporter != null && reportStore != null) {
             reporter.close(); // Closing the reporter records that the pool has stopped.
-            reports.close();
+            reportStore.close();
         }
     }
 
@@ -216,7 +221,7 @@ public final class PoolRun implements AutoCloseable {
     /** Returns the process exit code. Call after closing. */
     public int exitCode() {
         boolean failed = pool().state() == PoolState.FAILED
-                || assembly.feedErrors().spent().isDone();
-        return failed && !brokenOff ? ExitCode.FAILURE : ExitCode.OK;
+                || assembly.feedErrors().memoryExhausted().isDone();
+        return failed && !startAborted ? ExitCode.FAILURE : ExitCode.OK;
     }
 }

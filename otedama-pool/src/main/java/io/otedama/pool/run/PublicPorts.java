@@ -34,10 +34,10 @@ final class PublicPorts {
         int mainPort = server.localAddress().getPort();
         for (OpenPort port : OpenPort.of(settings, server)) {
             endpoints.add(endpoint(
-                    port.wished().listen(),
+                    port.configured().listen(),
                     publicPort(port.bound(), mainPort),
                     port.isTls(),
-                    port.wished().difficulty(),
+                    port.configured().difficulty(),
                     null));
         }
         Sv2Port sv2 = settings.sv2();
@@ -66,18 +66,23 @@ final class PublicPorts {
     }
 
     private StratumEndpoint endpoint(
-            InetSocketAddress listen, int port, boolean tls, PortDifficulty own, @Nullable String authorityKey) {
-        Difficulty fixed = own.fixed() == null ? settings.difficulty().fixed() : own.fixed();
-        Difficulty difficulty = fixed == null ? start(own) : fixed;
+            InetSocketAddress listen,
+            int port,
+            boolean tls,
+            PortDifficulty portDifficulty,
+            @Nullable String authorityKey) {
+        Difficulty fixed =
+                portDifficulty.fixed() == null ? settings.difficulty().fixed() : portDifficulty.fixed();
+        Difficulty difficulty = fixed == null ? startDifficulty(portDifficulty) : fixed;
         return new StratumEndpoint(host(listen), port, tls, difficulty.toString(), fixed == null, authorityKey);
     }
 
-    private Difficulty start(PortDifficulty own) {
-        Difficulty wanted = own.policy() == null
+    private Difficulty startDifficulty(PortDifficulty portDifficulty) {
+        Difficulty initial = portDifficulty.policy() == null
                 ? settings.difficulty().vardiff().startDifficulty()
-                : own.policy().startDifficulty();
-        Difficulty floored = Collections.max(
-                List.of(wanted, settings.difficulty().min(), Objects.requireNonNullElse(own.minimum(), wanted)));
+                : portDifficulty.policy().startDifficulty();
+        Difficulty floored = Collections.max(List.of(
+                initial, settings.difficulty().min(), Objects.requireNonNullElse(portDifficulty.minimum(), initial)));
         return Collections.min(List.of(floored, settings.difficulty().max()));
     }
 
@@ -90,7 +95,7 @@ final class PublicPorts {
                 || !settings.ports().proxies().isEmpty()) {
             return null;
         }
-        String shown = ListenAddress.show(listen);
-        return shown.substring(0, shown.lastIndexOf(':'));
+        String address = ListenAddress.format(listen);
+        return address.substring(0, address.lastIndexOf(':'));
     }
 }

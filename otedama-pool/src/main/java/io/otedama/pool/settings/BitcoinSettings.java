@@ -63,7 +63,7 @@ public record BitcoinSettings(
         if (upstreams.open().usesOwnNodes() || !root.elements("nodes", "url").isEmpty()) {
             return NodeReader.nodes(root);
         }
-        root.refuseWithout("nodes", "Remove it, or set nodes", "zmq", TEMPLATE_PROVIDER, "federation");
+        root.rejectWithout("nodes", "Remove it, or set nodes", "zmq", TEMPLATE_PROVIDER, "federation");
         return List.of();
     }
 
@@ -75,7 +75,7 @@ public record BitcoinSettings(
             if (text.indexOf('@') < 0) {
                 root.problems().addAll(e, key -> TEMPLATE_PROVIDER);
             } else { // the exception's message repeats what may be a password
-                root.wrong(
+                root.addProblem(
                         TEMPLATE_PROVIDER,
                         "contains credentials, which a Template Provider does not use",
                         "Write HOST:PORT/KEY");
@@ -101,7 +101,7 @@ public record BitcoinSettings(
                     .filter(chain -> Address.isValid(poolAddress, chain))
                     .flatMap(chain -> CoinFamilies.of(chain).stream())
                     .findFirst()
-                    .ifPresent(family -> root.wrong(
+                    .ifPresent(family -> root.addProblem(
                             "address", "is an address of " + family.name(), "Set family to " + family.name()));
         }
     }

@@ -66,11 +66,11 @@ public record CustomParts(
     /** Reads the settings that concern these parts, and reports those that conflict with them. */
     CustomParts read(Section root) {
         if (node != null) {
-            root.refuseWithout("nodes", "Configure your CoinNode instead", "zmq", "templateProvider", "emptyBlocks");
+            root.rejectWithout("nodes", "Configure your CoinNode instead", "zmq", "templateProvider", "emptyBlocks");
             root.skip("nodes");
         }
         if (root.has("replica") && (node != null || wallet != null || store != null || !frontEnds.isEmpty())) {
-            root.wrong(
+            root.addProblem(
                     "replica",
                     "cannot be combined with a node, wallet, store or front end that is passed as an object, because"
                             + " a cluster node reopens them each time it becomes the leader",

@@ -39,7 +39,7 @@ public record DashboardSettings(
             "(?i)(?:stratum[a-z0-9+]*://)?([a-z0-9][a-z0-9._-]{0,252}|\\[[0-9a-f:.]+])(?::([0-9]{1,5}))?/?");
 
     /** Returns whether anything other than the logo is set. A separate gateway gets all of that from the pool. */
-    boolean describesThePool() {
+    boolean hasPoolDetails() {
         return !site.equals(PoolSite.DEFAULT) || stratumHost != null;
     }
 
@@ -48,18 +48,18 @@ public record DashboardSettings(
         PoolSite site = new PoolSite(
                 shortText(section, "name"),
                 shortText(section, "contact"),
-                isOn(section, "leaderboard"),
-                isOn(section, "devices"),
+                isOnByDefault(section, "leaderboard"),
+                isOnByDefault(section, "devices"),
                 false,
                 explorers(section),
-                isOn(section, "defaultExplorers"));
+                isOnByDefault(section, "defaultExplorers"));
         Path logo = section.path("logo");
 
         String address = section.text("stratumHost");
         Matcher parts = HOST.matcher(Objects.requireNonNullElse(address, ""));
-        boolean valid = parts.matches() && (parts.group(2) == null || isPublicPort(Integer.parseInt(parts.group(2))));
+        boolean valid = parts.matches() && (parts.group(2) == null || isValidPort(Integer.parseInt(parts.group(2))));
         if (address != null && !valid) {
-            section.wrong(
+            section.addProblem(
                     "stratumHost",
                     "is not a host name or HOST:PORT",
                     "Write pool.example.org or pool.example.org:3333");
@@ -71,18 +71,18 @@ public record DashboardSettings(
                 : new DashboardSettings(site, logo, null, null);
     }
 
-    private static boolean isPublicPort(int port) {
+    private static boolean isValidPort(int port) {
         return port > 0 && port <= HostPorts.MAX_PORT;
     }
 
-    private static boolean isOn(Section section, String name) {
+    private static boolean isOnByDefault(Section section, String name) {
         return section.flag(name) || !section.has(name);
     }
 
     private static @Nullable String shortText(Section section, String name) {
         String text = section.label(name);
         if (text != null && text.length() > MAX_TEXT_CHARS) {
-            section.wrong(name, "has " + text.length() + " characters", "Use at most " + MAX_TEXT_CHARS);
+            section.addProblem(name, "has " + text.length() + " characters", "Use at most " + MAX_TEXT_CHARS);
         }
         return text;
     }
@@ -96,12 +96,12 @@ public record DashboardSettings(
             if (coin != null
                     && Network.known().stream()
                             .noneMatch(chain -> OfflineCoin.of(chain).isCalled(coin))) {
-                entry.wrong(
+                entry.addProblem(
                         "coin", "'" + coin + "' is not a known ticker or chain", "Give the coin's ticker, such as BTC");
             }
             Explorer explorer = explorer(entry);
             if (coin != null && explorer != null && byCoin.put(coin.toUpperCase(Locale.ROOT), explorer) != null) {
-                entry.wrong("coin", "has an explorer already", "Keep one entry per coin");
+                entry.addProblem("coin", "has an explorer already", "Keep one entry per coin");
             }
             entry.end();
         }
@@ -109,16 +109,16 @@ public record DashboardSettings(
     }
 
     private static @Nullable Explorer explorer(Section entry) {
-        Explorer usual = entry.parsed("url", Explorer::at);
+        Explorer defaults = entry.parsed("url", Explorer::at);
         String block = link(entry, "block");
         String transaction = link(entry, "transaction");
         String address = link(entry, "address");
-        return usual == null
+        return defaults == null
                 ? null
                 : new Explorer(
-                        Objects.requireNonNullElse(block, usual.block()),
-                        Objects.requireNonNullElse(transaction, usual.transaction()),
-                        Objects.requireNonNullElse(address, usual.address()));
+                        Objects.requireNonNullElse(block, defaults.block()),
+                        Objects.requireNonNullElse(transaction, defaults.transaction()),
+                        Objects.requireNonNullElse(address, defaults.address()));
     }
 
     private static @Nullable String link(Section entry, String name) {

@@ -54,26 +54,26 @@ public enum DataDirectory {
     CHAIN_TERMS("demo.properties");
 
     /** The data directory of a pool that has payouts but no {@code --data}, relative to the working directory. */
-    public static final Path UNNAMED = Path.of("otedama-data");
+    public static final Path DEFAULT_PATH = Path.of("otedama-data");
 
     /** The file to which an embedded pool writes its first admin key. */
     public static final String FIRST_ADMIN_KEY = "first-admin-key.txt";
 
-    private final String place;
+    private final String relativePath;
 
-    DataDirectory(String place) {
-        this.place = place;
+    DataDirectory(String relativePath) {
+        this.relativePath = relativePath;
     }
 
     public Path in(Path data) {
-        return data.resolve(place);
+        return data.resolve(relativePath);
     }
 
     /**
      * Returns the file that lists the UTXOs locked for a payment in progress. Used by the {@code run} and
      * {@code payout} commands.
      */
-    static Path lockNotes(Path data, Network network) {
+    static Path lockedUtxosFile(Path data, Network network) {
         return data.resolve("wallet-" + network.name() + ".locks");
     }
 
@@ -128,7 +128,7 @@ public enum DataDirectory {
     }
 
     /** Returns whether there are found blocks that did not reach the nodes or the journal before the pool stopped. */
-    public static boolean hasOpenBlocks(Path data) {
+    public static boolean hasPendingBlocks(Path data) {
         try {
             return !Directories.list(BLOCKS.in(data), "*.{block,claim}").isEmpty();
         } catch (IOException e) {
@@ -141,7 +141,7 @@ public enum DataDirectory {
      *
      * @throws JournalException if the journal in this directory is replicated
      */
-    public static void requireAlone(Path data) {
+    public static void requireStandalone(Path data) {
         if (Files.exists(REPLICA_MEMBERS.in(data))) {
             throw new JournalException("the journal in " + data
                     + " is replicated by a cluster and cannot be written standalone. Use the leader's admin "
@@ -152,7 +152,7 @@ public enum DataDirectory {
     }
 
     /** Returns the data directory of one of a demo's pools, by zero-based index. */
-    public static Path demoPool(Path data, int place) {
-        return data.resolve("pool-" + (place + 1));
+    public static Path demoPool(Path data, int index) {
+        return data.resolve("pool-" + (index + 1));
     }
 }

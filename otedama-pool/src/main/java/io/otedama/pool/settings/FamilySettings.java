@@ -72,14 +72,14 @@ public record FamilySettings(
         if (!root.has(KEY)) {
             return Optional.empty();
         }
-        PluginChoice.Written written = PluginChoice.single(root, KEY);
-        CoinFamily family = written == null ? null : root.attempt(KEY, () -> CoinFamilies.named(written.name()));
-        if (written == null || family == null) {
+        PluginChoice.Spec spec = PluginChoice.single(root, KEY);
+        CoinFamily family = spec == null ? null : root.attempt(KEY, () -> CoinFamilies.named(spec.name()));
+        if (spec == null || family == null) {
             root.problems().throwIfAny();
             return Optional.empty();
         }
-        unsupportedKeys(root, family).forEach((key, problem) -> root.wrong(key, problem, "Remove it"));
-        return Optional.of(withoutWallet(family, written.given(), custom.node() == null ? daemons(root) : List.of()));
+        unsupportedKeys(root, family).forEach((key, problem) -> root.addProblem(key, problem, "Remove it"));
+        return Optional.of(withoutWallet(family, spec.parameters(), custom.node() == null ? daemons(root) : List.of()));
     }
 
     /**
@@ -91,7 +91,7 @@ public record FamilySettings(
             unsupportedKeys(root, family)
                     .forEach((key, problem) -> LOG.warn("The setting {} {}. Remove it", key, problem));
             if (root.has(WALLET)) {
-                root.wrong(
+                root.addProblem(
                         WALLET,
                         "cannot be given by URL when the " + family.name() + " node is passed as an object",
                         "Set family to " + family.name()
@@ -119,7 +119,7 @@ public record FamilySettings(
     @Override
     public FamilySettings readWallet(Section root) {
         if (!root.has(WALLET)) {
-            root.refuseWithout("a wallet", "Set wallet", "payments");
+            root.rejectWithout("a wallet", "Set wallet", "payments");
             return this;
         }
         URI url = FamilyUrl.read(root, WALLET, root.exact(WALLET));
@@ -130,7 +130,7 @@ public record FamilySettings(
     private static List<URI> daemons(Section root) {
         List<?> elements = root.elements("nodes", "url");
         if (elements.isEmpty()) {
-            root.wrong("nodes", "is missing", "Name at least one daemon as " + FamilyUrl.FORM);
+            root.addProblem("nodes", "is missing", "Name at least one daemon as " + FamilyUrl.FORM);
         }
         List<URI> daemons = new ArrayList<>();
         for (int i = 0; i < elements.size(); i++) {
@@ -157,7 +157,7 @@ public record FamilySettings(
             family.node(daemons, Objects.toString(poolAddress, ""), read).close();
             return read;
         });
-        root.problems().addFurther(read.problems());
+        root.problems().addForNewKeys(read.problems());
     }
 
     @Override

@@ -62,7 +62,7 @@ final class FamilyUrl {
                 // Reported below without the exception's message, which repeats the credentials.
             }
         }
-        section.wrong(key, "is not a URL with a host and a port", "Write it as " + FORM);
+        section.addProblem(key, "is not a URL with a host and a port", "Write it as " + FORM);
         return null;
     }
 

@@ -42,10 +42,10 @@ public record FederationSettings(
     private static final Pattern PUBLIC_HOST = Pattern.compile("[A-Za-z0-9.-]+|[0-9A-Fa-f:.]{2,45}");
 
     /** The maximum host name length that fits in the URL advertised to peer pools, {@code stratum+tcp://HOST:PORT}. */
-    private static final int MAX_HOST = 120;
+    private static final int MAX_HOST_LENGTH = 120;
 
     /** The maximum host name length when the URL also contains the Stratum V2 authority key. */
-    private static final int MAX_SV2_HOST = 64;
+    private static final int MAX_SV2_HOST_LENGTH = 64;
 
     public FederationSettings {
         members = List.copyOf(members);
@@ -120,15 +120,15 @@ public record FederationSettings(
         FederationSettings read =
                 section.record(new FederationSettings(keyFile, null, "", List.of()), Map.of("keyFile", ""));
         if (data == null) {
-            root.wrong(NAME, "needs a data directory for the pool's key", "Set data");
+            root.addProblem(NAME, "needs a data directory for the pool's key", "Set data");
         }
         if (section.elements("members").isEmpty()) {
-            section.wrong(
+            section.addProblem(
                     "members",
                     "lists no peer pool",
                     "List each peer as KEY@HOST:PORT; `federation key` prints a pool's key");
         }
-        read.builder().problems().forEach(p -> root.wrong(p.key(), p.problem(), p.remedy()));
+        read.builder().problems().forEach(p -> root.addProblem(p.key(), p.problem(), p.remedy()));
         if (read.publicHost() != null) {
             checkPublicHost(root, section, read.publicHost());
         }
@@ -136,19 +136,19 @@ public record FederationSettings(
     }
 
     private static void checkPublicHost(Section root, Section section, String host) {
-        int most = root.has("sv2") ? MAX_SV2_HOST : MAX_HOST;
+        int maxLength = root.has("sv2") ? MAX_SV2_HOST_LENGTH : MAX_HOST_LENGTH;
         if (!PUBLIC_HOST.matcher(host).matches()) {
-            section.wrong(
+            section.addProblem(
                     "publicHost",
                     "'" + host + "' is not a host name",
                     "Write the name alone, such as pool.example: the ports are those of listen, ports and sv2");
-        } else if (host.length() > most) {
-            section.wrong(
+        } else if (host.length() > maxLength) {
+            section.addProblem(
                     "publicHost",
                     "has " + host.length() + " characters",
-                    "Use a name of at most " + most + ", such as an alias (CNAME) of this one");
+                    "Use a name of at most " + maxLength + ", such as an alias (CNAME) of this one");
         } else if (!root.has("payout") || PayoutText.isNone(root)) {
-            section.wrong(
+            section.addProblem(
                     "publicHost", "advertises a pool that does not pay miners", "Set payout, or remove publicHost");
         }
     }
@@ -167,7 +167,7 @@ public record FederationSettings(
                 if (!port.isTls()) {
                     urls.add(url("stratum+tcp", port.bound()));
                 }
-                if (port.wished().tls() != TlsUse.OFF && pool.ports().tls() != null) {
+                if (port.configured().tls() != TlsUse.OFF && pool.ports().tls() != null) {
                     urls.add(url("stratum+ssl", port.bound()));
                 }
             }
@@ -180,7 +180,7 @@ public record FederationSettings(
         }
     }
 
-    private String url(String protocol, InetSocketAddress open) {
-        return protocol + "://" + HostPorts.text(Objects.requireNonNull(publicHost), open.getPort());
+    private String url(String protocol, InetSocketAddress bound) {
+        return protocol + "://" + HostPorts.text(Objects.requireNonNull(publicHost), bound.getPort());
     }
 }

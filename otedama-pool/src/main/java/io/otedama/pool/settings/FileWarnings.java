@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  */
 final class FileWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
-    private static final Pattern OF_SECRETS = Pattern.compile("(?i)(?:password|passphrase|secret)[^.]*$");
-    private static final Pattern IN_URL =
+    private static final Pattern SECRET_KEY = Pattern.compile("(?i)(?:password|passphrase|secret)[^.]*$");
+    private static final Pattern SECRET_IN_URL =
             Pattern.compile("://[^/@:]*:(?!\\$\\{\\w*}@)[^/]+@|(?:password|passphrase|secret)=(?!['\"]?\\$\\{)");
 
     private FileWarnings() {}
@@ -30,8 +30,8 @@ final class FileWarnings {
      *
      * @param settings the file's own settings, before command-line options override any
      */
-    static void ofSecrets(@Nullable Path file, Map<?, ?> settings) {
-        if (file != null && showsSecret(file, settings)) {
+    static void warnAboutSecrets(@Nullable Path file, Map<?, ?> settings) {
+        if (file != null && exposesSecret(file, settings)) {
             LOG.warn(
                     "{} contains a password and is world-readable. Run chmod 600 {}, or write the password as"
                             + " ${NAME}",
@@ -40,12 +40,12 @@ final class FileWarnings {
         }
     }
 
-    static boolean showsSecret(Path file, Map<?, ?> settings) {
-        return isForEverybody(file) && values("", settings).anyMatch(Value::isSecret);
+    static boolean exposesSecret(Path file, Map<?, ?> settings) {
+        return isWorldReadable(file) && values("", settings).anyMatch(Value::isSecret);
     }
 
     /** Warns about keys without a value, which are treated as omitted. */
-    static void ofEmptyKeys(@Nullable Path file, Map<?, ?> settings) {
+    static void warnAboutEmptyKeys(@Nullable Path file, Map<?, ?> settings) {
         List<String> empty = values("", settings)
                 .filter(value -> value.text == null)
                 .map(Value::key)
@@ -59,7 +59,7 @@ final class FileWarnings {
         }
     }
 
-    private static boolean isForEverybody(Path file) {
+    private static boolean isWorldReadable(Path file) {
         try {
             return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
         } catch (IOException | UnsupportedOperationException e) {
@@ -71,9 +71,9 @@ final class FileWarnings {
     private record Value(String key, @Nullable Object text) {
         boolean isSecret() {
             String written = String.valueOf(text);
-            boolean named = OF_SECRETS.matcher(key).find();
-            return (named && text != null && !written.startsWith("${"))
-                    || IN_URL.matcher(written).find();
+            boolean isSecretKey = SECRET_KEY.matcher(key).find();
+            return (isSecretKey && text != null && !written.startsWith("${"))
+                    || SECRET_IN_URL.matcher(written).find();
         }
     }
 

@@ -45,28 +45,29 @@ public final class GatewayOptions {
      */
     public Settings load() {
         Map<String, Object> document = YamlFile.document(config);
-        FileWarnings.ofSecrets(config, document);
+        FileWarnings.warnAboutSecrets(config, document);
         if (store != null) {
             document.put(STORE, store);
         }
         if (http != null) {
             document.put(HTTP, http);
         }
-        Section root = EnvironmentSettings.section("", document, System.getenv(), document.keySet(), this::written);
+        Section root =
+                EnvironmentSettings.section("", document, System.getenv(), document.keySet(), this::keyAsWritten);
         root.require(STORE, "Use the PostgreSQL database from the pool's store setting");
         StoreServer server = StoreServer.read(root);
         HttpPort port = HttpPort.read(root, PortSettings.readTls(root));
         if (port == null && root.isOff(HTTP)) {
-            root.wrong(HTTP, "is off", "Set the gateway's listen address as HOST:PORT");
+            root.addProblem(HTTP, "is off", "Set the gateway's listen address as HOST:PORT");
         }
-        if (port != null && port.dashboard().describesThePool()) {
-            root.wrong(
+        if (port != null && port.dashboard().hasPoolDetails()) {
+            root.addProblem(
                     DashboardSettings.KEY,
                     "can only set the logo on a separate gateway",
                     "Move its other keys into the pool's settings");
         }
         if (port != null && !port.links().isEmpty()) {
-            root.wrong(
+            root.addProblem(
                     HttpPort.LINKS,
                     "are set by the pool, not by a standalone gateway",
                     "Move them into the pool's settings");
@@ -77,7 +78,7 @@ public final class GatewayOptions {
     }
 
     /** Returns a key as the user wrote it. */
-    private String written(String key) {
+    private String keyAsWritten(String key) {
         boolean option = key.equals(STORE) ? store != null : key.equals(HTTP) && http != null;
         return option || config == null ? "--" + key : key;
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of the HTTP port that serves the dashboard, the API and the metrics.
  *
  * @param listen the bind address; port 0 picks a free port
- * @param chosen true if the address was set explicitly, which makes a port in use an error; otherwise a free port is
+ * @param explicit true if the address was set explicitly, which makes a port in use an error; otherwise a free port is
  *     used instead
  * @param access what can be read without credentials
  * @param tls the certificate for HTTPS; null for plain HTTP
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HttpPort(
         InetSocketAddress listen,
-        boolean chosen,
+        boolean explicit,
         PublicAccess access,
         @Nullable TlsFiles tls,
         List<String> origins,
@@ -56,17 +56,17 @@ public record HttpPort(
     /** Creates the settings with the default dashboard. */
     public HttpPort(
             InetSocketAddress listen,
-            boolean chosen,
+            boolean explicit,
             PublicAccess access,
             @Nullable TlsFiles tls,
             List<String> origins,
             List<String> proxies,
             List<PoolCard.Link> links) {
-        this(listen, chosen, access, tls, origins, proxies, links, DashboardSettings.DEFAULT);
+        this(listen, explicit, access, tls, origins, proxies, links, DashboardSettings.DEFAULT);
     }
 
     public HttpPort withListen(InetSocketAddress address) {
-        return new HttpPort(address, chosen, access, tls, origins, proxies, links, dashboard);
+        return new HttpPort(address, explicit, access, tls, origins, proxies, links, dashboard);
     }
 
     public HttpPort onFreePort() {
@@ -74,8 +74,8 @@ public record HttpPort(
     }
 
     /** Returns whether the only problem is that the address is in use. */
-    public static boolean isBusy(ConfigurationException refusal) {
-        return refusal.problems().stream().allMatch(problem -> problem.key().equals("http.listen"));
+    public static boolean isAddressInUse(ConfigurationException error) {
+        return error.problems().stream().allMatch(problem -> problem.key().equals("http.listen"));
     }
 
     /**
@@ -84,19 +84,19 @@ public record HttpPort(
      * @param certificate the pool's TLS certificate, if it has one
      */
     static @Nullable HttpPort read(Section root, @Nullable TlsFiles certificate) {
-        String word = ACCESS.get(Math.max(root.choice("httpAccess", ACCESS), 0));
-        PublicAccess access = PublicAccess.valueOf(word.toUpperCase(Locale.ROOT));
+        String accessName = ACCESS.get(Math.max(root.choice("httpAccess", ACCESS), 0));
+        PublicAccess access = PublicAccess.valueOf(accessName.toUpperCase(Locale.ROOT));
         boolean tls = root.flag(TLS);
         if (root.isOff("http")) {
-            for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS, DashboardSettings.KEY)) {
-                if (root.has(useless) && !isReplaced(useless, root.problems())) {
-                    root.wrong(useless, "has no effect when http is off", "Leave one of them out");
+            for (String ignoredKey : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS, DashboardSettings.KEY)) {
+                if (root.has(ignoredKey) && !isOverridden(ignoredKey, root.problems())) {
+                    root.addProblem(ignoredKey, "has no effect when http is off", "Leave one of them out");
                 }
             }
             return null;
         }
         if (tls && !root.has("tls")) {
-            root.wrong(TLS, "needs a certificate", "Set tls with a certificate and its key");
+            root.addProblem(TLS, "needs a certificate", "Set tls with a certificate and its key");
         }
         String text = root.text("http");
         InetSocketAddress listen = "off".equalsIgnoreCase(text) // An environment variable supplies "off" as text.
@@ -104,7 +104,7 @@ public record HttpPort(
                 : root.attempt("http", () -> ListenAddress.parse(text == null ? DEFAULT_LISTEN : text));
         List<String> origins = root.texts(ORIGINS).stream()
                 .map(origin -> origin.endsWith("/") ? origin.substring(0, origin.length() - 1) : origin)
-                .map(HttpPort::asBrowsersSendIt)
+                .map(HttpPort::normalizeOrigin)
                 .toList();
         List<String> proxies = root.texts(PROXIES);
         List<PoolCard.Link> links = readLinks(root);
@@ -139,12 +139,13 @@ public record HttpPort(
      * Returns whether HTTP was switched off by an override while this key comes from the file. The user should not have
      * to edit the file in that case.
      */
-    private static boolean isReplaced(String key, Problems problems) {
-        return !problems.written("http").equals("http") && problems.written(key).equals(key);
+    private static boolean isOverridden(String key, Problems problems) {
+        return !problems.displayKey("http").equals("http")
+                && problems.displayKey(key).equals(key);
     }
 
     /** Normalizes an origin as browsers do: lower case, and without the scheme's default port. */
-    private static String asBrowsersSendIt(String origin) {
+    private static String normalizeOrigin(String origin) {
         return origin.toLowerCase(Locale.ROOT).replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
     }
 }

@@ -61,8 +61,8 @@ public record MergedSettings(
         Network chain = chain(section);
         List<NodeEndpoint> nodes = NodeReader.nodes(section);
         String address = section.text("address");
-        PaymentPolicy usual = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
-        PayingWallet wallet = PayingWallet.read(section, usual);
+        PaymentPolicy defaults = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
+        PayingWallet wallet = PayingWallet.read(section, defaults);
         section.require("address", "Give the address that this coin's rewards go to");
         section.end();
         return chain == null || address == null
@@ -76,7 +76,7 @@ public record MergedSettings(
         String name = section.word("chain");
         Optional<Network> found = find(name);
         if (name != null && found.isEmpty()) {
-            section.wrong("chain", "is not a chain that supports merged mining", remedy);
+            section.addProblem("chain", "is not a chain that supports merged mining", remedy);
         }
         return found.orElse(null);
     }

@@ -57,7 +57,7 @@ public final class NodeReader {
     static List<NodeEndpoint> nodes(Section root) {
         List<?> elements = root.elements(NODES, URL);
         if (elements.isEmpty()) {
-            root.wrong(NODES, "is missing", "Name at least one node as http://user:password@127.0.0.1:8332");
+            root.addProblem(NODES, "is missing", "Name at least one node as http://user:password@127.0.0.1:8332");
         }
         return IntStream.range(0, elements.size())
                 .mapToObj(i -> node(root, i, elements.get(i)))
@@ -72,31 +72,31 @@ public final class NodeReader {
             section.end();
             return node;
         }
-        String place = NODES + '[' + index + ']';
+        String key = NODES + '[' + index + ']';
         if (element == null || element instanceof List) {
-            root.wrong(place, "is not a node", "Write a URL, or a section with url, user and password");
+            root.addProblem(key, "is not a node", "Write a URL, or a section with url, user and password");
             return null;
         }
         // Wrap the URL in a section so that environment references are expanded here too.
         Section section = root.element(NODES, index, Map.of(URL, element));
         String url = section.exact(URL);
-        boolean hasMore = hasLogin(section) || section.has(COOKIE);
-        if (hasMore && url != null && url.indexOf('@') < 0) {
+        boolean hasCredentials = hasLogin(section) || section.has(COOKIE);
+        if (hasCredentials && url != null && url.indexOf('@') < 0) {
             return fromSection(section); // The credentials come from the environment.
         }
-        return url == null ? null : root.attempt(place, () -> NodeEndpoint.parse(EnvironmentText.unquoted(url)));
+        return url == null ? null : root.attempt(key, () -> NodeEndpoint.parse(EnvironmentText.unquoted(url)));
     }
 
     private static @Nullable NodeEndpoint fromSection(Section section) {
         section.require(URL, "Write it as http://127.0.0.1:8332");
-        String written = section.exact(URL);
-        String url = written == null ? null : EnvironmentText.unquoted(written);
+        String rawUrl = section.exact(URL);
+        String url = rawUrl == null ? null : EnvironmentText.unquoted(rawUrl);
         Path cookie = section.path(COOKIE);
         boolean login = hasLogin(section);
         String user = section.exact("user");
         String password = section.exact("password");
         if (section.has(COOKIE) && login) {
-            section.wrong(COOKIE, "cannot be combined with user or password", "Give one of the two");
+            section.addProblem(COOKIE, "cannot be combined with user or password", "Give one of the two");
             return null;
         }
         if (login && (user == null || password == null)) {
@@ -111,15 +111,15 @@ public final class NodeReader {
             return null;
         }
         if (login && url.indexOf('@') >= 0) {
-            section.wrong(
+            section.addProblem(
                     URL, "contains credentials, which conflicts with " + section.key("user"), "Give one of the two");
             return null;
         }
         if (cookie != null) {
             return section.attempt(URL, () -> NodeEndpoint.cookie(url, cookie));
         }
-        String whole = user == null || password == null ? url : withLogin(url, user, password);
-        return section.attempt(URL, () -> NodeEndpoint.parse(whole));
+        String fullUrl = user == null || password == null ? url : withLogin(url, user, password);
+        return section.attempt(URL, () -> NodeEndpoint.parse(fullUrl));
     }
 
     private static boolean hasLogin(Section section) {
@@ -147,9 +147,9 @@ public final class NodeReader {
             builder(nodes, zmq).build().close();
         } catch (ConfigurationException e) {
             for (ConfigProblem problem : e.problems()) {
-                boolean ofZmq = problem.key().equals("zmq");
-                if (ofZmq || !nodes.isEmpty()) { // An empty node list has already been reported.
-                    root.wrong(ofZmq ? "zmq" : NODES, problem.problem(), problem.remedy());
+                boolean isZmqProblem = problem.key().equals("zmq");
+                if (isZmqProblem || !nodes.isEmpty()) { // An empty node list has already been reported.
+                    root.addProblem(isZmqProblem ? "zmq" : NODES, problem.problem(), problem.remedy());
                 }
             }
         }
@@ -167,7 +167,7 @@ public final class NodeReader {
      * Loads each known chain's {@code NAME.txt} next to the settings file. A definition that is older than the built-in
      * one has no effect.
      */
-    static void newerChains(Path settings, Problems problems) {
+    static void loadNewerChains(Path settings, Problems problems) {
         for (Path file : chainFilesBeside(settings)) {
             problems.attempt(
                     fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
@@ -189,8 +189,8 @@ public final class NodeReader {
             LOG.warn(
                     "Ignoring chain file {}, which cannot be read: {}",
                     file,
-                    e instanceof ConfigurationException large
-                            ? large.problems().get(0).problem()
+                    e instanceof ConfigurationException tooLarge
+                            ? tooLarge.problems().get(0).problem()
                             : e.toString());
             return false;
         }

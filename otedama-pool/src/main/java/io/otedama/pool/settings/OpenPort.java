@@ -11,26 +11,26 @@ import java.util.stream.IntStream;
 /**
  * A Stratum port that has been bound.
  *
- * @param wished the port as configured
+ * @param configured the port as configured
  * @param bound the actual address, which differs if port 0 was configured
  */
-public record OpenPort(StratumPort wished, InetSocketAddress bound) {
+public record OpenPort(StratumPort configured, InetSocketAddress bound) {
     /** Returns all of a pool's ports, with the {@code listen} port first. */
     public static List<OpenPort> of(PoolSettings settings, StratumServer server) {
-        List<StratumPort> wished = settings.stratumPorts();
+        List<StratumPort> configured = settings.stratumPorts();
         List<InetSocketAddress> bound = server.localAddresses();
-        return IntStream.range(0, wished.size())
-                .mapToObj(i -> new OpenPort(wished.get(i), bound.get(i)))
+        return IntStream.range(0, configured.size())
+                .mapToObj(i -> new OpenPort(configured.get(i), bound.get(i)))
                 .toList();
     }
 
     /** Returns the host as it was configured, with the port that was actually bound. */
     public String address() {
-        return ListenAddress.show(wished.listen(), bound.getPort());
+        return ListenAddress.format(configured.listen(), bound.getPort());
     }
 
     /** Returns whether the port requires TLS. */
     public boolean isTls() {
-        return wished.tls() == TlsUse.REQUIRED;
+        return configured.tls() == TlsUse.REQUIRED;
     }
 }

@@ -42,7 +42,7 @@ public record PayingWallet(
      * Maps {@link PaymentPolicy} names to their spelling in the {@code payments} section. An empty string marks a
      * component that is not read from a key of its own name.
      */
-    private static final Map<String, String> WORDS = Map.of(
+    private static final Map<String, String> SETTING_NAMES = Map.of(
             "feePayer",
             "fee",
             "WALLET",
@@ -76,14 +76,14 @@ public record PayingWallet(
     /** Reads the policy for a wallet that the application supplies as an object. */
     static Function<Network, PaymentPolicy> readForCustom(Section root) {
         root.skip(WALLET);
-        root.refuseWithout("a wallet URL", "Unlock your Wallet yourself", PASSPHRASE);
+        root.rejectWithout("a wallet URL", "Unlock your Wallet yourself", PASSPHRASE);
         return readChecked(root, PaymentPolicy.defaults())::forChain;
     }
 
     /** Reads a policy and validates the miner addresses in it. */
     static PaymentPolicy readChecked(Section coin, PaymentPolicy defaults) {
         PaymentPolicy policy = readPolicy(coin, defaults);
-        checkMiners(coin, policy);
+        checkMinerAddresses(coin, policy);
         return policy;
     }
 
@@ -126,7 +126,7 @@ public record PayingWallet(
     public CoreWallet open(@Nullable Path data, Network network) {
         CoreWalletBuilder builder = CoreWallet.builder().endpoint(endpoint).network(network);
         if (data != null) {
-            builder.lockNotes(DataDirectory.lockNotes(data, network))
+            builder.lockNotes(DataDirectory.lockedUtxosFile(data, network))
                     .changeAddressFile(DataDirectory.changeAddress(data, network));
         }
         return (passphrase == null ? builder : builder.passphrase(passphrase)).build();
@@ -142,10 +142,10 @@ public record PayingWallet(
         String url = section.exact(WALLET);
         String passphrase = section.exact(PASSPHRASE);
         if (url == null) {
-            section.refuseWithout("a wallet", "Set wallet", PASSPHRASE, PAYMENTS);
+            section.rejectWithout("a wallet", "Set wallet", PASSPHRASE, PAYMENTS);
             return null;
         }
-        checkMiners(section, policy);
+        checkMinerAddresses(section, policy);
         NodeEndpoint endpoint = endpoint(section, url);
         return endpoint == null
                 ? null
@@ -156,43 +156,43 @@ public record PayingWallet(
      * Checks that the miner addresses belong to the chain that rewards are paid on. Some chains share an address
      * format, so the chain with the fewest problems is used.
      */
-    private static void checkMiners(Section coin, PaymentPolicy policy) {
+    private static void checkMinerAddresses(Section coin, PaymentPolicy policy) {
         // Avoids reporting an invalid address twice.
         String address = coin.problems().isEmpty() ? coin.text("address") : null;
         Network.known().stream()
                 .filter(chain -> address == null || Address.isValid(address, chain))
                 .map(policy::thresholdProblems)
                 .min(Comparator.comparingInt(List::size))
-                .ifPresent(found -> found.forEach(p -> coin.wrong(p.key(), p.problem(), p.remedy())));
+                .ifPresent(found -> found.forEach(p -> coin.addProblem(p.key(), p.problem(), p.remedy())));
     }
 
     /** Reads {@code feeRate}, which fixes the rate, or {@code feeTarget}, the confirmation target of the node's estimate. */
-    private static FeeRate feeRate(Section payments, FeeRate usual) {
+    private static FeeRate feeRate(Section payments, FeeRate defaults) {
         long fixed = payments.baseUnits("feeRate", 0);
-        int target = payments.integer("feeTarget", usual.targetBlocks());
+        int target = payments.integer("feeTarget", defaults.targetBlocks());
         if (fixed < 0) {
-            payments.wrong(
+            payments.addProblem(
                     "feeRate", "is " + fixed, "Use base units per 1,000 virtual bytes, or 0 for the node's estimate");
         } else if (target < 1 || target > FeeRate.MAX_TARGET_BLOCKS) {
-            payments.wrong("feeTarget", "is " + target, "Use 1 to " + FeeRate.MAX_TARGET_BLOCKS + " blocks");
+            payments.addProblem("feeTarget", "is " + target, "Use 1 to " + FeeRate.MAX_TARGET_BLOCKS + " blocks");
         } else {
-            return fixed > 0 ? FeeRate.fixed(fixed) : FeeRate.estimated(target, usual.unitsPerKilobyte());
+            return fixed > 0 ? FeeRate.fixed(fixed) : FeeRate.estimated(target, defaults.unitsPerKilobyte());
         }
-        return usual;
+        return defaults;
     }
 
     /** Reads a coin's {@code payments} section, for the pool and for the commands that pay in its place. */
     static PaymentPolicy readPolicy(Section coin, PaymentPolicy defaults) {
-        PaymentPolicy object = coin.overlay(PAYMENTS, PaymentPolicy.class);
+        PaymentPolicy fromCode = coin.overlay(PAYMENTS, PaymentPolicy.class);
         PaymentPolicy base =
-                object == null ? defaults : ExplicitValues.withDefaults(object, PaymentPolicy.defaults(), defaults);
+                fromCode == null ? defaults : ExplicitValues.withDefaults(fromCode, PaymentPolicy.defaults(), defaults);
         Section payments = coin.section(PAYMENTS);
         FeeRate rate = feeRate(payments, base.feeRate());
         if (!ExplicitValues.isSet(base, "feeRate")) {
             base = base.withFeeRate(rate);
         }
-        PaymentPolicy policy = payments.recordBeneath(base, WORDS);
-        policy.problems().forEach(p -> coin.wrong(p.key(), p.problem(), p.remedy()));
+        PaymentPolicy policy = payments.recordWithOverrides(base, SETTING_NAMES);
+        policy.problems().forEach(p -> coin.addProblem(p.key(), p.problem(), p.remedy()));
         return policy;
     }
 }

@@ -18,36 +18,36 @@ final class PayoutReader {
 
     /** Reads the payout scheme. Returns null if none is set, or after recording a problem with it. */
     static @Nullable PayoutTerms read(Section root) {
-        PayoutTerms object = root.overlay(KEY, PayoutTerms.class);
-        if (object != null && ExplicitValues.isSet(object, "parameters")) {
-            return object; // The terms were parsed or constructed with parameters, so they are complete.
+        PayoutTerms fromCode = root.overlay(KEY, PayoutTerms.class);
+        if (fromCode != null && ExplicitValues.isSet(fromCode, "parameters")) {
+            return fromCode; // The terms were parsed or constructed with parameters, so they are complete.
         }
         String text = root.text(KEY);
         if (text == null || PayoutText.isNone(text)) {
-            return object;
+            return fromCode;
         }
         try {
-            PayoutTerms written = PayoutText.parse(text);
-            return object == null ? written : merge(object, written);
+            PayoutTerms fromSettings = PayoutText.parse(text);
+            return fromCode == null ? fromSettings : merge(fromCode, fromSettings);
         } catch (ConfigurationException e) {
             root.problems().addAll(e, key -> key);
-            return object;
+            return fromCode;
         }
     }
 
-    private static PayoutTerms merge(PayoutTerms object, PayoutTerms written) {
-        boolean setsFee = ExplicitValues.isSet(object, FEE);
-        if (object.scheme().equals(written.scheme())) {
-            return setsFee ? written.withFee(object.feeBasisPoints()) : written;
+    private static PayoutTerms merge(PayoutTerms fromCode, PayoutTerms fromSettings) {
+        boolean setsFee = ExplicitValues.isSet(fromCode, FEE);
+        if (fromCode.scheme().equals(fromSettings.scheme())) {
+            return setsFee ? fromSettings.withFee(fromCode.feeBasisPoints()) : fromSettings;
         }
         // A fee that was meant for one scheme is not charged under another.
-        if ((written.feeBasisPoints() > 0 && !setsFee) || written.donationBasisPoints() > 0) {
+        if ((fromSettings.feeBasisPoints() > 0 && !setsFee) || fromSettings.donationBasisPoints() > 0) {
             LOG.warn(
                     "The settings have a fee or donation for {}, which does not apply because the application selects"
                             + " {}. Remove payout from the settings, or pass all terms as text, such as"
                             + " payout(\"{}:fee=1%\")",
-                    written.scheme(), object.scheme(), object.scheme());
+                    fromSettings.scheme(), fromCode.scheme(), fromCode.scheme());
         }
-        return object;
+        return fromCode;
     }
 }

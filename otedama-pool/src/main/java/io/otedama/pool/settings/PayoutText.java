@@ -36,23 +36,24 @@ public final class PayoutText {
      * @throws ConfigurationException listing every error
      */
     public static PayoutTerms parse(String text) {
-        String tight = text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");
-        int colon = tight.indexOf(':');
-        String scheme = colon < 0 ? tight : tight.substring(0, colon);
+        String compact = text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");
+        int colon = compact.indexOf(':');
+        String scheme = colon < 0 ? compact : compact.substring(0, colon);
         // Used only for built-in schemes: a plug-in's name may contain upper-case letters.
-        String lower = scheme.toLowerCase(Locale.ROOT);
-        String parameters = tight.substring(scheme.length());
+        String lowerCaseScheme = scheme.toLowerCase(Locale.ROOT);
+        String parameters = compact.substring(scheme.length());
         Matcher comma = COMMA_IN_NUMBER.matcher(parameters);
         if (comma.find()) {
             throw new ConfigurationException(
-                    "payout." + lower + "." + comma.group(1),
+                    "payout." + lowerCaseScheme + "." + comma.group(1),
                     "has a comma in its number",
                     comma.group(3) == null
                             ? "Use a dot as the decimal separator, and no thousands separator"
                             : "Write " + comma.group(1) + "=" + comma.group(2).replace(',', '.') + "%");
         }
-        String terms = PayoutSchemes.builtIn().contains(lower)
-                ? lower + KEY.matcher(parameters).replaceAll(key -> key.group().toLowerCase(Locale.ROOT))
+        String terms = PayoutSchemes.builtIn().contains(lowerCaseScheme)
+                ? lowerCaseScheme
+                        + KEY.matcher(parameters).replaceAll(key -> key.group().toLowerCase(Locale.ROOT))
                 : scheme + parameters;
         return PayoutTerms.parse(terms);
     }

@@ -36,17 +36,17 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     /** Matches one comma-separated part. A comma inside a quoted value is not a separator. */
     private static final Pattern PIECE = Pattern.compile("[^,=]*=\\s*(?:\"[^\"]*\"|'[^']*')\\s*(?=,|$)|[^,]+");
 
-    private static final Pattern FORM = Pattern.compile(
+    private static final Pattern PIECE_SYNTAX = Pattern.compile(
             "(?:(?<name>[\\w-]+)\\s*(?::\\s*|$))?(?:(?<key>[\\w.-]+)\\s*=\\s*(?<value>.*))?", Pattern.DOTALL);
 
     /** Matches a variable in place of a plug-in name. Its value may include parameters. */
-    private static final Pattern WHOLE = Pattern.compile("(?<=^|,)\\s*\\$\\{\\w+}");
+    private static final Pattern WHOLE_VARIABLE = Pattern.compile("(?<=^|,)\\s*\\$\\{\\w+}");
 
-    private static final String WRITE =
+    private static final String SYNTAX_HINT =
             "Write NAME:key=value,key=value, and a value with a comma in quotes or as ${NAME}";
 
     /** A plug-in's name and parameters as they appear in the settings. */
-    record Written(String name, Map<String, String> given) {}
+    record Spec(String name, Map<String, String> parameters) {}
 
     /**
      * Returns the values in a setting's text by {@code NAME.key}, as they are written. Loads no plug-in, resolves no variable
@@ -56,7 +56,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         Map<String, String> values = new TreeMap<>();
         String name = "";
         for (Matcher pieces = PIECE.matcher(text); pieces.find(); ) {
-            Matcher piece = FORM.matcher(pieces.group().strip());
+            Matcher piece = PIECE_SYNTAX.matcher(pieces.group().strip());
             if (piece.matches()) {
                 name = Objects.requireNonNullElse(piece.group("name"), name);
                 if (piece.group("key") != null) {
@@ -68,10 +68,10 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     }
 
     /** Reads a key that names at most one plug-in; null if it names none. */
-    static @Nullable Written single(Section root, String setting) {
-        List<Written> all = written(root, setting);
+    static @Nullable Spec single(Section root, String setting) {
+        List<Spec> all = parseSpecs(root, setting);
         if (all.size() > 1) {
-            root.wrong(setting, "names more than one", WRITE);
+            root.addProblem(setting, "names more than one", SYNTAX_HINT);
         }
         return all.isEmpty() ? null : all.get(0);
     }
@@ -80,16 +80,17 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
      * Reads the plug-ins of one key, each in the same syntax as {@code payout}: {@code NAME:key=value,key=value}.
      * Records every problem.
      */
-    static <O, P extends Plugin<O>> List<PluginChoice<O>> read(Section root, String setting, Class<P> kind) {
+    static <O, P extends Plugin<O>> List<PluginChoice<O>> read(Section root, String setting, Class<P> type) {
         Problems problems = root.problems();
         List<PluginChoice<O>> chosen = new ArrayList<>();
-        String before = "";
-        for (Written one : written(root, setting)) {
+        String previous = "";
+        for (Spec spec : parseSpecs(root, setting)) {
             // Do not echo an unknown name that follows a parameter: it may be the rest of a password.
-            String shown = before.isEmpty() ? "'" + one.name + "'" : "the text after the parameters of " + before;
+            String displayName =
+                    previous.isEmpty() ? "'" + spec.name + "'" : "the text after the parameters of " + previous;
             PluginChoice<O> choice = problems.attempt(
-                    key -> key, () -> configure(setting, one, find(setting, kind, one.name, shown), problems));
-            before = one.given.isEmpty() && before.isEmpty() ? "" : choice == null ? setting : one.name;
+                    key -> key, () -> configure(setting, spec, find(setting, type, spec.name, displayName), problems));
+            previous = spec.parameters.isEmpty() && previous.isEmpty() ? "" : choice == null ? setting : spec.name;
             if (choice != null) {
                 chosen.add(choice);
             }
@@ -101,61 +102,62 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
      * Parses the plug-in names and parameters of one key. YAML also splits a bracketed list at the commas between
      * parameters, so all elements are joined and parsed as one text.
      */
-    private static List<Written> written(Section root, String setting) {
-        List<Written> all = new ArrayList<>();
+    private static List<Spec> parseSpecs(Section root, String setting) {
+        List<Spec> all = new ArrayList<>();
         String text = root.isOff(setting) ? "" : root.joined(setting, "strings such as NAME:key=value");
-        Matcher pieces = PIECE.matcher(WHOLE.matcher(text)
+        Matcher pieces = PIECE.matcher(WHOLE_VARIABLE
+                .matcher(text)
                 .replaceAll(whole -> Matcher.quoteReplacement(
                         Objects.requireNonNullElse(root.piece(setting, setting, whole.group()), ""))));
         while (pieces.find()) {
-            Matcher piece = FORM.matcher(pieces.group().strip());
+            Matcher piece = PIECE_SYNTAX.matcher(pieces.group().strip());
             if (!piece.matches() || (all.isEmpty() && piece.group("name") == null)) {
-                root.wrong(setting, "has a part that is neither NAME nor key=value", WRITE);
+                root.addProblem(setting, "has a part that is neither NAME nor key=value", SYNTAX_HINT);
                 return List.of();
             }
             if (piece.group("name") != null) {
-                all.add(new Written(
+                all.add(new Spec(
                         piece.group("name").toLowerCase(Locale.ROOT), new TreeMap<>(String.CASE_INSENSITIVE_ORDER)));
             }
-            Written last = all.get(all.size() - 1);
+            Spec last = all.get(all.size() - 1);
             String key = piece.group("key");
             if (key != null) {
-                String place = setting + "." + last.name + "." + key;
-                String value = root.piece(setting, place, EnvironmentText.unquoted(piece.group("value")));
-                if (last.given.put(key, value == null ? "" : value) != null) {
-                    root.wrong(place, "is given twice", "Give it once");
+                String parameterKey = setting + "." + last.name + "." + key;
+                String value = root.piece(setting, parameterKey, EnvironmentText.unquoted(piece.group("value")));
+                if (last.parameters.put(key, value == null ? "" : value) != null) {
+                    root.addProblem(parameterKey, "is given twice", "Give it once");
                 }
             }
         }
         return all;
     }
 
-    private static <P extends Plugin<?>> P find(String setting, Class<P> kind, String name, String shown) {
-        List<P> all = Providers.load(kind, Thread.currentThread().getContextClassLoader(), setting);
+    private static <P extends Plugin<?>> P find(String setting, Class<P> type, String name, String displayName) {
+        List<P> all = Providers.load(type, Thread.currentThread().getContextClassLoader(), setting);
         return Providers.named(
                 setting,
                 name,
                 all,
                 Plugin::name,
-                known -> new ConfigurationException(
+                installed -> new ConfigurationException(
                         setting,
-                        "no " + kind.getSimpleName() + " is called " + shown,
-                        (known.isEmpty() ? "None is installed" : "There are " + known) + "; " + Providers.REMEDY + ". "
-                                + WRITE));
+                        "no " + type.getSimpleName() + " is called " + displayName,
+                        (installed.isEmpty() ? "None is installed" : "There are " + installed) + "; " + Providers.REMEDY
+                                + ". " + SYNTAX_HINT));
     }
 
-    private static <O> PluginChoice<O> configure(String setting, Written written, Plugin<O> plugin, Problems problems) {
-        String key = setting + "." + written.name;
+    private static <O> PluginChoice<O> configure(String setting, Spec spec, Plugin<O> plugin, Problems problems) {
+        String key = setting + "." + spec.name;
         String origin = Providers.describe(plugin);
-        PluginParameters parameters = new PluginParameters(key, written.given);
+        PluginParameters parameters = new PluginParameters(key, spec.parameters);
         O opener;
         try {
             opener = Objects.requireNonNull(plugin.configure(parameters), "configure returned null");
         } catch (RuntimeException | Error e) {
             throw new ConfigurationException(
-                    key, failure(origin + " cannot be configured", e, parameters), Providers.remedy(e));
+                    key, describeFailure(origin + " cannot be configured", e, parameters), Providers.remedy(e));
         }
-        problems.addFurther(parameters.problems().stream()
+        problems.addForNewKeys(parameters.problems().stream()
                 .map(p -> new ConfigProblem(p.key(), p.problem() + " (" + origin + ")", p.remedy()))
                 .toList());
         return new PluginChoice<>(key, origin, opener, parameters);
@@ -165,17 +167,17 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
      * Describes a plug-in's exception, with its parameter values masked. The exception itself must not be logged or
      * rethrown, because it may contain them.
      */
-    public String failure(String what, Throwable thrown) {
-        return failure(origin + " " + what, thrown, parameters);
+    public String describeFailure(String summary, Throwable thrown) {
+        return describeFailure(origin + " " + summary, thrown, parameters);
     }
 
-    private static String failure(String what, Throwable thrown, PluginParameters parameters) {
-        LOG.debug("{} at {}", what, List.of(thrown.getStackTrace()));
+    private static String describeFailure(String summary, Throwable thrown, PluginParameters parameters) {
+        LOG.debug("{} at {}", summary, List.of(thrown.getStackTrace()));
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .map(e ->
                         e.getClass().getName() + (e.getMessage() == null ? "" : ": " + parameters.hide(e.getMessage())))
-                .collect(Collectors.joining(", caused by ", what + ": ", ""));
+                .collect(Collectors.joining(", caused by ", summary + ": ", ""));
     }
 
     @Override

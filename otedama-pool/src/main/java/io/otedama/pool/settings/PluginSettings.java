@@ -22,9 +22,9 @@ public record PluginSettings(
         @Nullable PluginChoice<LoginPlugin.Opener> login,
         List<PluginChoice<Callable<PoolListener>>> listeners,
         List<PluginChoice<Callable<MetricsSink>>> metrics,
-        OfHost host,
+        HostObjects host,
         @Nullable MinerPassword minerPassword) {
-    static final PluginSettings NONE = new PluginSettings(null, List.of(), List.of(), OfHost.NONE, null);
+    static final PluginSettings NONE = new PluginSettings(null, List.of(), List.of(), HostObjects.NONE, null);
 
     private static final String PASSWORD = "minerPassword";
 
@@ -32,8 +32,9 @@ public record PluginSettings(
      * The objects that the embedding application supplies in code rather than as plug-ins. The application owns them,
      * and they may outlive a pool.
      */
-    public record OfHost(@Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {
-        static final OfHost NONE = new OfHost(null, List.of(), List.of());
+    public record HostObjects(
+            @Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {
+        static final HostObjects NONE = new HostObjects(null, List.of(), List.of());
     }
 
     /**
@@ -41,16 +42,16 @@ public record PluginSettings(
      *
      * @param host null for a command that runs no pool, and so needs neither the plug-ins' jars nor their variables
      */
-    static PluginSettings read(Section root, @Nullable OfHost host) {
+    static PluginSettings read(Section root, @Nullable HostObjects host) {
         if (host == null) {
             root.skip("login", "listeners", "metrics", PASSWORD);
             return NONE;
         }
         List<PluginChoice<LoginPlugin.Opener>> logins = PluginChoice.read(root, "login", LoginPlugin.class);
         if (logins.size() > 1) {
-            root.wrong("login", "names " + logins.size() + " plug-ins", "Name one");
+            root.addProblem("login", "names " + logins.size() + " plug-ins", "Name one");
         } else if (!logins.isEmpty() && host.login() != null) {
-            root.wrong("login", "conflicts with the application's own MinerAuthenticator", "Use one of the two");
+            root.addProblem("login", "conflicts with the application's own MinerAuthenticator", "Use one of the two");
         }
         String password = root.exact(PASSWORD);
         return new PluginSettings(

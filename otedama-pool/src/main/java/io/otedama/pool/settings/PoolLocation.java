@@ -89,7 +89,7 @@ public final class PoolLocation {
         root.problems().attempt(key -> key, CoinFamilies::load);
         Path file = file();
         if (file != null) {
-            NodeReader.newerChains(file, root.problems());
+            NodeReader.loadNewerChains(file, root.problems());
         }
         Path chains = root.path("chains");
         if (chains != null) {
@@ -104,7 +104,7 @@ public final class PoolLocation {
             return root.path(DATA);
         }
         if (root.has("payout")) {
-            return DataDirectory.UNNAMED;
+            return DataDirectory.DEFAULT_PATH;
         }
         throw new ConfigurationException(
                 "--data",

@@ -141,7 +141,7 @@ public final class PoolOptions extends SharedOptions {
     /** The settings of an embedding application; null for a command. */
     private @Nullable Map<?, ?> hosted;
 
-    private PluginSettings.@Nullable OfHost host = PluginSettings.OfHost.NONE;
+    private PluginSettings.@Nullable HostObjects host = PluginSettings.HostObjects.NONE;
     private Map<String, String> processVariables = System.getenv();
     private CodeSettings code = new CodeSettings();
     private CustomParts custom = CustomParts.NONE;
@@ -152,7 +152,7 @@ public final class PoolOptions extends SharedOptions {
      * @param settings in the form that {@link FlatSettings} accepts; used only if there is no file
      */
     public static PoolOptions ofHost(
-            @Nullable Path file, Map<?, ?> settings, Map<String, String> variables, PluginSettings.OfHost host) {
+            @Nullable Path file, Map<?, ?> settings, Map<String, String> variables, PluginSettings.HostObjects host) {
         PoolOptions options = new PoolOptions();
         options.config = file;
         options.hosted = file == null ? settings : null;
@@ -199,23 +199,23 @@ public final class PoolOptions extends SharedOptions {
         Problems problems = new Problems(this::written);
         Map<String, Object> document =
                 hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
-        FileWarnings.ofSecrets(config, document);
+        FileWarnings.warnAboutSecrets(config, document);
         document.putAll(options());
         code.applyTo(document, processVariables, problems);
         if (cookie != null && nodes == null) {
             problems.add("cookie", "has no effect without --node", "Add the --node that the cookie belongs to");
         }
         if (config != null) {
-            NodeReader.newerChains(config, problems);
+            NodeReader.loadNewerChains(config, problems);
         }
         EnvironmentSettings variables = variables();
         EnvironmentText environment = references.with(variables);
         PoolSettings settings =
                 new SettingsReader(new Section("", document, problems, environment), problems).read(host, custom);
-        variables.doubts().forEach(doubt -> LOG.warn("Unknown environment variable {}", doubt));
-        FileWarnings.ofEmptyKeys(config, document);
+        variables.typoWarnings().forEach(unknown -> LOG.warn("Unknown environment variable {}", unknown));
+        FileWarnings.warnAboutEmptyKeys(config, document);
         environment
-                .quoted()
+                .quotedVariables()
                 .forEach(name -> LOG.warn(
                         "The value of ${{}} is enclosed in quotes, which count as part of a password. Docker does"
                                 + " not strip quotes in environment files; remove them unless they belong to the value",
@@ -229,11 +229,11 @@ public final class PoolOptions extends SharedOptions {
      */
     public void useDefaultFile() {
         Path file = defaultFile();
-        boolean isComplemented = !file.equals(DEFAULT_FILE)
+        boolean variablesOnlySupplement = !file.equals(DEFAULT_FILE)
                 && options().isEmpty()
                 && !variables().has("nodes")
                 && !variables().has("upstreams");
-        if (config == null && isComplemented) {
+        if (config == null && variablesOnlySupplement) {
             config = file;
             LOG.info("Reading the settings from {}", file);
         }
@@ -279,19 +279,19 @@ public final class PoolOptions extends SharedOptions {
     }
 
     private EnvironmentSettings variables() {
-        Set<String> replaced = new HashSet<>(options().keySet());
-        replaced.addAll(code.keys());
-        return new EnvironmentSettings(processVariables, replaced);
+        Set<String> overridden = new HashSet<>(options().keySet());
+        overridden.addAll(code.keys());
+        return new EnvironmentSettings(processVariables, overridden);
     }
 
     /** Returns a settings key as the user wrote it. */
     @Override
     public String written(String key) {
-        return variables().written(key).orElseGet(() -> inFileOrOption(key));
+        return variables().sourceOf(key).orElseGet(() -> inFileOrOption(key));
     }
 
     private String inFileOrOption(String key) {
-        String root = root(key);
+        String root = topLevelKey(key);
         if ((config != null || hosted != null)
                 && !root.equals("cookie")
                 && !options().containsKey(root)) {

@@ -112,18 +112,19 @@ public record PoolSettings(
                 .toList();
     }
 
-    private List<PoolConfig.Merged> mergedCoins(boolean wallets) {
+    private List<PoolConfig.Merged> mergedCoins(boolean checkWallets) {
         return merged.stream()
-                .map(aux ->
-                        new PoolConfig.Merged(aux.key(), aux.chain(), aux.address(), wallets && aux.wallet() != null))
+                .map(aux -> new PoolConfig.Merged(
+                        aux.key(), aux.chain(), aux.address(), checkWallets && aux.wallet() != null))
                 .toList();
     }
 
-    private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
+    private List<ConfigProblem> problems(@Nullable Network chain, boolean checkWallets) {
         WorkSources sources = upstreams.open();
-        List<ConfigProblem> ofEngine = engine.problems(chain, wallets && hasWallet(), mergedCoins(wallets));
+        List<ConfigProblem> engineProblems =
+                engine.problems(chain, checkWallets && hasWallet(), mergedCoins(checkWallets));
         return Stream.of(
-                        sources.applicable(ofEngine, address()),
+                        sources.applicable(engineProblems, address()),
                         sources.problems(chain, payout() != null),
                         sources.earningsProblems(payout(), address(), !isWithoutNodes(), hasWallet()))
                 .flatMap(List::stream)
@@ -158,7 +159,7 @@ public record PoolSettings(
 
     /** Returns every Stratum V1 port, with the {@code listen} port first. */
     public List<StratumPort> stratumPorts() {
-        return Stream.concat(Stream.of(StratumPort.of(listen)), ports.further().stream())
+        return Stream.concat(Stream.of(StratumPort.of(listen)), ports.additional().stream())
                 .toList();
     }
 
@@ -176,22 +177,23 @@ public record PoolSettings(
      * Returns the listen addresses by settings key. HTTP is included only if its address was set explicitly, and a port
      * that Stratum V1 and V2 share appears once.
      */
-    public Map<String, InetSocketAddress> places() {
-        Map<String, InetSocketAddress> places = new LinkedHashMap<>();
-        places.put("listen", listen);
+    public Map<String, InetSocketAddress> listenAddresses() {
+        Map<String, InetSocketAddress> listenAddresses = new LinkedHashMap<>();
+        listenAddresses.put("listen", listen);
         if (sv2 != null && !sv2.listen().equals(listen)) {
-            places.put("sv2", sv2.listen());
+            listenAddresses.put("sv2", sv2.listen());
         }
-        for (int i = 0; i < ports.further().size(); i++) {
-            places.put("ports[" + i + "].listen", ports.further().get(i).listen());
+        for (int i = 0; i < ports.additional().size(); i++) {
+            listenAddresses.put(
+                    "ports[" + i + "].listen", ports.additional().get(i).listen());
         }
         if (federation != null && federation.listen() != null) {
-            places.put("federation.listen", federation.listen());
+            listenAddresses.put("federation.listen", federation.listen());
         }
-        if (http != null && http.chosen()) {
-            places.put("http", http.listen());
+        if (http != null && http.explicit()) {
+            listenAddresses.put("http", http.listen());
         }
-        return places;
+        return listenAddresses;
     }
 
     /** Returns the name of the configured proof-of-work algorithm, or null if none is set. */

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings for the network side of Stratum: additional ports, TLS, load balancers and firmware quirks. Immutable.
  *
- * @param further the ports in addition to {@code listen}, each with its own difficulty and TLS policy
+ * @param additional the ports in addition to {@code listen}, each with its own difficulty and TLS policy
  * @param tls the TLS certificate and key; null if TLS is not available on any port
  * @param proxies networks of load balancers that must send a PROXY header
  * @param firmware a file that extends the built-in table of miner firmware limits; null for none
  */
 public record PortSettings(
-        List<StratumPort> further,
+        List<StratumPort> additional,
         @Nullable TlsFiles tls,
         List<String> proxies,
         @Nullable Path firmware) {
@@ -40,22 +40,22 @@ public record PortSettings(
             Map.of("difficulty", Set.of("start", "min"), "start", Set.of("difficulty"), "min", Set.of("difficulty")));
 
     public PortSettings {
-        further = List.copyOf(further);
+        additional = List.copyOf(additional);
         proxies = List.copyOf(proxies);
     }
 
     /**
      * Reads {@code tls}, {@code proxies}, {@code ports} and {@code firmware}.
      *
-     * @param pools the pool-wide difficulty settings, which bound every port
+     * @param poolDifficulty the pool-wide difficulty settings, which bound every port
      */
-    static PortSettings read(Section root, ShareDifficulty pools) {
+    static PortSettings read(Section root, ShareDifficulty poolDifficulty) {
         TlsFiles tls = readTls(root);
         List<StratumPort> ports = root
                 .sections(
                         "ports", "listen", "Give each entry a listen: HOST:PORT, with its other keys indented below it")
                 .stream()
-                .map(section -> port(section, root, pools))
+                .map(section -> port(section, root, poolDifficulty))
                 .filter(Objects::nonNull)
                 .toList();
         var unused = root.networks("proxies");
@@ -86,49 +86,52 @@ public record PortSettings(
         static final Port UNSET = new Port(null, TlsUse.ALLOWED, null, null, null);
     }
 
-    private static @Nullable StratumPort port(Section section, Section root, ShareDifficulty pools) {
+    private static @Nullable StratumPort port(Section section, Section root, ShareDifficulty poolDifficulty) {
         Port port = section.record(Port.UNSET);
         section.require("listen", "Write HOST:PORT");
         if (port.tls() == TlsUse.REQUIRED && !root.has("tls")) {
-            section.wrong("tls", "has no certificate", "Set tls.certificate and tls.key");
+            section.addProblem("tls", "has no certificate", "Set tls.certificate and tls.key");
         }
-        PortDifficulty difficulty = difficulty(section, port, pools);
+        PortDifficulty difficulty = difficulty(section, port, poolDifficulty);
         return port.listen() == null
                 ? null
                 : StratumPort.of(port.listen()).withTls(port.tls()).withDifficulty(difficulty);
     }
 
-    private static PortDifficulty difficulty(Section section, Port port, ShareDifficulty pools) {
+    private static PortDifficulty difficulty(Section section, Port port, ShareDifficulty poolDifficulty) {
         for (String name : new String[] {"difficulty", "start", "min"}) {
-            if (section.has(name) && pools.fixed() != null) {
-                section.wrong(
+            if (section.has(name) && poolDifficulty.fixed() != null) {
+                section.addProblem(
                         name,
                         "has no effect, because the pool's difficulty is fixed",
                         "Remove it, or replace the pool's fixed difficulty with vardiff");
             }
             if (!name.equals("difficulty") && section.has(name) && section.has("difficulty")) {
-                section.wrong(name, "cannot be combined with " + section.key("difficulty"), "Remove one of the two");
+                section.addProblem(
+                        name, "cannot be combined with " + section.key("difficulty"), "Remove one of the two");
             }
         }
-        requireWithin(section, "difficulty", port.difficulty(), pools);
-        requireWithin(section, "start", port.start(), pools);
+        requireWithin(section, "difficulty", port.difficulty(), poolDifficulty);
+        requireWithin(section, "start", port.start(), poolDifficulty);
         if (port.difficulty() != null) {
             return PortDifficulty.fixed(port.difficulty());
         }
-        VardiffPolicy policy =
-                port.start() == null ? null : new PoissonVardiff(pools.vardiff().withStartDifficulty(port.start()));
+        VardiffPolicy policy = port.start() == null
+                ? null
+                : new PoissonVardiff(poolDifficulty.vardiff().withStartDifficulty(port.start()));
         return new PortDifficulty(policy, null, port.min());
     }
 
     private static void requireWithin(
-            Section section, String name, @Nullable Difficulty difficulty, ShareDifficulty pools) {
+            Section section, String name, @Nullable Difficulty difficulty, ShareDifficulty poolDifficulty) {
         boolean outside = difficulty != null
-                && pools.fixed() == null
-                && (difficulty.compareTo(pools.min()) < 0 || difficulty.compareTo(pools.max()) > 0);
+                && poolDifficulty.fixed() == null
+                && (difficulty.compareTo(poolDifficulty.min()) < 0 || difficulty.compareTo(poolDifficulty.max()) > 0);
         if (outside) {
-            section.wrong(
+            section.addProblem(
                     name,
-                    difficulty + " is outside the pool's range of " + pools.min() + " to " + pools.max(),
+                    difficulty + " is outside the pool's range of " + poolDifficulty.min() + " to "
+                            + poolDifficulty.max(),
                     "Change it, or difficulty.min and difficulty.max");
         }
     }

@@ -36,7 +36,7 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
      */
     public List<Member> roster() {
         return members.stream()
-                .map(ReplicaSettings::member)
+                .map(ReplicaSettings::parseMember)
                 .map(member -> votes || !member.name().equals(name) ? member : member.as(Kind.OBSERVER))
                 .toList();
     }
@@ -45,11 +45,11 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
      * Returns the settings for a founding node that no other has joined yet. The founder always votes, even if it was a
      * non-voting node before.
      */
-    public ReplicaSettings alone() {
+    public ReplicaSettings asFounder() {
         return new ReplicaSettings(
                 name,
                 members.stream()
-                        .filter(member -> member(member).name().equals(name))
+                        .filter(member -> parseMember(member).name().equals(name))
                         .toList(),
                 true);
     }
@@ -59,7 +59,7 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
      *
      * @throws ConfigurationException if the text is not of the form {@code NAME@HOST:PORT}
      */
-    public static Member member(String text) {
+    public static Member parseMember(String text) {
         Matcher parts = MEMBER.matcher(text);
         if (!parts.matches()) {
             throw new ConfigurationException("members", "has '" + text + "'", "Write NAME@HOST:PORT");
@@ -80,15 +80,16 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
         }
         ReplicaSettings read = section.record(new ReplicaSettings("", List.of(), true));
         if (data == null) {
-            root.wrong(NAME, "needs a journal on disk", "Set data to a directory");
+            root.addProblem(NAME, "needs a journal on disk", "Set data to a directory");
         }
         section.require("name", "Give this node's name in the members list");
         section.require("members", "List this node and the others, each as NAME@HOST:PORT");
         if (section.has("name") && section.has("members")) {
-            Path none = Path.of("");
-            TlsFiles tls = new TlsFiles(none, none);
+            Path placeholder = Path.of("");
+            TlsFiles tls = new TlsFiles(placeholder, placeholder);
             section.attempt(
-                    "members", () -> new ReplicaConfig(new UUID(0, 0), read.name, read.roster(), none, tls, none));
+                    "members",
+                    () -> new ReplicaConfig(new UUID(0, 0), read.name, read.roster(), placeholder, tls, placeholder));
         }
         return data == null ? null : read;
     }

@@ -62,21 +62,21 @@ public final class SettingsReader {
 
     private final Section root;
     private final Problems problems;
-    private final @Nullable Path unnamed;
+    private final @Nullable Path defaultDataDirectory;
 
     /**
      * Creates a reader.
      *
-     * @param unnamed the data directory to use when {@code payout} is set without {@code data}; null for none
+     * @param defaultDataDirectory the data directory to use when {@code payout} is set without {@code data}; null for none
      */
-    public SettingsReader(Section root, Problems problems, @Nullable Path unnamed) {
+    public SettingsReader(Section root, Problems problems, @Nullable Path defaultDataDirectory) {
         this.root = root;
         this.problems = problems;
-        this.unnamed = unnamed;
+        this.defaultDataDirectory = defaultDataDirectory;
     }
 
     public SettingsReader(Section root, Problems problems) {
-        this(root, problems, DataDirectory.UNNAMED);
+        this(root, problems, DataDirectory.DEFAULT_PATH);
     }
 
     /**
@@ -85,11 +85,11 @@ public final class SettingsReader {
      * @throws io.otedama.error.ConfigurationException listing every error
      */
     public PoolSettings read() {
-        return read(PluginSettings.OfHost.NONE, CustomParts.NONE);
+        return read(PluginSettings.HostObjects.NONE, CustomParts.NONE);
     }
 
-    PoolSettings read(PluginSettings.@Nullable OfHost host, CustomParts custom) {
-        chains(); // Load the chain definitions first, because an address may belong to one of them.
+    PoolSettings read(PluginSettings.@Nullable HostObjects host, CustomParts custom) {
+        loadChains(); // Load the chain definitions first, because an address may belong to one of them.
         UpstreamSettings upstreams = UpstreamSettings.read(root);
         CoinSettings coin = CoinSettings.read(root, custom, upstreams);
         PoolSettingsBuilder builder = PoolSettings.builder()
@@ -102,14 +102,14 @@ public final class SettingsReader {
         builder.plugins(PluginSettings.read(root, host));
         readPlainKeys(builder);
         root.end();
-        PoolSettings settings = withPortsApart(builder.build());
-        problems.addFurther(settings.problemsAsWritten());
+        PoolSettings settings = resolvePortConflicts(builder.build());
+        problems.addForNewKeys(settings.problemsAsWritten());
         coin.validate(root, settings.address());
         problems.throwIfAny();
         return settings;
     }
 
-    private void chains() {
+    private void loadChains() {
         problems.attempt(key -> key, CoinFamilies::load);
         Path file = root.path("chains");
         if (file != null) {
@@ -127,7 +127,7 @@ public final class SettingsReader {
 
     private void readPlainKeys(PoolSettingsBuilder builder) {
         PoolSettings defaults = PoolSettings.defaults();
-        PlainKeys keys = root.part(
+        PlainKeys keys = root.partialRecord(
                 new PlainKeys(defaults.durability(), defaults.journal(), defaults.sessionStore(), defaults.limits()),
                 Map.of(),
                 Set.of());
@@ -138,9 +138,9 @@ public final class SettingsReader {
     }
 
     private void readPortsAndStorage(PoolSettingsBuilder builder, VardiffConfig vardiff) {
-        Path data = !root.has("data") && root.has("payout") ? unnamed : root.path("data");
+        Path data = !root.has("data") && root.has("payout") ? defaultDataDirectory : root.path("data");
         if (data == null && !root.has("data")) {
-            root.refuseWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
+            root.rejectWithout("a journal on disk", "Set data to a directory", "durability", "journal", "sessionStore");
         }
         ShareDifficulty difficulty = ShareDifficulty.read(root, vardiff);
         InetSocketAddress listen = root.has("listen")
@@ -163,24 +163,24 @@ public final class SettingsReader {
     }
 
     private PoolConfig engine() {
-        PoolConfig unset = PoolSettings.defaults().engine();
+        PoolConfig defaults = PoolSettings.defaults().engine();
         String address = root.text("address");
         if (address != null) {
             checkAddress("address", address);
         }
-        PoolConfig read = unset.withPayoutAddress(address)
+        PoolConfig read = defaults.withPayoutAddress(address)
                 .withPayout(payout())
-                .withCoinbaseTag(Objects.requireNonNullElse(root.exact("coinbaseTag"), unset.coinbaseTag()));
+                .withCoinbaseTag(Objects.requireNonNullElse(root.exact("coinbaseTag"), defaults.coinbaseTag()));
         PoolConfig engine =
-                root.part(PayoutText.isNone(root) ? read.withNoPayout() : read, ENGINE_KEYS, ENGINE_NOT_BOUND);
+                root.partialRecord(PayoutText.isNone(root) ? read.withNoPayout() : read, ENGINE_KEYS, ENGINE_NOT_BOUND);
         checkSeconds("startTimeout", engine.startTimeout());
         checkSeconds("workTimeout", engine.workTimeout());
         return engine;
     }
 
-    private void checkSeconds(String key, Duration wait) {
-        if (wait.toSeconds() > MAX_SECONDS) {
-            problems.add(key, "is " + wait.toSeconds() + " seconds", "Use at most " + MAX_SECONDS);
+    private void checkSeconds(String key, Duration timeout) {
+        if (timeout.toSeconds() > MAX_SECONDS) {
+            problems.add(key, "is " + timeout.toSeconds() + " seconds", "Use at most " + MAX_SECONDS);
         }
     }
 
@@ -192,9 +192,9 @@ public final class SettingsReader {
     private @Nullable Sv2Port sv2(@Nullable InetSocketAddress v1, @Nullable Path data) {
         String listen = root.text("sv2");
         Path key = root.path("authorityKey");
-        int acknowledged = sv2Acknowledge();
+        int acknowledgedShares = sv2Acknowledge();
         if (listen == null) {
-            root.refuseWithout("sv2", SV2_REMEDY, "authorityKey");
+            root.rejectWithout("sv2", SV2_REMEDY, "authorityKey");
             return null;
         }
         InetSocketAddress address = listen.equals(
@@ -202,7 +202,7 @@ public final class SettingsReader {
                 ? v1
                 : root.parsed("sv2", ListenAddress::parse);
         Path file = key == null && data != null ? data.resolve(Sv2Port.KEY_FILE) : key;
-        return address == null ? null : new Sv2Port(address, file, acknowledged);
+        return address == null ? null : new Sv2Port(address, file, acknowledgedShares);
     }
 
     private int sv2Acknowledge() {
@@ -210,7 +210,7 @@ public final class SettingsReader {
         if (shares < 1 || shares > Sv2Port.MAX_ACKNOWLEDGED_SHARES) {
             problems.add("sv2Acknowledge", "is " + shares + " shares", "Use 1 to " + Sv2Port.MAX_ACKNOWLEDGED_SHARES);
         } else if (!root.has("sv2")) {
-            root.refuseWithout("sv2", SV2_REMEDY, "sv2Acknowledge");
+            root.rejectWithout("sv2", SV2_REMEDY, "sv2Acknowledge");
         }
         return shares;
     }
@@ -255,26 +255,28 @@ public final class SettingsReader {
      * Reports listen addresses that conflict with those of earlier keys. If the HTTP address was not set explicitly,
      * HTTP moves to a free port instead.
      */
-    private PoolSettings withPortsApart(PoolSettings settings) {
+    private PoolSettings resolvePortConflicts(PoolSettings settings) {
         Map<String, InetSocketAddress> taken = new LinkedHashMap<>();
-        settings.places().forEach((key, address) -> take(key, address, taken));
+        settings.listenAddresses().forEach((key, address) -> claimAddress(key, address, taken));
         HttpPort http = settings.http();
-        if (http != null && !http.chosen() && holder(http.listen(), taken).isPresent()) {
+        if (http != null
+                && !http.explicit()
+                && conflictingKey(http.listen(), taken).isPresent()) {
             return settings.toBuilder().http(http.onFreePort()).build();
         }
         return settings;
     }
 
-    private void take(String key, InetSocketAddress address, Map<String, InetSocketAddress> taken) {
-        holder(address, taken)
+    private void claimAddress(String key, InetSocketAddress address, Map<String, InetSocketAddress> taken) {
+        conflictingKey(address, taken)
                 .ifPresent(other -> problems.add(
                         key,
-                        ListenAddress.show(address) + " is taken by " + problems.written(other),
+                        ListenAddress.format(address) + " is taken by " + problems.displayKey(other),
                         "Give one of the two another port"));
         taken.put(key, address);
     }
 
-    private static Optional<String> holder(InetSocketAddress address, Map<String, InetSocketAddress> taken) {
+    private static Optional<String> conflictingKey(InetSocketAddress address, Map<String, InetSocketAddress> taken) {
         return taken.entrySet().stream()
                 .filter(other -> other.getValue().getPort() == address.getPort() && address.getPort() != 0)
                 .filter(other -> overlap(other.getValue().getAddress(), address.getAddress()))
@@ -283,14 +285,14 @@ public final class SettingsReader {
     }
 
     private static boolean overlap(InetAddress a, InetAddress b) {
-        return a.equals(b) || isAmong(a, b) || isAmong(b, a);
+        return a.equals(b) || isCoveredBy(a, b) || isCoveredBy(b, a);
     }
 
     /**
      * Returns whether a wildcard address covers another address: {@code [::]} covers every address, and {@code 0.0.0.0}
      * every IPv4 address.
      */
-    private static boolean isAmong(InetAddress one, InetAddress all) {
-        return all.isAnyLocalAddress() && (all instanceof Inet6Address || one instanceof Inet4Address);
+    private static boolean isCoveredBy(InetAddress address, InetAddress wildcard) {
+        return wildcard.isAnyLocalAddress() && (wildcard instanceof Inet6Address || address instanceof Inet4Address);
     }
 }

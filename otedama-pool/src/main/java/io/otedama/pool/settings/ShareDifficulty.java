@@ -55,11 +55,11 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
         Difficulty max = terms.max() == null ? Difficulty.MAX : terms.max();
         for (String other : new String[] {"start", "min", "max", "interval"}) {
             if (section.has("fixed") && section.has(other)) {
-                section.wrong(other, "cannot be combined with " + section.key("fixed"), "Remove one of the two");
+                section.addProblem(other, "cannot be combined with " + section.key("fixed"), "Remove one of the two");
             }
         }
         if (terms.min() != null && terms.min().compareTo(max) > 0) {
-            section.wrong("min", terms.min() + " is above " + section.key("max") + " " + max, "Swap them");
+            section.addProblem("min", terms.min() + " is above " + section.key("max") + " " + max, "Swap them");
         }
         VardiffConfig vardiff = section.attempt(
                 "interval",
@@ -70,7 +70,7 @@ public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff,
         }
         ShareDifficulty read = ShareDifficulty.of(vardiff == null ? defaults : vardiff, terms.min(), max);
         if (terms.min() == null && read.min().compareTo(max) > 0) {
-            section.wrong(
+            section.addProblem(
                     "max",
                     max + " is far below the starting difficulty, "
                             + read.vardiff().startDifficulty(),

@@ -150,7 +150,7 @@ public class SharedOptions {
      * of a scheme's or plug-in's parameter is appended.
      */
     public String written(String key) {
-        Field field = fields().get(root(key));
+        Field field = fields().get(topLevelKey(key));
         if (field == null) {
             return key;
         }
@@ -159,7 +159,7 @@ public class SharedOptions {
     }
 
     /** Returns the top-level key that contains the given key. */
-    static String root(String key) {
+    static String topLevelKey(String key) {
         return key.replaceFirst("[.\\[].*", "");
     }
 

@@ -19,7 +19,7 @@ public record StoreServer(String url) {
      */
     static @Nullable StoreServer read(Section root, @Nullable Path data) {
         if (data == null && root.text("store") != null) {
-            root.refuseWithout("a journal on disk", "Set data to a directory", "store");
+            root.rejectWithout("a journal on disk", "Set data to a directory", "store");
         }
         return read(root);
     }
@@ -37,7 +37,7 @@ public record StoreServer(String url) {
     }
 
     /** Opens the store for a database user with read-only access. */
-    public PostgresStore openToRead() {
+    public PostgresStore openReadOnly() {
         return PostgresStore.readOnly(url);
     }
 

@@ -36,7 +36,7 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
      * Returns whether Stratum V2 can run on this system. Logs a warning and returns false where the elliptic curve's
      * native library is unavailable, that is, on systems other than Linux.
      */
-    public static boolean isPossible() {
+    public static boolean isSupported() {
         try {
             AuthorityKeyPair.generate(new SecureRandom()).destroy();
             return true;

@@ -32,7 +32,7 @@ public record UpstreamSettings(
     private static final Pattern FRACTION = Pattern.compile("[0-9]*[.,/:%][0-9 %]*|[0-9]+ %");
 
     /** Replaces an invalid login while the other keys are checked, so that every entry keeps its index. */
-    private static final StratumUpstream STAND_IN = StratumUpstream.of("localhost:1", "nobody");
+    private static final StratumUpstream PLACEHOLDER_LOGIN = StratumUpstream.of("localhost:1", "nobody");
 
     /**
      * One entry of {@code upstreams}.
@@ -82,7 +82,8 @@ public record UpstreamSettings(
         String name = root.word("upstreamChain");
         Network chain = name == null ? null : Network.named(name).orElse(null);
         if (name != null && chain == null) {
-            root.wrong("upstreamChain", "is not a known chain", "Write a name from docs/chains.md, such as litecoin");
+            root.addProblem(
+                    "upstreamChain", "is not a known chain", "Write a name from docs/chains.md, such as litecoin");
         }
         return chain;
     }
@@ -95,10 +96,10 @@ public record UpstreamSettings(
         if (own) {
             Stream.of("url", "user", "password", "coinbaseBytes")
                     .filter(section::has)
-                    .forEach(key -> section.wrong(
+                    .forEach(key -> section.addProblem(
                             key, "does not apply to own, the pool's own nodes", "Remove it, or choose another name"));
         } else {
-            login = Objects.requireNonNullElse(login(section), STAND_IN);
+            login = Objects.requireNonNullElse(login(section), PLACEHOLDER_LOGIN);
         }
         int priority =
                 rank(section, "priority", ROLE, "Write a number, such as 1 for the first choice and 2 for a backup");
@@ -122,7 +123,7 @@ public record UpstreamSettings(
             return 1;
         }
         if (mistake.matcher(text).matches()) {
-            section.wrong(name, "is not a whole number", remedy);
+            section.addProblem(name, "is not a whole number", remedy);
             return 1;
         }
         return section.integer(name, 1);

@@ -28,7 +28,7 @@ public interface CoinStore {
         Path file = DataDirectory.STORE.in(data);
         return server == null
                 ? new Sqlite(file, () -> SqliteStore.at(file))
-                : new Postgres(server::open, server::openToRead);
+                : new Postgres(server::open, server::openReadOnly);
     }
 
     /**
@@ -36,11 +36,11 @@ public interface CoinStore {
      * the pool's store, and every other coin has a sibling store.
      */
     default CoinStore ofCoin(OfflineCoin coin) {
-        return coin.store(this, this::beside);
+        return coin.store(this, this::sibling);
     }
 
     /** Returns the sibling store that {@link QueryStore#ofCoin} uses for a chain. */
-    CoinStore beside(String chain);
+    CoinStore sibling(String chain);
 
     boolean exists();
 
@@ -56,12 +56,12 @@ public interface CoinStore {
     <T> T query(Function<PoolQuery, T> queries);
 
     /** Returns the instruction for removing the store, after which a running pool rebuilds it. */
-    String removal();
+    String removalHint();
 
     /** A query store in a SQLite file. */
     record Sqlite(Path file, Supplier<QueryStore> writer) implements CoinStore {
         @Override
-        public CoinStore beside(String chain) {
+        public CoinStore sibling(String chain) {
             return new Sqlite(SqliteStore.fileOfCoin(file, chain), () -> {
                 try (QueryStore pool = open()) { // The pool's store has not opened its file yet.
                     return pool.ofCoin(chain).orElseThrow();
@@ -87,7 +87,7 @@ public interface CoinStore {
         }
 
         @Override
-        public String removal() {
+        public String removalHint() {
             return "delete " + file;
         }
     }
@@ -95,15 +95,15 @@ public interface CoinStore {
     /** A query store in a PostgreSQL schema. */
     record Postgres(Supplier<PostgresStore> writer, Supplier<PostgresStore> reader) implements CoinStore {
         @Override
-        public CoinStore beside(String chain) {
+        public CoinStore sibling(String chain) {
             return new Postgres(
-                    () -> ask(writer, pool -> pool.storeOfCoin(chain)),
-                    () -> ask(reader, pool -> pool.storeOfCoin(chain)));
+                    () -> withStore(writer, pool -> pool.storeOfCoin(chain)),
+                    () -> withStore(reader, pool -> pool.storeOfCoin(chain)));
         }
 
         @Override
         public boolean exists() {
-            return ask(reader, PostgresStore::exists);
+            return withStore(reader, PostgresStore::exists);
         }
 
         @Override
@@ -113,18 +113,18 @@ public interface CoinStore {
 
         @Override
         public <T> T query(Function<PoolQuery, T> queries) {
-            return ask(reader, store -> store.atOneMoment(queries));
+            return withStore(reader, store -> store.atOneMoment(queries));
         }
 
         @Override
-        public String removal() {
-            return "drop " + ask(reader, PostgresStore::toString);
+        public String removalHint() {
+            return "drop " + withStore(reader, PostgresStore::toString);
         }
 
         /** Applies a function to a temporary store, which connects only if the function needs the server. */
-        private static <T> T ask(Supplier<PostgresStore> opener, Function<PostgresStore, T> question) {
+        private static <T> T withStore(Supplier<PostgresStore> opener, Function<PostgresStore, T> action) {
             try (PostgresStore store = opener.get()) {
-                return question.apply(store);
+                return action.apply(store);
             }
         }
     }

@@ -21,7 +21,7 @@ public final class StoreOption {
      *
      * @throws io.otedama.error.ConfigurationException if the configured value is not a valid store URL
      */
-    public CoinStore in(PoolLocation pool) {
+    public CoinStore resolve(PoolLocation pool) {
         return CoinStore.ofPool(pool.data(), pool.store(store));
     }
 }

@@ -100,7 +100,7 @@ class AmountsCheckTest {
     @Test
     void theStartSaysInCoinsWhoIsPaid() {
         PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(1);
-        assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy), Network.LITECOIN))
+        assertThat(StartReport.describePayments(new PayingWallet(NodeEndpoint.parse(NODE), policy), Network.LITECOIN))
                 .isEqualTo("from the wallet at 127.0.0.1:1, minimum payout 0.00000001 LTC, every 3600 s");
     }
 

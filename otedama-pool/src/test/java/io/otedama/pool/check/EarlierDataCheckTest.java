@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EarlierDataCheckTest {
-    private static final Path DATA = DataDirectory.UNNAMED;
+    private static final Path DATA = DataDirectory.DEFAULT_PATH;
 
     @TempDir
     Path root;
@@ -63,7 +63,7 @@ class EarlierDataCheckTest {
     @Test
     void aStartThatFailedHasNone() throws IOException {
         journal(elsewhere, false);
-        assertThat(EarlierDataCheck.of(DATA, home, elsewhere)).isEmpty();
+        assertThat(EarlierDataCheck.findLedgers(DATA, home, elsewhere)).isEmpty();
     }
 
     @Test
@@ -141,17 +141,19 @@ class EarlierDataCheckTest {
     void theyAreFoundFromNearby() throws IOException {
         Path below = Files.createDirectories(pool.resolve("a/b"));
         Path books = pool.resolve(DATA).toAbsolutePath().normalize();
-        assertThat(EarlierDataCheck.of(DATA, below, home)).containsExactly(books);
-        assertThat(EarlierDataCheck.of(DATA, pool.getParent(), home)).containsExactly(books);
-        assertThat(EarlierDataCheck.of(DATA, Files.createDirectories(root.resolve("srv/other")), home))
+        assertThat(EarlierDataCheck.findLedgers(DATA, below, home)).containsExactly(books);
+        assertThat(EarlierDataCheck.findLedgers(DATA, pool.getParent(), home)).containsExactly(books);
+        assertThat(EarlierDataCheck.findLedgers(DATA, Files.createDirectories(root.resolve("srv/other")), home))
                 .containsExactly(books);
-        assertThat(EarlierDataCheck.of(DATA, elsewhere, pool)).containsExactly(books);
-        assertThat(EarlierDataCheck.of(DATA, elsewhere, pool.getParent())).containsExactly(books);
+        assertThat(EarlierDataCheck.findLedgers(DATA, elsewhere, pool)).containsExactly(books);
+        assertThat(EarlierDataCheck.findLedgers(DATA, elsewhere, pool.getParent()))
+                .containsExactly(books);
     }
 
     @Test
     void ofAWholePathThereAreNoOthers() {
-        assertThat(EarlierDataCheck.of(pool.resolve(DATA), elsewhere, home)).isEmpty();
-        assertThat(EarlierDataCheck.of(DATA, pool, home)).isEmpty();
+        assertThat(EarlierDataCheck.findLedgers(pool.resolve(DATA), elsewhere, home))
+                .isEmpty();
+        assertThat(EarlierDataCheck.findLedgers(DATA, pool, home)).isEmpty();
     }
 }

@@ -67,10 +67,10 @@ class FilesCheckTest {
         byte[] own = {127, 0, 1, 1};
         for (String host : new String[] {"localhost", "pool.example.org"}) {
             InetSocketAddress listen = new InetSocketAddress(InetAddress.getByAddress(host, own), 3333);
-            ListenCheck.findLoopbackName("listen", listen, hints);
+            ListenCheck.checkLoopbackName("listen", listen, hints);
         }
-        ListenCheck.findLoopbackName("listen", new InetSocketAddress("127.0.0.1", 3333), hints);
-        ListenCheck.findLoopbackName("listen", new InetSocketAddress("::1", 3333), hints);
+        ListenCheck.checkLoopbackName("listen", new InetSocketAddress("127.0.0.1", 3333), hints);
+        ListenCheck.checkLoopbackName("listen", new InetSocketAddress("::1", 3333), hints);
         assertThat(hints.list())
                 .singleElement()
                 .asString()

@@ -50,7 +50,7 @@ class IgnoredLedgerTest {
             String http = pool.awaitLine(line -> line.startsWith(HTTP_LINE)).substring(HTTP_LINE.length());
 
             assertThat(get("http://" + http + "/health/live")).contains("DEGRADED", "has stopped paying miners");
-            pool.awaitErr("ignores the ledger in " + directory.toRealPath().resolve(DataDirectory.UNNAMED));
+            pool.awaitErr("ignores the ledger in " + directory.toRealPath().resolve(DataDirectory.DEFAULT_PATH));
         }
     }
 
@@ -73,7 +73,7 @@ class IgnoredLedgerTest {
     }
 
     private Path data() {
-        return directory.resolve(DataDirectory.UNNAMED);
+        return directory.resolve(DataDirectory.DEFAULT_PATH);
     }
 
     private Otedama startSharedPool() {

@@ -38,7 +38,7 @@ class ReplacementCheckTest {
 
     private boolean isRefused(String reason) {
         answer("testmempoolaccept", List.of(Map.of("allowed", false, "reject-reason", reason)));
-        return new ReplacementCheck(client).isRefused("ltc1q");
+        return new ReplacementCheck(client).rejectsReplacements("ltc1q");
     }
 
     @Test

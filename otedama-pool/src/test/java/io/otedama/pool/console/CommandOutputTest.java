@@ -12,7 +12,7 @@ class CommandOutputTest {
     void aLineStaysOneWhateverWasTyped() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        new CommandOutput(stream, stream, false).contract("reason=\"a\r\npresent\u001b[2J für $1 \\\"");
+        new CommandOutput(stream, stream, false).printResult("reason=\"a\r\npresent\u001b[2J für $1 \\\"");
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .isEqualTo("reason=\"a\\u000d\\u000apresent\\u001b[2J für $1 \\\"" + System.lineSeparator());
     }

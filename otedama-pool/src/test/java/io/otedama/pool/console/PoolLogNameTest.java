@@ -19,9 +19,9 @@ class PoolLogNameTest {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         log.addAppender(logged);
-        PoolLogName.begin();
+        PoolLogName.install();
 
-        Thread ofPool = PoolLogName.as("pool 2", () -> new Thread(() -> log.warn("found {}", 7)));
+        Thread ofPool = PoolLogName.callAs("pool 2", () -> new Thread(() -> log.warn("found {}", 7)));
         ofPool.start();
         ofPool.join();
         log.warn("together");

@@ -275,11 +275,12 @@ class BackupCommandTest {
     void theEnvironmentMayHaveTheKey() throws IOException {
         String key = "0123456789abcdef".repeat(4);
         Path file = Files.writeString(directory.resolve("secret"), key + "\n");
-        assertThat(BackupKey.variable(Map.of())).isNull();
-        assertThat(BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY", key))).isEqualTo(key);
-        assertThat(BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY_FILE", file.toString())))
+        assertThat(BackupKey.keyFromEnvironment(Map.of())).isNull();
+        assertThat(BackupKey.keyFromEnvironment(Map.of("OTEDAMA_BACKUP_KEY", key)))
                 .isEqualTo(key);
-        assertThatThrownBy(() -> BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY", "passphrase")))
+        assertThat(BackupKey.keyFromEnvironment(Map.of("OTEDAMA_BACKUP_KEY_FILE", file.toString())))
+                .isEqualTo(key);
+        assertThatThrownBy(() -> BackupKey.keyFromEnvironment(Map.of("OTEDAMA_BACKUP_KEY", "passphrase")))
                 .hasMessageContaining("OTEDAMA_BACKUP_KEY: is not a valid key")
                 .hasMessageNotContaining("passphrase");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.p2p.Federation;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.run.FederationNotes;
+import io.otedama.pool.run.FederationStatusFile;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.storage.journal.FileJournal;
@@ -49,7 +49,7 @@ class FederationShowCommandTest {
         Federation federation = Federation.builder()
                 .keyFile(DataDirectory.FEDERATION_KEY.in(data))
                 .build();
-        FederationNotes notes = new FederationNotes(federation, DataDirectory.FEDERATION_NOTES.in(data));
+        FederationStatusFile notes = new FederationStatusFile(federation, DataDirectory.FEDERATION_NOTES.in(data));
 
         CommandRun table = show("--log-level=info");
         assertThat(table.out()).containsExactly("key: " + notes.federation().key());
@@ -62,7 +62,7 @@ class FederationShowCommandTest {
     @Test
     void aPoolWithoutAFederationDoesNotShowAnEarlierOne() {
         assertThat(show("--json").out()).containsExactly(OLD);
-        FederationNotes.forget(DataDirectory.FEDERATION_NOTES.in(data));
+        FederationStatusFile.delete(DataDirectory.FEDERATION_NOTES.in(data));
         CommandRun run = show("--json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("has no federation configured");

@@ -119,7 +119,7 @@ class LedgerCommandIT {
                         kept.retainFrom(),
                         other));
         CommandRun verify = ledger("verify");
-        assertThat(verify.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(verify.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(verify.out().get(0))
                 .startsWith("ledger: differs the snapshot of record " + sequence)
                 .contains("first at byte " + BOOT_NUMBER_OFFSET);
@@ -154,7 +154,7 @@ class LedgerCommandIT {
                         kept.retainFrom(),
                         kept.state()));
         CommandRun verify = ledger("verify");
-        assertThat(verify.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(verify.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(verify.out().get(0)).contains("snapshot of record " + newer, "the journal ends at record ");
     }
 
@@ -178,10 +178,10 @@ class LedgerCommandIT {
         }
         CommandRun verify = ledger("verify");
 
-        assertThat(verify.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(verify.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(verify.out()).hasSize(1).first().asString().startsWith("ledger: differs record ");
         assertThat(json(ledger("verify", "--json")).path("equal").asBoolean()).isFalse();
-        assertThat(ledger("show").exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(ledger("show").exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
     }
 
     @Test

@@ -125,7 +125,7 @@ class MergedLedgerCommandTest {
     void aDifferenceInOneCoinIsNamed() throws Exception {
         append(merged(new SnapshotRecord().encode(bytes(), 1, 6, Hash256.ZERO)));
         CommandRun all = ledger("verify");
-        assertThat(all.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(all.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(all.out().get(0)).startsWith("ledger: equal ");
         String difference = "record 7 stores a ledger digest that differs from the replayed ledger at record 6";
         assertThat(all.out().get(1)).isEqualTo("merged: differs chain=namecoin " + difference);
@@ -144,7 +144,7 @@ class MergedLedgerCommandTest {
             change.executeUpdate("UPDATE account SET immature = 1 WHERE name = 'N1'");
         }
         CommandRun verify = ledger("verify");
-        assertThat(verify.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(verify.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(verify.out().get(1)).startsWith("merged: differs chain=namecoin store account N1: ");
     }
 

@@ -73,12 +73,12 @@ class StoreCommandTest {
             change.executeUpdate("UPDATE account SET payable = 1 WHERE name = 'alice'");
         }
         CommandRun text = verify();
-        assertThat(text.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(text.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(text.out())
                 .containsExactly("ledger: differs store account alice: the store has immature 0, payable 1, paying 0,"
                         + " paid 0; the journal has immature 0, payable 0, paying 0, paid 0");
         CommandRun json = verify("--json");
-        assertThat(json.exitCode()).isEqualTo(ExitCode.DIFFERS);
+        assertThat(json.exitCode()).isEqualTo(ExitCode.LEDGER_MISMATCH);
         assertThat(json.out()).singleElement().asString().startsWith("{\"equal\":false,\"difference\":\"store account");
     }
 

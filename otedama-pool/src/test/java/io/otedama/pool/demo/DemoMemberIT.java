@@ -14,7 +14,8 @@ class DemoMemberIT {
     Path home;
 
     private DemoClusterNode member() throws IOException {
-        return DemoClusterNode.group(home, 3, name -> "127.0.0.1", place -> "colour: blue\n", (member, line) -> {})
+        return DemoClusterNode.createCluster(
+                        home, 3, name -> "127.0.0.1", place -> "colour: blue\n", (member, line) -> {})
                 .get(0);
     }
 

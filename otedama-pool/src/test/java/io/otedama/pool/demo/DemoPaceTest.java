@@ -16,8 +16,8 @@ class DemoPaceTest {
         double now = height;
         for (int half = 0; half < 2 * seconds; half++) {
             nowNs += TimeUnit.MILLISECONDS.toNanos(500);
-            now += 500 / 2_400.0 * tooFast / gate.slowness();
-            pace.look((int) now);
+            now += 500 / 2_400.0 * tooFast / gate.slowdown();
+            pace.update((int) now);
         }
         return now;
     }
@@ -35,6 +35,6 @@ class DemoPaceTest {
     @Test
     void whatIsRightStaysAsItIs() {
         mine(0, 600, 1);
-        assertThat(gate.slowness()).isEqualTo(1);
+        assertThat(gate.slowdown()).isEqualTo(1);
     }
 }

@@ -41,10 +41,10 @@ class LossesTest {
 
     @Test
     void eachKindCounts() {
-        assertThat(new Losses(0, 0, 0, true).isNothing()).isTrue();
-        assertThat(new Losses(1, 0, 0, true).isNothing()).isFalse();
-        assertThat(new Losses(0, 1, 0, true).isNothing()).isFalse();
-        assertThat(new Losses(0, 0, -1, true).isNothing()).isFalse();
-        assertThat(new Losses(0, 0, 0, false).isNothing()).isFalse();
+        assertThat(new Losses(0, 0, 0, true).isEmpty()).isTrue();
+        assertThat(new Losses(1, 0, 0, true).isEmpty()).isFalse();
+        assertThat(new Losses(0, 1, 0, true).isEmpty()).isFalse();
+        assertThat(new Losses(0, 0, -1, true).isEmpty()).isFalse();
+        assertThat(new Losses(0, 0, 0, false).isEmpty()).isFalse();
     }
 }

@@ -63,7 +63,7 @@ class LocalDaemonTest {
         Files.writeString(data.resolve("bitcoind.pid"), "1");
 
         List<LocalDaemon> daemons =
-                LocalDaemon.of(Installation.named(data, null, new UserAccount("Linux", directory, Map.of())));
+                LocalDaemon.of(Installation.fromOptions(data, null, new UserAccount("Linux", directory, Map.of())));
 
         assertThat(daemons).singleElement().satisfies(daemon -> {
             assertThat(daemon.url()).contains("http://127.0.0.1:" + port);
@@ -136,8 +136,9 @@ class LocalDaemonTest {
                 "rpcauth=other:salt$" + "0".repeat(64)
                         + ";rpcauth=pool:Jefe$5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
 
-        assertThat(daemon("bitcoin").userWith("what do ya want for nothing?")).contains("pool");
-        assertThat(daemon("bitcoin").userWith("wrong")).isEmpty();
+        assertThat(daemon("bitcoin").userWithPassword("what do ya want for nothing?"))
+                .contains("pool");
+        assertThat(daemon("bitcoin").userWithPassword("wrong")).isEmpty();
     }
 
     @ParameterizedTest
@@ -165,15 +166,15 @@ class LocalDaemonTest {
         "unix:/run/zmq, 127.0.0.1:8332,"
     })
     void zmqIsUsedWhereThisHostCanReachIt(String published, String node, String expected) {
-        assertThat(NodeSearch.zmq(List.of(published), node)).isEqualTo(expected);
+        assertThat(NodeSearch.reachableZmq(List.of(published), node)).isEqualTo(expected);
     }
 
     @Test
     void theLanAddressIsNotThatOfAContainerBridge() throws IOException {
-        Stream.Builder<LanAddresses.Assigned> all = Stream.builder();
+        Stream.Builder<LanAddresses.InterfaceAddress> all = Stream.builder();
         for (String one : List.of("lo 127.0.0.1", "docker0 172.17.0.1", "eth1 203.0.113.5", "wlan0 192.168.1.10")) {
             String[] parts = one.split(" ", -1);
-            all.add(new LanAddresses.Assigned(parts[0], InetAddress.getByName(parts[1])));
+            all.add(new LanAddresses.InterfaceAddress(parts[0], InetAddress.getByName(parts[1])));
         }
 
         assertThat(LanAddresses.rank(all.build().toList()))

@@ -63,12 +63,12 @@ class BlockNotesTest {
             assertThat(pool.snapshot().blocks()).isEmpty();
             journal.failAppend = n -> true;
             submit(ALICE, true);
-            await().until(() -> !BlockNotes.left(a).isEmpty());
+            await().until(() -> !BlockNotes.pending(a).isEmpty());
         }
         if (isOfAnOlderVersion) {
             joinProofAndClaim(DataDirectory.MERGED.in(a));
         }
-        List<String> notes = BlockNotes.left(a);
+        List<String> notes = BlockNotes.pending(a);
         assertThat(notes).singleElement().asString().startsWith("merged 1 ");
 
         journal.failAppend = n -> false;

@@ -11,7 +11,7 @@ class GatewayRunTest {
     @Test
     void aClosedPortIsNotShown() {
         AtomicBoolean open = new AtomicBoolean(true);
-        List<String> shown = GatewayRun.only(open::get, List.of("127.0.0.1:3333"));
+        List<String> shown = GatewayRun.viewWhile(open::get, List.of("127.0.0.1:3333"));
         assertThat(shown).containsExactly("127.0.0.1:3333");
         open.set(false);
         assertThat(shown).isEmpty();
@@ -20,8 +20,9 @@ class GatewayRunTest {
 
     @Test
     void minersReadEverythingThatIsTakenFirst() {
-        assertThat(GatewayRun.words(PayoutTerms.parse("pplns:window=2,fee=100,donation=250,donation-to=charity")))
+        assertThat(GatewayRun.describePayout(
+                        PayoutTerms.parse("pplns:window=2,fee=100,donation=250,donation-to=charity")))
                 .isEqualTo("PPLNS, window 2, fee 1 %, donation 2.5 %");
-        assertThat(GatewayRun.words(PayoutTerms.of("prop"))).isEqualTo("PROP, fee 0 %");
+        assertThat(GatewayRun.describePayout(PayoutTerms.of("prop"))).isEqualTo("PROP, fee 0 %");
     }
 }

@@ -13,7 +13,7 @@ class WorkFetchErrorsTest {
         for (int i = 0; i < times; i++) {
             errors.onError("node", error, false);
         }
-        return errors.spent().isDone();
+        return errors.memoryExhausted().isDone();
     }
 
     @Test

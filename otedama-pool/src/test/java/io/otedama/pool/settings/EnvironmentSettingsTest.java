@@ -38,10 +38,10 @@ class EnvironmentSettingsTest {
 
     private PoolSettings read(Map<String, Object> file, String... options) {
         EnvironmentSettings own = new EnvironmentSettings(variables, Set.of(options));
-        Problems problems = new Problems(key -> own.written(key).orElse(key));
+        Problems problems = new Problems(key -> own.sourceOf(key).orElse(key));
         EnvironmentText texts = new EnvironmentText(name -> null).with(own);
         PoolSettings settings = new SettingsReader(new Section("", file, problems, texts), problems).read();
-        assertThat(own.doubts()).isEmpty();
+        assertThat(own.typoWarnings()).isEmpty();
         return settings;
     }
 
@@ -65,7 +65,7 @@ class EnvironmentSettingsTest {
         assertThat(settings.wallet())
                 .isNotNull()
                 .satisfies(wallet -> assertThat(wallet.policy().maxFee()).isEqualTo(4321));
-        assertThat(settings.ports().further())
+        assertThat(settings.ports().additional())
                 .singleElement()
                 .satisfies(port -> assertThat(port.listen().getPort()).isEqualTo(4444));
         assertThat(settings.notifyTargets())
@@ -92,7 +92,7 @@ class EnvironmentSettingsTest {
                 .extracting(NodeEndpoint::toString)
                 .containsExactly("http://127.0.0.1:1/ (a:***)");
         assertThat(settings.notifyTargets()).hasSize(1);
-        assertThat(settings.ports().further()).hasSize(1);
+        assertThat(settings.ports().additional()).hasSize(1);
 
         variables.remove("OTEDAMA_NODES_URL");
         assertThat(bitcoinOf(read(Map.of("nodes", "http://127.0.0.1:2"))).nodes())
@@ -158,7 +158,7 @@ class EnvironmentSettingsTest {
         PoolSettings settings = read(Map.of());
 
         assertThat(bitcoinOf(settings).nodes()).hasSize(2);
-        assertThat(settings.ports().further()).hasSize(1);
+        assertThat(settings.ports().additional()).hasSize(1);
     }
 
     @Test
@@ -206,6 +206,6 @@ class EnvironmentSettingsTest {
         Section root = new Section("", Map.of(), problems, new EnvironmentText(name -> null).with(own));
         assertThat(catchThrowableOfType(ConfigurationException.class, () -> new SettingsReader(root, problems).read()))
                 .isNotNull();
-        assertThat(own.doubts()).containsExactly("OTEDAMA_ADRESS; did you mean OTEDAMA_ADDRESS?");
+        assertThat(own.typoWarnings()).containsExactly("OTEDAMA_ADRESS; did you mean OTEDAMA_ADDRESS?");
     }
 }

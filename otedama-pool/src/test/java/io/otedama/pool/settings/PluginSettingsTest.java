@@ -30,7 +30,7 @@ class PluginSettingsTest {
     private PoolSettings read(String yaml, Map<String, String> variables) throws IOException {
         TestPlugins.CALLS.clear();
         Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD + yaml);
-        return PoolOptions.ofHost(file, Map.of(), variables, PluginSettings.OfHost.NONE)
+        return PoolOptions.ofHost(file, Map.of(), variables, PluginSettings.HostObjects.NONE)
                 .load(new EnvironmentText(variables::get));
     }
 
@@ -122,9 +122,9 @@ class PluginSettingsTest {
     void aPasswordInAFileThatEverybodyReadsIsNoticed() throws IOException {
         Path file = Files.createFile(directory.resolve("open.yaml"));
         assertThat(file.toFile().setReadable(true, false)).isTrue();
-        assertThat(FileWarnings.showsSecret(file, Map.of("login", "customers:password=" + SECRET)))
+        assertThat(FileWarnings.exposesSecret(file, Map.of("login", "customers:password=" + SECRET)))
                 .isTrue();
-        assertThat(FileWarnings.showsSecret(file, Map.of("login", "customers:password=${PW}")))
+        assertThat(FileWarnings.exposesSecret(file, Map.of("login", "customers:password=${PW}")))
                 .isFalse();
     }
 
@@ -145,7 +145,8 @@ class PluginSettingsTest {
 
     @Test
     void aStrangersVariableIsNoLoginBesideThatOfTheHost() throws IOException {
-        PluginSettings.OfHost host = new PluginSettings.OfHost(MinerAuthenticator.everybody(), List.of(), List.of());
+        PluginSettings.HostObjects host =
+                new PluginSettings.HostObjects(MinerAuthenticator.everybody(), List.of(), List.of());
         Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD);
         assertThat(PoolOptions.ofHost(file, Map.of(), Map.of("OTEDAMA_LOGIN_URL", "x"), host)
                         .load()

@@ -52,17 +52,17 @@ class PortSettingsTest {
               - { listen: "127.0.0.1:3335", start: 4096, min: 256, tls: required }
               - { listen: "127.0.0.1:3336", tls: "off" }
             """).ports();
-        assertThat(ports.further()).hasSize(3);
-        StratumPort fixed = ports.further().get(0);
+        assertThat(ports.additional()).hasSize(3);
+        StratumPort fixed = ports.additional().get(0);
         assertThat(fixed.difficulty()).isEqualTo(PortDifficulty.fixed(Difficulty.of(5000)));
         assertThat(fixed.tls()).isEqualTo(TlsUse.ALLOWED);
-        StratumPort starting = ports.further().get(1);
+        StratumPort starting = ports.additional().get(1);
         assertThat(Objects.requireNonNull(starting.difficulty().policy()).startDifficulty())
                 .isEqualTo(Difficulty.of(4096));
         assertThat(starting.difficulty().minimum()).isEqualTo(Difficulty.of(256));
         assertThat(starting.tls()).isEqualTo(TlsUse.REQUIRED);
-        assertThat(ports.further().get(2).difficulty()).isEqualTo(PortDifficulty.POOL);
-        assertThat(ports.further().get(2).tls()).isEqualTo(TlsUse.OFF);
+        assertThat(ports.additional().get(2).difficulty()).isEqualTo(PortDifficulty.POOL);
+        assertThat(ports.additional().get(2).tls()).isEqualTo(TlsUse.OFF);
         assertThat(ports.proxies()).containsExactly("10.0.0.0/8", "::1/128");
         assertThat(Objects.requireNonNull(ports.tls()).certificates()).hasToString("a.pem");
         assertThat(read("").ports()).isEqualTo(PortSettings.PLAIN);

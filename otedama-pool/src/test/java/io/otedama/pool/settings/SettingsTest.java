@@ -78,7 +78,7 @@ class SettingsTest {
     @Test
     void payoutsHaveADirectoryAlsoWhenNoneIsNamed() throws IOException {
         PoolSettings settings = read(GOOD + "payout: pplns\ndurability: os");
-        assertThat(settings.data()).isEqualTo(DataDirectory.UNNAMED);
+        assertThat(settings.data()).isEqualTo(DataDirectory.DEFAULT_PATH);
         assertThat(settings.durability()).isEqualTo(Durability.OPERATING_SYSTEM);
         assertThat(read(GOOD + "payout: pplns\ndata: x").data()).isEqualTo(Path.of("x"));
     }
@@ -105,7 +105,7 @@ class SettingsTest {
         assertThat(read(GOOD + "http: off").http()).isNull();
         HttpPort own = Objects.requireNonNull(
                 read(GOOD + "http: 127.0.0.1:0\nhttpAccess: pool").http());
-        assertThat(own.chosen()).isTrue();
+        assertThat(own.explicit()).isTrue();
         assertThat(own.access()).isEqualTo(PublicAccess.POOL);
         assertThat(keys(GOOD + "http: nowhere")).containsExactly("http");
         assertThat(keys(GOOD + "httpAccess: all")).containsExactly("httpAccess");
@@ -192,7 +192,7 @@ class SettingsTest {
                 .isEqualTo("template-provider 127.0.0.1:8442");
         assertThat(Objects.requireNonNull(all.sv2()).listen().getPort()).isEqualTo(3336);
         assertThat(Objects.requireNonNull(all.sv2().keyFile()).toString()).endsWith("sv2-authority.key");
-        assertThat(all.ports().further()).hasSize(2);
+        assertThat(all.ports().additional()).hasSize(2);
         assertThat(all.ports().proxies()).containsExactly("10.0.0.0/24");
         assertThat(Objects.requireNonNull(all.ports().tls()).key()).hasToString("/etc/otedama/privkey.pem");
         assertThat(all.engine().algorithm()).isNotNull();

@@ -91,7 +91,7 @@ class WrittenSettingsTest {
                 .satisfies(node -> assertThat(node.name()).isEqualTo("127.0.0.1:8332"));
         assertThat(section.exact("password")).as("it may belong to it").isEqualTo("\"secret\"");
         assertThat(section.text("free")).isEqualTo("x");
-        assertThat(environment.quoted()).containsExactly("ADDRESS", "PASSWORD", "URL");
+        assertThat(environment.quotedVariables()).containsExactly("ADDRESS", "PASSWORD", "URL");
         assertThat(problems.list()).isEmpty();
     }
 
@@ -126,7 +126,7 @@ class WrittenSettingsTest {
     void aPasswordThatEverybodyCanReadIsFound(String rights, String line, boolean found) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "merged:\n  - " + line + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(rights));
-        assertThat(FileWarnings.showsSecret(file, YamlFile.read(file))).isEqualTo(found);
+        assertThat(FileWarnings.exposesSecret(file, YamlFile.read(file))).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -221,7 +221,7 @@ class WrittenSettingsTest {
         assertThat(read("http: Off").http()).isNull();
         assertThat(read("ports: { listen: \"127.0.0.1:1\", tls: off }")
                         .ports()
-                        .further()
+                        .additional()
                         .get(0)
                         .tls())
                 .isEqualTo(TlsUse.OFF);

@@ -55,7 +55,7 @@ class CoinStoreIT {
         assertThat(pool.ofCoin(OfflineCoin.OWN).exists()).isFalse();
         assertThat(its.exists()).isTrue();
         assertThat(its.read().sequence()).isEqualTo(1);
-        assertThat(its.removal()).contains(COIN.chain());
+        assertThat(its.removalHint()).contains(COIN.chain());
         try (QueryStore again = its.open()) {
             assertThat(again.position().sequence()).isEqualTo(1);
         }

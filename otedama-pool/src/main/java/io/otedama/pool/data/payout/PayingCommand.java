@@ -58,7 +58,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     private CoinUnit unit = CoinUnit.BITCOIN;
 
     @Override
-    protected final String instead() {
+    protected final String runningPoolRemedy() {
         return "ask the running pool, POST /api/v1/admin/payout/"
                 + getClass().getAnnotation(Command.class).name() + ", or stop it first";
     }
@@ -67,26 +67,30 @@ abstract class PayingCommand extends StoppedPoolCommand {
     protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
         Problems problems = new Problems(key -> "--" + key);
         String url = expand("wallet", wallet, problems);
-        String typed = expand("passphrase", passphrase, problems);
-        OfflineCoin asked = coin.find(journal, snapshots);
-        Optional<Network> known = asked.network(journal, snapshots);
-        unit = CoinUnit.of(known);
+        String passphraseOption = expand("passphrase", passphrase, problems);
+        OfflineCoin selectedCoin = coin.find(journal, snapshots);
+        Optional<Network> knownChain = selectedCoin.network(journal, snapshots);
+        unit = CoinUnit.of(knownChain);
         problems.throwIfAny();
-        String secret = typed == null ? location().passphrase(asked).orElse(null) : typed;
-        WalletSettings named = location().wallet(asked, known, url, secret).orElse(null);
-        if (named == null && !DemoDaemon.isIn(data())) {
+        String secret =
+                passphraseOption == null ? location().passphrase(selectedCoin).orElse(null) : passphraseOption;
+        WalletSettings endpointOption =
+                location().wallet(selectedCoin, knownChain, url, secret).orElse(null);
+        if (endpointOption == null && !DemoDaemon.isDemoDirectory(data())) {
             throw new ConfigurationException(
                     "--wallet", "is missing", "Name the pool's wallet, or its settings with --config");
         }
         options.policy(); // This reports invalid options before the journal is replayed.
-        Network chain = asked.requireNetwork(journal, snapshots);
-        PaymentPolicy given = options.policy(location(), asked, chain);
-        PaymentPolicy policy = named == null ? DemoDaemon.soon(given) : given;
-        Function<Network, Wallet> opener =
-                network -> named == null ? openDemoWallet(network, given) : named.open(data(), network);
+        Network chain = selectedCoin.requireNetwork(journal, snapshots);
+        PaymentPolicy configuredPolicy = options.policy(location(), selectedCoin, chain);
+        PaymentPolicy policy =
+                endpointOption == null ? DemoDaemon.withFastSchedule(configuredPolicy) : configuredPolicy;
+        Function<Network, Wallet> opener = network -> endpointOption == null
+                ? openDemoWallet(network, configuredPolicy)
+                : endpointOption.open(data(), network);
         boolean canPayInCoinbase = FamilyTraits.of(chain).supports(Feature.COINBASE_PAYOUTS);
         try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
-            if (canPayInCoinbase && payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
+            if (canPayInCoinbase && payouts.paysInCoinbases() && DataDirectory.hasPendingBlocks(data())) {
                 return fail(
                         ExitCode.FAILURE,
                         DataDirectory.BLOCKS.in(data())
@@ -125,17 +129,17 @@ abstract class PayingCommand extends StoppedPoolCommand {
     /**
      * Waits for a payout request and prints its result. If it is rejected, prints the reason and returns exit code 1.
      *
-     * @param done the name of the result, such as {@code cancelled}
+     * @param resultName the name of the result, such as {@code cancelled}
      * @param subject extracts what the request acted on
      */
     protected final int await(
-            CompletableFuture<PayoutStatus> order, String done, Function<PayoutStatus, Object> subject) {
+            CompletableFuture<PayoutStatus> request, String resultName, Function<PayoutStatus, Object> subject) {
         try {
-            report("payout", Map.of(done, subject.apply(order.join())));
+            report("payout", Map.of(resultName, subject.apply(request.join())));
             return ExitCode.OK;
         } catch (CompletionException e) {
-            if (e.getCause() instanceof PoolException refused) {
-                return fail(ExitCode.FAILURE, refused.getMessage());
+            if (e.getCause() instanceof PoolException rejection) {
+                return fail(ExitCode.FAILURE, rejection.getMessage());
             }
             throw e;
         }
@@ -145,11 +149,11 @@ abstract class PayingCommand extends StoppedPoolCommand {
      * Returns the transaction to report for a request that resolves unknown wallet transactions, or {@code none} with a
      * message if it matched none, as {@code all} may.
      */
-    protected final String explained(PayoutStatus status, String transaction) {
+    protected final String resolvedTransaction(PayoutStatus status, String transaction) {
         if (status.explained() > 0) {
             return transaction;
         }
-        output().tell(status.reason() + ". A merge-mined coin needs --coin");
+        output().printMessage(status.reason() + ". A merge-mined coin needs --coin");
         return "none";
     }
 }

@@ -27,19 +27,20 @@ final class PaymentTable {
     private static final Pattern DIGIT = Pattern.compile("\\d");
     private static final Pattern ONE_NUMBER = Pattern.compile("[^.,]*\\d,(\\d+|\\d{3}\\.\\d+)[^\\d.,-]*");
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt):?");
-    private static final Pattern AMOUNT_HEAD = Pattern.compile("(?i).*\\b(amount|payable|value)\\b.*");
-    private static final Pattern ADDRESS_HEAD = Pattern.compile("(?i).*\\b(address|account|miner)\\b.*");
-    private static final Pattern SEVERAL = Pattern.compile("([^\\s=,;]+=[\\d.]+\\s++){1,1000}+[^\\s=,;]+=[\\d.]+");
+    private static final Pattern AMOUNT_HEADER = Pattern.compile("(?i).*\\b(amount|payable|value)\\b.*");
+    private static final Pattern ADDRESS_HEADER = Pattern.compile("(?i).*\\b(address|account|miner)\\b.*");
+    private static final Pattern MULTIPLE_PAYEES =
+            Pattern.compile("([^\\s=,;]+=[\\d.]+\\s++){1,1000}+[^\\s=,;]+=[\\d.]+");
 
     /** Matches the end of a {@code payout plan} line for an account that is not to be paid. */
-    private static final Pattern LEFT_OUT = Pattern.compile(Arrays.stream(Reason.values())
+    private static final Pattern EXCLUDED_BY_PLAN = Pattern.compile(Arrays.stream(Reason.values())
             .map(PayoutPlanCommand::reason)
             .collect(Collectors.joining("|", "\\d[\\s,;\"]+(", ")[\\s,;\"]*$")));
 
     private final WrittenAmounts amounts;
     private final List<Line> lines = new ArrayList<>();
-    private List<String> heads = List.of();
-    private String headSeparator = "";
+    private List<String> headers = List.of();
+    private String headerSeparator = "";
     private boolean hasAddress;
 
     PaymentTable(WrittenAmounts amounts) {
@@ -56,40 +57,40 @@ final class PaymentTable {
      */
     record Row(int line, @Nullable String miner, String number) implements Line {}
 
-    record Unclear(int line, String problem, String remedy) implements Line {}
+    record InvalidLine(int line, String problem, String remedy) implements Line {}
 
     /** Parses the rows, skipping titles, column headers, comments and the accounts that a plan excludes. */
     List<Line> read(List<TableRows.Row> rows) {
         for (TableRows.Row row : rows) {
-            if (row.isCutOff()) {
-                lines.add(new Unclear(
+            if (row.hasUnclosedQuote()) {
+                lines.add(new InvalidLine(
                         row.line(), "has a quote that is never closed", "Close the quote, or export the file again"));
                 continue;
             }
-            String plain =
+            String normalized =
                     Normalizer.normalize(row.text(), Normalizer.Form.NFKC).replaceAll("\\p{Cf}", "");
-            add(row.line(), plain.replaceAll("[\u201c\u201d]", "\"").replace('\u2019', '\''));
+            add(row.line(), normalized.replaceAll("[\u201c\u201d]", "\"").replace('\u2019', '\''));
         }
         return lines;
     }
 
     private void add(int line, String text) {
-        String plain = String.join(" ", split(text, " \t"));
-        boolean names = ADDRESS.matcher(plain).find();
+        String normalized = String.join(" ", split(text, " \t"));
+        boolean containsAddress = ADDRESS.matcher(normalized).find();
         // Report it, because it would otherwise be skipped as a heading.
-        if (!names && !plain.isEmpty() && ADDRESS.matcher(text).find()) {
-            lines.add(new Unclear(
+        if (!containsAddress && !normalized.isEmpty() && ADDRESS.matcher(text).find()) {
+            lines.add(new InvalidLine(
                     line, "has a # before its miner, which begins a comment", "Put that cell in double quotes"));
             return;
         }
-        if (LEFT_OUT.matcher(plain).find() || (!names && isHeading(text, plain))) {
+        if (EXCLUDED_BY_PLAN.matcher(normalized).find() || (!containsAddress && isHeading(text, normalized))) {
             return;
         }
-        hasAddress |= names;
-        if (SEVERAL.matcher(plain).matches()) {
-            Arrays.stream(plain.split(" ")).forEach(payee -> lines.add(row(line, payee, false)));
+        hasAddress |= containsAddress;
+        if (MULTIPLE_PAYEES.matcher(normalized).matches()) {
+            Arrays.stream(normalized.split(" ")).forEach(payee -> lines.add(parseRow(line, payee, false)));
         } else {
-            lines.add(row(line, text, names));
+            lines.add(parseRow(line, text, containsAddress));
         }
     }
 
@@ -97,17 +98,17 @@ final class PaymentTable {
      * Returns whether a line is a title or header. For a header, stores the column names and discards the lines above
      * it as titles.
      */
-    private boolean isHeading(String text, String plain) {
-        boolean hasNumber =
-                SEPARATORS.stream().anyMatch(one -> !numbers(split(text, one)).isEmpty());
-        if (hasNumber || (hasAddress && DIGIT.matcher(plain).find())) {
+    private boolean isHeading(String text, String normalized) {
+        boolean hasNumber = SEPARATORS.stream()
+                .anyMatch(candidate -> !numberIndexes(split(text, candidate)).isEmpty());
+        if (hasNumber || (hasAddress && DIGIT.matcher(normalized).find())) {
             return false;
         }
         for (String separator : SEPARATORS) {
             List<String> cells = split(text, separator);
-            if (cells.size() > 1 && cells.stream().anyMatch(AMOUNT_HEAD.asMatchPredicate())) {
-                heads = cells;
-                headSeparator = separator;
+            if (cells.size() > 1 && cells.stream().anyMatch(AMOUNT_HEADER.asMatchPredicate())) {
+                headers = cells;
+                headerSeparator = separator;
                 lines.removeIf(title -> !hasAddress);
                 break;
             }
@@ -115,26 +116,26 @@ final class PaymentTable {
         return true;
     }
 
-    private Line row(int line, String text, boolean names) {
+    private Line parseRow(int line, String text, boolean containsAddress) {
         for (String separator : SEPARATORS) {
             List<String> cells = split(text, separator);
-            List<Integer> numbers = numbers(cells);
+            List<Integer> numbers = numberIndexes(cells);
             List<Integer> others = IntStream.range(0, cells.size())
                     .filter(i -> !numbers.contains(i) && !cells.get(i).isEmpty() && !amounts.isUnit(cells.get(i)))
                     .boxed()
                     .toList();
             List<Integer> miners = others.stream()
                     .filter(i -> NAME.matcher(cells.get(i)).matches())
-                    .filter(i -> names ? ADDRESS.matcher(cells.get(i)).find() : others.size() == 1)
+                    .filter(i -> containsAddress ? ADDRESS.matcher(cells.get(i)).find() : others.size() == 1)
                     .toList();
-            boolean isTotal = !names
+            boolean isTotal = !containsAddress
                     && (others.isEmpty()
                             || TOTAL.matcher(cells.get(others.get(0))).matches());
             if (!numbers.isEmpty() && (isTotal || !miners.isEmpty())) {
-                return choose(line, cells, separator, isTotal ? List.of() : miners);
+                return chooseCells(line, cells, separator, isTotal ? List.of() : miners);
             }
         }
-        return new Unclear(line, "names no miner and amount", PaidAmounts.FORM);
+        return new InvalidLine(line, "names no miner and amount", PaidAmounts.FORMAT_HINT);
     }
 
     /**
@@ -142,56 +143,62 @@ final class PaymentTable {
      *
      * @param miners the indexes of the cells that may name a miner; empty for a total
      */
-    private Line choose(int line, List<String> cells, String separator, List<Integer> miners) {
-        boolean isAligned = isBlanks(separator) ? cells.size() == heads.size() : heads.size() > 1;
-        List<String> columns = separator.equals(headSeparator) && isAligned ? heads : List.of();
-        List<Integer> numbers = under(columns, AMOUNT_HEAD, numbers(cells));
-        List<Integer> named = miners.size() > 1 ? under(columns, ADDRESS_HEAD, miners) : miners;
-        if (separator.equals(COMMA) && numbers.stream().anyMatch(i -> isCutAtComma(cells, i))) {
-            return new Unclear(
-                    line, "has a comma that could be a decimal mark or a column separator", PaidAmounts.POINT);
+    private Line chooseCells(int line, List<String> cells, String separator, List<Integer> miners) {
+        boolean isAligned = isWhitespace(separator) ? cells.size() == headers.size() : headers.size() > 1;
+        List<String> columns = separator.equals(headerSeparator) && isAligned ? headers : List.of();
+        List<Integer> numbers = inColumn(columns, AMOUNT_HEADER, numberIndexes(cells));
+        List<Integer> minerCells = miners.size() > 1 ? inColumn(columns, ADDRESS_HEADER, miners) : miners;
+        if (separator.equals(COMMA) && numbers.stream().anyMatch(i -> isSplitAtComma(cells, i))) {
+            return new InvalidLine(
+                    line,
+                    "has a comma that could be a decimal mark or a column separator",
+                    PaidAmounts.DECIMAL_POINT_HINT);
         }
-        if (numbers.size() != 1 || (miners.size() > 1 && named.size() != 1)) {
-            return new Unclear(
+        if (numbers.size() != 1 || (miners.size() > 1 && minerCells.size() != 1)) {
+            return new InvalidLine(
                     line,
                     "does not contain exactly one " + (numbers.size() == 1 ? "address" : "amount"),
-                    "Add a header line that names the columns 'address' and 'amount'. Or: " + PaidAmounts.FORM);
+                    "Add a header line that names the columns 'address' and 'amount'. Or: " + PaidAmounts.FORMAT_HINT);
         }
-        int at = numbers.get(0);
-        String units = cells.get(at) + " " + (columns.size() > at ? columns.get(at) : "") + " "
+        int index = numbers.get(0);
+        String units = cells.get(index) + " " + (columns.size() > index ? columns.get(index) : "") + " "
                 + cells.stream().filter(amounts::isUnit).collect(Collectors.joining(" "));
         return amounts.otherUnit(units)
-                .<Line>map(unit -> new Unclear(
-                        line, "gives its amount in " + unit, amounts.rightUnit() + "; a merge-mined coin needs --coin"))
+                .<Line>map(unit -> new InvalidLine(
+                        line,
+                        "gives its amount in " + unit,
+                        amounts.unitRemedy() + "; a merge-mined coin needs --coin"))
                 .orElseGet(() -> new Row(
                         line,
-                        named.isEmpty() ? null : cells.get(named.get(0)),
-                        amounts.number(cells.get(at)).orElseThrow()));
+                        minerCells.isEmpty() ? null : cells.get(minerCells.get(0)),
+                        amounts.number(cells.get(index)).orElseThrow()));
     }
 
-    private static boolean isCutAtComma(List<String> cells, int at) {
-        return at + 1 < cells.size()
-                && ONE_NUMBER.matcher(cells.get(at) + COMMA + cells.get(at + 1)).matches();
+    private static boolean isSplitAtComma(List<String> cells, int index) {
+        return index + 1 < cells.size()
+                && ONE_NUMBER
+                        .matcher(cells.get(index) + COMMA + cells.get(index + 1))
+                        .matches();
     }
 
     /** Returns the indexes that lie in a column with a matching header; all of them if there is no such column. */
-    private static List<Integer> under(List<String> columns, Pattern head, List<Integer> places) {
-        return columns.stream().noneMatch(head.asMatchPredicate())
-                ? places
-                : places.stream()
+    private static List<Integer> inColumn(List<String> columns, Pattern header, List<Integer> indexes) {
+        return columns.stream().noneMatch(header.asMatchPredicate())
+                ? indexes
+                : indexes.stream()
                         .filter(i -> i < columns.size()
-                                && head.matcher(columns.get(i)).matches())
+                                && header.matcher(columns.get(i)).matches())
                         .toList();
     }
 
-    private List<Integer> numbers(List<String> cells) {
+    private List<Integer> numberIndexes(List<String> cells) {
         return IntStream.range(0, cells.size())
                 .filter(i -> amounts.number(cells.get(i)).isPresent())
                 .boxed()
                 .toList();
     }
 
-    private static boolean isBlanks(String separator) {
+    private static boolean isWhitespace(String separator) {
         return separator.startsWith(" ");
     }
 
@@ -212,8 +219,8 @@ final class PaymentTable {
             }
         }
         cells.add(cell.toString());
-        cells.replaceAll(one -> one.strip().replaceAll("^'|'$", ""));
-        cells.removeIf(one -> one.isEmpty() && isBlanks(separator));
+        cells.replaceAll(value -> value.strip().replaceAll("^'|'$", ""));
+        cells.removeIf(value -> value.isEmpty() && isWhitespace(separator));
         return cells;
     }
 }

@@ -60,23 +60,23 @@ public final class PayoutCommands extends CommandGroup {
             PayoutStatus status = run.approve().join();
             boolean paid = status.completedRuns() > 0;
             PayoutPlan plan = run.lastMade();
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("state", status.state().name().toLowerCase(Locale.ROOT));
-            all.put("payments", plan.batches().size());
-            all.put("payees", plan.payees());
-            all.put("amount", plan.total());
-            all.put("open", status.openPayments());
+            Map<String, Object> result = new LinkedHashMap<>();
+            result.put("state", status.state().name().toLowerCase(Locale.ROOT));
+            result.put("payments", plan.batches().size());
+            result.put("payees", plan.payees());
+            result.put("amount", plan.total());
+            result.put("open", status.openPayments());
             if (isJson()) {
-                all.put("reason", status.reason());
+                result.put("reason", status.reason());
             }
-            report("payout", all);
+            report("payout", result);
             if (paid) {
                 plan.batches().stream()
                         .flatMap(batch -> batch.payees().stream())
                         .forEach(p -> output().note(p.address() + " "
                                 + coinUnit().format(p.output().amount())));
             } else {
-                output().tell("not everything is paid: " + status.reason());
+                output().printMessage("not everything is paid: " + status.reason());
             }
             return paid ? ExitCode.OK : ExitCode.FAILURE;
         }
@@ -151,7 +151,10 @@ public final class PayoutCommands extends CommandGroup {
 
         @Override
         protected int pay(PayoutRun run) {
-            return await(run.bookSends(transactions(transaction)), "booked", status -> explained(status, transaction));
+            return await(
+                    run.bookSends(transactions(transaction)),
+                    "booked",
+                    status -> resolvedTransaction(status, transaction));
         }
     }
 
@@ -183,7 +186,7 @@ public final class PayoutCommands extends CommandGroup {
             return await(
                     run.ignoreSends(transactions(transaction), reason),
                     "ignored",
-                    status -> explained(status, transaction));
+                    status -> resolvedTransaction(status, transaction));
         }
     }
 

@@ -55,7 +55,7 @@ final class PayoutOptions {
      * @throws io.otedama.error.ConfigurationException listing every error
      */
     PaymentPolicy policy() {
-        return over(PaymentPolicy.defaults());
+        return applyTo(PaymentPolicy.defaults());
     }
 
     /**
@@ -65,12 +65,12 @@ final class PayoutOptions {
      *     is not valid on that chain
      */
     PaymentPolicy policy(PoolLocation pool, OfflineCoin coin, Network chain) {
-        PaymentPolicy policy = over(pool.payments(coin, chain));
+        PaymentPolicy policy = applyTo(pool.payments(coin, chain));
         throwIfAny(policy.thresholdProblems(chain));
         return policy;
     }
 
-    private PaymentPolicy over(PaymentPolicy base) {
+    private PaymentPolicy applyTo(PaymentPolicy base) {
         PaymentPolicy policy = thresholds.isEmpty() ? base : base.withThresholds(thresholds);
         if (Objects.requireNonNull(command).commandLine().getParseResult().hasMatchedOption("--fee")) {
             policy = policy.withFeePayer(fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS);

@@ -33,21 +33,21 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     private final PayoutOptions options = new PayoutOptions();
 
     @Override
-    protected int ask(JournalReader journal) {
-        OfflineLedger ledger = books(journal);
+    protected int execute(JournalReader journal) {
+        OfflineLedger ledger = loadLedger(journal);
         if (ledger.awaitsCoinbaseCheck()) {
             return fail(ExitCode.FAILURE, UNCHECKED_COINBASES);
         }
         Network chain = coin().network(ledger).orElse(null);
         PaymentPolicy policy = chain == null ? options.policy() : options.policy(location(), coin(), chain);
-        long recently = PoolClock.system().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
+        long rejectedSinceMillis = PoolClock.system().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
         PayoutPlan plan = chain == null
                 ? new PayoutPlan(List.of(), List.of())
-                : new PaymentPlanner(policy, chain).plan(ledger.owed(), ledger.refusedPayees(recently));
+                : new PaymentPlanner(policy, chain).plan(ledger.owed(), ledger.refusedPayees(rejectedSinceMillis));
         List<Row> rows = rows(plan);
         if (isJson()) {
             output().json(new Report(
-                    unit(ledger),
+                    unitName(ledger),
                     ledger.sequence(),
                     policy.threshold(),
                     plan.batches().size(),
@@ -55,15 +55,15 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
                     rows));
             return ExitCode.OK;
         }
-        CoinUnit coins = coinUnit(ledger);
+        CoinUnit coinUnit = coinUnit(ledger);
         TextTable table = new TextTable("account", ">payable", "now");
-        rows.forEach(row -> table.row(row.address, coins.format(row.payable), row.paid ? "to be paid" : row.reason));
+        rows.forEach(row -> table.row(row.address, coinUnit.format(row.payable), row.paid ? "to be paid" : row.reason));
         output().table(table);
-        long underWay = ledger.payments().stream()
+        long pending = ledger.payments().stream()
                 .mapToLong(PayoutStatusCommand::debited)
                 .sum();
-        if (underWay > 0) {
-            output().note("not listed: " + coins.format(underWay) + " in pending payments, see payout status");
+        if (pending > 0) {
+            output().note("not listed: " + coinUnit.format(pending) + " in pending payments, see payout status");
         }
         return ExitCode.OK;
     }
@@ -87,7 +87,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         return all;
     }
 
-    static String reason(Skipped.Reason why) {
-        return why.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    static String reason(Skipped.Reason reason) {
+        return reason.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -25,35 +25,37 @@ import picocli.CommandLine.Command;
         })
 public final class PayoutStatusCommand extends LedgerDataCommand {
     @Override
-    protected int ask(JournalReader journal) {
-        OfflineLedger ledger = books(journal);
-        List<Open> open = ledger.payments().stream().map(Open::of).toList();
+    protected int execute(JournalReader journal) {
+        OfflineLedger ledger = loadLedger(journal);
+        List<PendingPayment> open =
+                ledger.payments().stream().map(PendingPayment::of).toList();
         if (isJson()) {
-            output().json(new Report(unit(ledger), ledger.sequence(), ledger.confirmedPayments(), open));
+            output().json(new Report(unitName(ledger), ledger.sequence(), ledger.confirmedPayments(), open));
             return ExitCode.OK;
         }
-        CoinUnit coins = coinUnit(ledger);
+        CoinUnit coinUnit = coinUnit(ledger);
         TextTable table = new TextTable(">payment", "status", "txid", ">accounts", ">amount");
-        open.forEach(one -> table.row(one.payment, one.status, one.txid, one.accounts, coins.format(one.amount)));
+        open.forEach(pending -> table.row(
+                pending.payment, pending.status, pending.txid, pending.accounts, coinUnit.format(pending.amount)));
         output().table(table);
-        output().contract("confirmed: " + ledger.confirmedPayments());
+        output().printResult("confirmed: " + ledger.confirmedPayments());
         return ExitCode.OK;
     }
 
-    private record Report(String unit, long sequence, long confirmed, List<Open> open) {}
+    private record Report(String unit, long sequence, long confirmed, List<PendingPayment> open) {}
 
     /**
      * A pending payment.
      *
      * @param txid the ID of its newest transaction
      */
-    private record Open(long payment, String status, String txid, int accounts, long amount) {
-        static Open of(Payment payment) {
+    private record PendingPayment(long payment, String status, String txid, int accounts, long amount) {
+        static PendingPayment of(Payment payment) {
             String status = payment.status() == null
                     ? "intent"
                     : payment.status().name().toLowerCase(Locale.ROOT);
             Hash256 txid = payment.newest().txid();
-            return new Open(
+            return new PendingPayment(
                     payment.id(), status, txid.toString(), payment.outputs().size(), debited(payment));
         }
     }

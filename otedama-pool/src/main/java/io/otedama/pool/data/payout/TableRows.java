@@ -26,7 +26,7 @@ final class TableRows {
 
     private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
     /** A sentinel appended as the last line. If it does not come back as a row, a quote was left open. */
-    private static final String END = "end";
+    private static final String SENTINEL = "end";
 
     private static final Pattern QUOTES = Pattern.compile("[\"\u201c\u201d\uff02]");
     private static final Pattern EMPTY_ROW = Pattern.compile("[\\s,;|\"]*+");
@@ -48,16 +48,16 @@ final class TableRows {
      *
      * @param line where it starts, counted from 1
      * @param text without line breaks
-     * @param isCutOff whether it has a quote that is never closed, and so swallowed the rest of the file
+     * @param hasUnclosedQuote whether it has a quote that is never closed, and so swallowed the rest of the file
      */
-    record Row(int line, String text, boolean isCutOff) {}
+    record Row(int line, String text, boolean hasUnclosedQuote) {}
 
     /**
      * How well one candidate delimiter splits the file.
      *
      * @param tableLines the number of lines that belong to rows with more than one cell
      */
-    private record Fit(char delimiter, int rows, int tableLines) {}
+    private record DelimiterScore(char delimiter, int rows, int tableLines) {}
 
     /**
      * Returns the non-empty rows. If the file has too many, returns one more than {@link #MAX_ROWS}.
@@ -68,7 +68,7 @@ final class TableRows {
         List<Row> rows = new ArrayList<>();
         Consumer<Row> keep = row -> {
             if (rows.size() <= MAX_ROWS
-                    && (row.isCutOff || !EMPTY_ROW.matcher(row.text).matches())) {
+                    && (row.hasUnclosedQuote || !EMPTY_ROW.matcher(row.text).matches())) {
                 rows.add(row);
             }
         };
@@ -78,17 +78,18 @@ final class TableRows {
                 keep.accept(new Row(line, lines.next(), false));
             }
         } else {
-            read(text, delimiter(text), keep);
+            read(text, detectDelimiter(text), keep);
         }
         return rows;
     }
 
-    private static char delimiter(String text) {
+    private static char detectDelimiter(String text) {
         return DELIMITERS.stream()
                 .map(delimiter -> read(text, delimiter, row -> {}))
-                .filter(fit -> fit.tableLines > 0)
-                .min(Comparator.comparingInt((Fit fit) -> -fit.tableLines).thenComparingInt(Fit::rows))
-                .map(Fit::delimiter)
+                .filter(score -> score.tableLines > 0)
+                .min(Comparator.comparingInt((DelimiterScore score) -> -score.tableLines)
+                        .thenComparingInt(DelimiterScore::rows))
+                .map(DelimiterScore::delimiter)
                 .orElse(' ');
     }
 
@@ -96,7 +97,7 @@ final class TableRows {
      * Parses the text with one delimiter and passes each row to the receiver. A row ends where the next CSV record
      * begins.
      */
-    private static Fit read(String text, char delimiter, Consumer<Row> receiver) {
+    private static DelimiterScore read(String text, char delimiter, Consumer<Row> receiver) {
         Iterator<String> lines = text.lines().iterator();
         Iterator<CsvRecord> records = records(text, delimiter);
         int rows = 0;
@@ -117,7 +118,7 @@ final class TableRows {
             rows++;
             tableLines += record.getFieldCount() > 1 ? lineCount : 0;
         }
-        return new Fit(delimiter, rows, tableLines);
+        return new DelimiterScore(delimiter, rows, tableLines);
     }
 
     /** Creates the CSV parser. The caller has limited the file size, so the parser needs no size limits of its own. */
@@ -135,7 +136,7 @@ final class TableRows {
                                 .maxFields(MAX_CELLS)
                                 .maxRecordSize(Integer.MAX_VALUE)
                                 .maxFieldSize(Integer.MAX_VALUE)),
-                        prepared(text, delimiter))
+                        preprocess(text, delimiter))
                 .iterator();
     }
 
@@ -143,9 +144,9 @@ final class TableRows {
      * Normalises line endings, appends the sentinel, and removes spaces between a delimiter and a quote, which would
      * hide the opening quote from the CSV parser.
      */
-    private static String prepared(String text, char delimiter) {
+    private static String preprocess(String text, char delimiter) {
         String lines = text.replace("\r\n", "\n").replace('\r', '\n');
-        String ended = lines + (lines.endsWith("\n") ? "" : "\n") + END;
-        return ended.replaceAll("(?m)(^|" + Pattern.quote(String.valueOf(delimiter)) + ") {1,16}\"", "$1\"");
+        String withSentinel = lines + (lines.endsWith("\n") ? "" : "\n") + SENTINEL;
+        return withSentinel.replaceAll("(?m)(^|" + Pattern.quote(String.valueOf(delimiter)) + ") {1,16}\"", "$1\"");
     }
 }

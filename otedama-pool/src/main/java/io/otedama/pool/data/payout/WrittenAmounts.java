@@ -47,8 +47,8 @@ final class WrittenAmounts {
 
     /** Returns the number in a cell that contains only a number and, optionally, a unit. */
     Optional<String> number(String cell) {
-        Matcher found = amount.matcher(cell);
-        return found.matches() ? Optional.of(found.group(1)) : Optional.empty();
+        Matcher matcher = amount.matcher(cell);
+        return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
     boolean isUnit(String cell) {
@@ -69,12 +69,12 @@ final class WrittenAmounts {
     }
 
     /** Describes the amounts that {@link #baseUnits} accepts. */
-    String validAmount() {
+    String describeValidAmount() {
         return "amount above zero with at most " + unit.decimals() + " decimals";
     }
 
     /** Returns the remedy for an amount in another unit. */
-    String rightUnit() {
+    String unitRemedy() {
         return "Write amounts in " + ticker;
     }
 
@@ -87,17 +87,17 @@ final class WrittenAmounts {
     /**
      * Returns whether the number's separator could mark either thousands or decimals.
      *
-     * @param besideDecimalCommas whether the list uses decimal commas; otherwise a decimal point is assumed, as in all
+     * @param usesDecimalComma whether the list uses decimal commas; otherwise a decimal point is assumed, as in all
      *     of the pool's output
      */
-    static boolean isAmbiguous(String number, boolean besideDecimalCommas) {
-        return THOUSANDS_OR_DECIMALS.matcher(number).matches() && (besideDecimalCommas != number.contains(","));
+    static boolean isAmbiguous(String number, boolean usesDecimalComma) {
+        return THOUSANDS_OR_DECIMALS.matcher(number).matches() && (usesDecimalComma != number.contains(","));
     }
 
     /** Parses a number of coins into base units. Returns a negative value if it is not a valid amount. */
-    long baseUnits(String number, boolean besideDecimalCommas) {
+    long baseUnits(String number, boolean usesDecimalComma) {
         Matcher comma = WITH_COMMA.matcher(number);
-        Matcher parts = besideDecimalCommas && comma.matches() ? comma : WITH_POINT.matcher(number);
+        Matcher parts = usesDecimalComma && comma.matches() ? comma : WITH_POINT.matcher(number);
         if (!parts.matches()) {
             return -1;
         }

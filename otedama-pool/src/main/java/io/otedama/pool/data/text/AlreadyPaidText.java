@@ -10,9 +10,10 @@ public final class AlreadyPaidText {
     /** Prints the explanation, unless the amount is 0. */
     public static void print(CommandOutput output, long alreadyPaid, CoinUnit unit) {
         if (alreadyPaid > 0) {
-            output.tell(unit.format(alreadyPaid) + " of this goes to pool:fee, because payments recorded with 'payout"
-                    + " book' have already paid that much beyond the balances. Money that is owed on top of those"
-                    + " payments needs --additional");
+            output.printMessage(
+                    unit.format(alreadyPaid) + " of this goes to pool:fee, because payments recorded with 'payout"
+                            + " book' have already paid that much beyond the balances. Money that is owed on top of those"
+                            + " payments needs --additional");
         }
     }
 }

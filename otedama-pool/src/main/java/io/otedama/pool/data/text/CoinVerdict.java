@@ -27,10 +27,10 @@ public record CoinVerdict(
      *
      * @param store the query store that the audit compared; null if there was none
      */
-    public static CoinVerdict of(LedgerAudit done, @Nullable StoreAudit store) {
-        return done.storeDifference()
-                .map(first -> differs("store " + first))
-                .orElseGet(() -> new CoinVerdict(done, store == null ? null : store.sequence(), null));
+    public static CoinVerdict of(LedgerAudit audit, @Nullable StoreAudit store) {
+        return audit.storeDifference()
+                .map(difference -> differs("store " + difference))
+                .orElseGet(() -> new CoinVerdict(audit, store == null ? null : store.sequence(), null));
     }
 
     public static CoinVerdict differs(String difference) {
@@ -81,22 +81,22 @@ public record CoinVerdict(
     }
 
     /** Returns the verdict as fields for JSON output. */
-    public Map<String, Object> object() {
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("equal", isEqual());
-        all.put("difference", difference);
+    public Map<String, Object> toJsonFields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("equal", isEqual());
+        fields.put("difference", difference);
         if (audit != null) {
             OfflineLedger ledger = audit.ledger();
-            all.put("sequence", ledger.sequence());
-            all.put("accounts", ledger.balances().size());
-            all.put("shares", ledger.creditedShares());
-            all.put("blocks", ledger.blocks().size());
-            all.put("snapshots", audit.compared());
-            all.put("unreadable", audit.unreadable());
-            all.put("digest", ledger.digest().toString());
-            all.put("store", store);
-            all.put("late", late());
+            fields.put("sequence", ledger.sequence());
+            fields.put("accounts", ledger.balances().size());
+            fields.put("shares", ledger.creditedShares());
+            fields.put("blocks", ledger.blocks().size());
+            fields.put("snapshots", audit.compared());
+            fields.put("unreadable", audit.unreadable());
+            fields.put("digest", ledger.digest().toString());
+            fields.put("store", store);
+            fields.put("late", late());
         }
-        return all;
+        return fields;
     }
 }

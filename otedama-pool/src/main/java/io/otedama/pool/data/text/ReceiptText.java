@@ -18,7 +18,7 @@ public final class ReceiptText {
      * @param shown selects the accounts whose portions are listed
      */
     public static void print(CommandOutput output, ReceiptStatement receipt, CoinUnit unit, Predicate<String> shown) {
-        output.contract("receipt: txid=" + receipt.txid() + " address=" + receipt.address() + " amount="
+        output.printResult("receipt: txid=" + receipt.txid() + " address=" + receipt.address() + " amount="
                 + receipt.amount() + " fee=" + receipt.fee() + " donation=" + receipt.donation() + " from="
                 + Instant.ofEpochMilli(receipt.fromMillis()) + " to=" + Instant.ofEpochMilli(receipt.toMillis())
                 + " record=" + Objects.toString(receipt.record(), "none") + " alreadyPaid=" + receipt.alreadyPaid());
@@ -30,7 +30,7 @@ public final class ReceiptText {
         output.table(table);
         AlreadyPaidText.print(output, receipt.alreadyPaid(), unit);
         if (!receipt.settledDays().isEmpty()) {
-            output.tell("these days are already settled, so their miners are credited once more: "
+            output.printMessage("these days are already settled, so their miners are credited once more: "
                     + String.join(", ", receipt.settledDays()));
         }
     }

@@ -96,7 +96,7 @@ public final class RecordFields {
     }
 
     /** Builds a map that keeps the order of the names; the order of {@link Map#of} varies between JVM runs. */
-    private static Map<String, Object> part(List<String> names, Object... values) {
+    private static Map<String, Object> orderedMap(List<String> names, Object... values) {
         Map<String, Object> part = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) {
             part.put(names.get(i), values[i]);
@@ -171,8 +171,8 @@ public final class RecordFields {
     private static void split(Map<String, Object> fields, SplitRecord split) {
         List<Object> entries = new ArrayList<>();
         for (int i = 0; i < split.entries(); i++) {
-            entries.add(
-                    part(List.of("account", "amount", "carried"), split.account(i), split.amount(i), split.carried(i)));
+            entries.add(orderedMap(
+                    List.of("account", "amount", "carried"), split.account(i), split.amount(i), split.carried(i)));
         }
         fields.put("split", split.splitId());
         fields.put("computedAt", split.computedAt());
@@ -185,12 +185,13 @@ public final class RecordFields {
         List<Object> inputs = new ArrayList<>();
         for (int i = 0; i < payment.inputs(); i++) {
             PaymentIntentRecord.Input input = payment.input(i);
-            inputs.add(part(List.of("txid", "index"), input.txid().toString(), input.index()));
+            inputs.add(orderedMap(List.of("txid", "index"), input.txid().toString(), input.index()));
         }
         List<Object> outputs = new ArrayList<>();
         for (int i = 0; i < payment.outputs(); i++) {
             PaymentIntentRecord.Output output = payment.output(i);
-            outputs.add(part(List.of("account", "debited", "sent"), output.account(), output.debited(), output.sent()));
+            outputs.add(orderedMap(
+                    List.of("account", "debited", "sent"), output.account(), output.debited(), output.sent()));
         }
         fields.put("payment", payment.paymentId());
         fields.put("txid", payment.txid().toString());
@@ -245,14 +246,20 @@ public final class RecordFields {
         fields.put(
                 "credits",
                 reversal.credits().stream()
-                        .map(one -> part(
-                                List.of("account", "credited", "unpaid"), one.account(), one.credited(), one.unpaid()))
+                        .map(entry -> orderedMap(
+                                List.of("account", "credited", "unpaid"),
+                                entry.account(),
+                                entry.credited(),
+                                entry.unpaid()))
                         .toList());
         fields.put(
                 "coinbasePayments",
                 reversal.coinbasePayments().stream()
-                        .map(one ->
-                                part(List.of("account", "share", "carried"), one.account(), one.share(), one.carried()))
+                        .map(entry -> orderedMap(
+                                List.of("account", "share", "carried"),
+                                entry.account(),
+                                entry.share(),
+                                entry.carried()))
                         .toList());
         fields.put("continued", reversal.isContinued());
         fields.put("reissue", reversal.isReissue());
@@ -303,7 +310,7 @@ public final class RecordFields {
         fields.put(
                 "payees",
                 overpayment.amounts().entrySet().stream()
-                        .map(payee -> part(List.of("account", "excess"), payee.getKey(), payee.getValue()))
+                        .map(payee -> orderedMap(List.of("account", "excess"), payee.getKey(), payee.getValue()))
                         .toList());
     }
 

@@ -15,21 +15,21 @@ import java.util.List;
  * Supplies the status that a cluster node reports over HTTP, to the dashboard and to load balancers, while it is not
  * the leader. Thread-safe.
  */
-final class FollowerPage implements PoolSource {
-    private final Replica member;
-    private final ProblemTimes times;
+final class FollowerStatus implements PoolSource {
+    private final Replica replica;
+    private final ProblemTimes problemTimes;
 
     /**
-     * @param times remembers when each health issue was first seen
+     * @param problemTimes remembers when each health issue was first seen
      */
-    FollowerPage(Replica member, ProblemTimes times) {
-        this.member = member;
-        this.times = times;
+    FollowerStatus(Replica replica, ProblemTimes problemTimes) {
+        this.replica = replica;
+        this.problemTimes = problemTimes;
     }
 
     /** Whether another node is the leader. */
-    boolean follows() {
-        return member.role() == Role.FOLLOWS;
+    boolean isFollowing() {
+        return replica.role() == Role.FOLLOWS;
     }
 
     @Override
@@ -43,21 +43,21 @@ final class FollowerPage implements PoolSource {
      */
     @Override
     public PoolHealth health() {
-        ComponentHealth own = member.health();
+        ComponentHealth replicaHealth = replica.health();
         return new PoolHealth(
                 PoolState.NEW,
                 true,
                 true,
                 false,
-                List.of(own.detail()),
-                times.stamp(List.of(own), System.currentTimeMillis()));
+                List.of(replicaHealth.detail()),
+                problemTimes.stamp(List.of(replicaHealth), System.currentTimeMillis()));
     }
 
     @Override
     public PoolSnapshot snapshot() {
         throw new IllegalStateException(
-                (follows() ? "another cluster node is the leader: " : "the cluster has no leader: ")
-                        + member.health().detail());
+                (isFollowing() ? "another cluster node is the leader: " : "the cluster has no leader: ")
+                        + replica.health().detail());
     }
 
     @Override

@@ -26,19 +26,19 @@ import org.slf4j.LoggerFactory;
  *    "starting": true   only until miners can connect}
  * </pre>
  */
-public final class FederationNotes implements AutoCloseable {
+public final class FederationStatusFile implements AutoCloseable {
     public static final String STARTING = "starting";
 
-    private static final long EVERY_MS = 1_000;
+    private static final long WRITE_INTERVAL_MS = 1_000;
     private static final long CLOSE_WAIT_MS = 5_000;
-    private static final Logger LOG = LoggerFactory.getLogger(FederationNotes.class);
+    private static final Logger LOG = LoggerFactory.getLogger(FederationStatusFile.class);
 
     private final Federation federation;
     private final Path file;
-    private final ScheduledExecutorService thread = Threads.scheduler("otedama-federation-notes");
-    private String written = "";
+    private final ScheduledExecutorService scheduler = Threads.scheduler("otedama-federation-notes");
+    private String lastWritten = "";
 
-    public FederationNotes(Federation federation, Path file) {
+    public FederationStatusFile(Federation federation, Path file) {
         this.federation = federation;
         this.file = file;
 
@@ -48,7 +48,7 @@ public final class FederationNotes implements AutoCloseable {
     /**
      * Deletes the file for a pool without a federation, because the state that an earlier run wrote no longer applies.
      */
-    public static void forget(Path file) {
+    public static void delete(Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
@@ -62,7 +62,7 @@ public final class FederationNotes implements AutoCloseable {
 
     /** Starts updating the file periodically. Call after the pool has started. */
     void start() {
-        var unused = thread.scheduleWithFixedDelay(() -> write(false), 0, EVERY_MS, TimeUnit.MILLISECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(() -> write(false), 0, WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -72,28 +72,28 @@ public final class FederationNotes implements AutoCloseable {
      *     current one
      */
     private void write(boolean starting) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("key", federation.key());
-        all.put("listen", federation.address().map(ListenAddress::show).orElse(null));
-        all.put("members", starting ? List.of() : federation.members());
+        Map<String, Object> state = new LinkedHashMap<>();
+        state.put("key", federation.key());
+        state.put("listen", federation.address().map(ListenAddress::format).orElse(null));
+        state.put("members", starting ? List.of() : federation.members());
         if (starting) {
-            all.put(STARTING, true);
+            state.put(STARTING, true);
         }
-        String now = Json.line(all);
-        if (now.equals(written)) {
+        String json = Json.line(state);
+        if (json.equals(lastWritten)) {
             return;
         }
         try {
-            WholeFile.writeUnforced(file, now + "\n");
+            WholeFile.writeUnforced(file, json + "\n");
         } catch (IOException e) {
             LOG.warn("Cannot write {}; `federation show` will report outdated state: {}", file, e.toString());
         }
-        written = now;
+        lastWritten = json;
     }
 
     /** Stops updating the file, and leaves it in place. */
     @Override
     public void close() {
-        Threads.shutdownAndWait(thread, CLOSE_WAIT_MS);
+        Threads.shutdownAndWait(scheduler, CLOSE_WAIT_MS);
     }
 }

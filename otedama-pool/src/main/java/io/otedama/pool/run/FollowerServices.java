@@ -27,21 +27,21 @@ import org.slf4j.LoggerFactory;
  * the cluster has no leader.
  */
 @SuppressWarnings("removal")
-final class FollowerWork implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FollowerWork.class);
-    private static final long LOOK_S = 1;
-    private static final long RETRY_S = 60;
+final class FollowerServices implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowerServices.class);
+    private static final long POLL_INTERVAL_S = 1;
+    private static final long RETRY_INTERVAL_S = 60;
 
     private final Path data;
     private final ShareJournal journal;
-    private final Replica member;
+    private final Replica replica;
     private final @Nullable FollowerStore store;
     private final GatewayRun http;
-    private final FollowerPage page;
-    private final @Nullable FollowerNotifier news;
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final FollowerStatus status;
+    private final @Nullable FollowerNotifier notifier;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final Runnable startCheck;
-    private boolean couldStart;
+    private boolean startCheckPassed;
 
     /**
      * Creates the services without starting them.
@@ -49,21 +49,25 @@ final class FollowerWork implements AutoCloseable {
      * @param journal this host's journal
      * @param startCheck throws a {@link PoolException} if a pool could not start on this host
      */
-    FollowerWork(PoolSettings settings, Path data, ShareJournal journal, Replica member, Runnable startCheck) {
+    FollowerServices(PoolSettings settings, Path data, ShareJournal journal, Replica replica, Runnable startCheck) {
         this.data = data;
         this.journal = journal;
-        this.member = member;
+        this.replica = replica;
         this.startCheck = startCheck;
         // With a database server, all nodes share one store, which only the leader writes.
         store = settings.store() == null
                 ? new FollowerStore(journal, CoinStore.ofPool(data, null).open())
                 : null;
         http = new GatewayRun(settings);
-        page = new FollowerPage(member, new ProblemTimes());
-        news = settings.notifyTargets().isEmpty()
+        status = new FollowerStatus(replica, new ProblemTimes());
+        notifier = settings.notifyTargets().isEmpty()
                 ? null
                 : new FollowerNotifier(
-                        page::health, page::follows, journal, settings.notifyTargets(), DataDirectory.NEWS.in(data));
+                        status::health,
+                        status::isFollowing,
+                        journal,
+                        settings.notifyTargets(),
+                        DataDirectory.NEWS.in(data));
     }
 
     /**
@@ -72,72 +76,74 @@ final class FollowerWork implements AutoCloseable {
      * @throws PoolException if the HTTP server cannot be opened
      */
     void start(CommandOutput output) {
-        advanceStore();
-        if (news != null) {
-            news.start();
+        startStoreWhenReplayed();
+        if (notifier != null) {
+            notifier.start();
         }
-        http.open(page, output);
+        http.open(status, output);
         http.announce(output);
-        Threads.of("otedama-follower", this::getReady).start();
+        Threads.of("otedama-follower", this::stayReady).start();
     }
 
     /**
      * Keeps this follower ready to take over, until it is closed. The thread is never interrupted, because that would
      * close the files of a journal that is in use.
      */
-    private void getReady() {
+    private void stayReady() {
         FollowedSnapshots snapshots =
                 new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
-        long wait = LOOK_S;
-        while (!awaitEnd(wait)) {
-            wait = LOOK_S;
-            advanceStore();
-            var unusedHealth = page.health(); // Polling the health records when each issue first appears.
-            if (page
-                    .follows()) { // Skip this while there is no leader, because this node may have to take over at
-                                  // once.
+        long waitSeconds = POLL_INTERVAL_S;
+        while (!awaitClose(waitSeconds)) {
+            waitSeconds = POLL_INTERVAL_S;
+            startStoreWhenReplayed();
+            var unusedHealth = status.health(); // Polling the health records when each issue first appears.
+            if (status
+                    .isFollowing()) { // Skip this while there is no leader, because this node may have to take over at
+                // once.
                 try {
                     var unused = snapshots.take();
                     checkStart();
-                    member.cannotLead("");
+                    replica.cannotLead("");
                 } catch (PoolException | IllegalStateException e) {
                     LOG.warn("This follower is not ready to take over; retrying in a minute: {}", e.getMessage());
-                    member.cannotLead("not ready to take over: " + e.getMessage());
-                    wait = RETRY_S;
+                    replica.cannotLead("not ready to take over: " + e.getMessage());
+                    waitSeconds = RETRY_INTERVAL_S;
                 }
             }
         }
     }
 
     /** Returns whether this follower was closed within the given time. */
-    private boolean awaitEnd(long seconds) {
+    private boolean awaitClose(long seconds) {
         try {
             return Timeline.current()
-                    .pause(TimeUnit.SECONDS.toNanos(seconds), timeoutNs -> end.await(timeoutNs, TimeUnit.NANOSECONDS));
+                    .pause(
+                            TimeUnit.SECONDS.toNanos(seconds),
+                            timeoutNs -> closed.await(timeoutNs, TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
         }
     }
 
-    private void advanceStore() {
+    private void startStoreWhenReplayed() {
         if (store != null) {
-            store.startWhenReplayed(page.follows());
+            store.startWhenReplayed(status.isFollowing());
         }
     }
 
     private void checkStart() {
-        if (!couldStart && end.getCount() > 0) {
+        if (!startCheckPassed && closed.getCount() > 0) {
             startCheck.run();
-            couldStart = true;
+            startCheckPassed = true;
             LOG.info("ready to take over");
         }
     }
 
     @Override
     public void close() {
-        end.countDown();
-        SafeClose.close(news);
+        closed.countDown();
+        SafeClose.close(notifier);
         try {
             http.close();
         } catch (PoolException e) {
