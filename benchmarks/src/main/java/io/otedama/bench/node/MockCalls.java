@@ -43,7 +43,7 @@ final class MockCalls {
         String name = config.network().test() ? "regtest" : "main";
         BigDecimal difficulty = Difficulty.exactly(Target.ofCompact(config.bits()), 1);
         Map<String, RpcMethod> byName = chain.methods(config.acceptBlocks());
-        RpcMethods.change(
+        RpcMethods.modifyResult(
                 byName,
                 "getblockchaininfo",
                 response -> response.put("chain", name).put("warnings", ""));
@@ -77,12 +77,12 @@ final class MockCalls {
      *
      * @param onBlock receives the size of each submitted block
      */
-    RpcMethods.Answer respond(byte[] body, IntConsumer onBlock) throws InterruptedException {
+    RpcMethods.Response respond(byte[] body, IntConsumer onBlock) throws InterruptedException {
         JsonNode request;
         try {
             request = Json.parse(body);
         } catch (IOException e) {
-            return RpcMethods.unreadable();
+            return RpcMethods.parseErrorResponse();
         }
         if (!request.isArray()) {
             return call(request, onBlock);
@@ -91,11 +91,11 @@ final class MockCalls {
         for (JsonNode element : request) {
             responses.add(call(element, onBlock).body());
         }
-        return new RpcMethods.Answer(200, responses);
+        return new RpcMethods.Response(200, responses);
     }
 
     /** Handles one request, whose parameters may be positional or named. */
-    private RpcMethods.Answer call(JsonNode request, IntConsumer onBlock) throws InterruptedException {
+    private RpcMethods.Response call(JsonNode request, IntConsumer onBlock) throws InterruptedException {
         String method = request.path("method").asText();
         JsonNode params = request.path("params");
         if (params.isContainerNode()) {

@@ -174,7 +174,7 @@ public final class MockNode implements AutoCloseable {
         }
 
         /** Builds the HTTP response. The body ends with a newline, because some pools read it line by line. */
-        private static FullHttpResponse response(RpcMethods.Answer rpcResponse) {
+        private static FullHttpResponse response(RpcMethods.Response rpcResponse) {
             ByteBuf body = Unpooled.wrappedBuffer(Json.write(rpcResponse.body()), new byte[] {'\n'});
             FullHttpResponse response = new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(rpcResponse.status()), body);

@@ -33,11 +33,11 @@ final class AuxBlockCalls {
     private static final Logger LOG = LoggerFactory.getLogger(AuxBlockCalls.class);
 
     private final RegtestChain chain;
-    private final Map<Hash256, RegtestBlock> made = new HashMap<>();
-    private final Map<String, Latest> latest = new HashMap<>();
+    private final Map<Hash256, RegtestBlock> createdBlocks = new HashMap<>();
+    private final Map<String, CachedBlock> latestByAddress = new HashMap<>();
     private Hash256 tip = Hash256.ZERO;
 
-    private record Latest(RegtestBlock block, long mempoolSequence, long madeNs) {}
+    private record CachedBlock(RegtestBlock block, long mempoolSequence, long createdNs) {}
 
     AuxBlockCalls(RegtestChain chain) {
         this.chain = chain;
@@ -53,8 +53,8 @@ final class AuxBlockCalls {
         byte[] script = RpcArguments.script(
                 address, chain.network(), RpcError.BAD_PARAMETER, "Invalid coinbase payout address");
         if (!chain.tip().hash().equals(tip)) {
-            made.clear();
-            latest.clear();
+            createdBlocks.clear();
+            latestByAddress.clear();
         }
         RegtestBlock block = current(address, script);
         tip = block.header().previousBlock();
@@ -72,34 +72,37 @@ final class AuxBlockCalls {
     }
 
     private RegtestBlock current(String address, byte[] script) {
-        Latest known = latest.get(address);
+        CachedBlock cached = latestByAddress.get(address);
         BlockPlan plan = chain.locked(ChainState::plan);
         long sequence = plan.mempoolSequence();
-        if (known != null
-                && (known.mempoolSequence() == sequence || chain.clock().nanoTime() - known.madeNs() <= REFRESH_NS)) {
-            return known.block();
+        if (cached != null
+                && (cached.mempoolSequence() == sequence
+                        || chain.clock().nanoTime() - cached.createdNs() <= REFRESH_NS)) {
+            return cached.block();
         }
         RegtestBlock block =
                 chain.forge().unsolved(plan, script, chain.consensus().mergedVersion());
-        made.put(block.hash(), block);
-        latest.put(address, new Latest(block, sequence, chain.clock().nanoTime()));
+        createdBlocks.put(block.hash(), block);
+        latestByAddress.put(
+                address, new CachedBlock(block, sequence, chain.clock().nanoTime()));
         return block;
     }
 
     private synchronized boolean submit(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "hash");
-        RegtestBlock block = RpcError.found(made.get(hash), RpcError.BAD_PARAMETER, "block hash unknown");
-        byte[] proof = proof(arguments.text(1, "auxpow"));
-        String fault = chain.locked(s -> s.tree().rules().fault(proof, block));
+        RegtestBlock block =
+                RpcError.requireFound(createdBlocks.get(hash), RpcError.BAD_PARAMETER, "block hash unknown");
+        byte[] proof = decodeProof(arguments.text(1, "auxpow"));
+        String fault = chain.locked(s -> s.tree().rules().auxPowProblem(proof, block));
         if (!fault.isEmpty()) {
             LOG.info("AuxPoW for block {} rejected: {}", hash, fault);
             return false;
         }
-        return chain.submit(block.provedBy(proof)).outcome() != Outcome.REJECTED;
+        return chain.submit(block.withAuxPow(proof)).outcome() != Outcome.REJECTED;
     }
 
     /** Decodes an AuxPoW, ignoring any trailing bytes. */
-    private static byte[] proof(String hex) {
+    private static byte[] decodeProof(String hex) {
         try {
             byte[] bytes = Hex.decode(hex);
             return Arrays.copyOf(bytes, AuxPowRules.length(bytes, 0));

@@ -27,14 +27,15 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class BestChain {
-    private static final Comparator<ChainEntry> BETTER = Comparator.comparing((ChainEntry entry) -> entry.work())
+    private static final Comparator<ChainEntry> BY_WORK_THEN_ARRIVAL = Comparator.comparing(
+                    (ChainEntry entry) -> entry.work())
             .thenComparing(ChainEntry::arrival, Comparator.reverseOrder());
 
     /** The blocks of the active chain, by height. */
     private final NavigableMap<Integer, ChainEntry> active = new TreeMap<>();
 
     private final Set<ChainEntry> candidates = new LinkedHashSet<>();
-    private final Collection<ChainEntry> all;
+    private final Collection<ChainEntry> allEntries;
     private final TransactionRules rules;
     private final CoinSet coins;
 
@@ -47,10 +48,10 @@ final class BestChain {
     final Map<Hash256, RegtestTransaction> orphaned = new HashMap<>();
 
     /**
-     * @param all every known entry, kept up to date by the owner
+     * @param allEntries every known entry, kept up to date by the owner
      */
-    BestChain(ChainEntry genesis, TransactionRules rules, CoinSet coins, Collection<ChainEntry> all) {
-        this.all = all;
+    BestChain(ChainEntry genesis, TransactionRules rules, CoinSet coins, Collection<ChainEntry> allEntries) {
+        this.allEntries = allEntries;
         this.rules = rules;
         this.coins = coins;
         append(genesis);
@@ -76,7 +77,7 @@ final class BestChain {
     }
 
     /** Returns the entry and those of its ancestors that are not in the active chain, oldest first. */
-    Deque<ChainEntry> outside(ChainEntry last) {
+    Deque<ChainEntry> inactiveBranch(ChainEntry last) {
         Deque<ChainEntry> branch = new ArrayDeque<>();
         for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent()) {
             branch.push(entry);
@@ -95,11 +96,11 @@ final class BestChain {
 
     /** Makes a block the tip without applying it to the UTXO set. */
     void append(ChainEntry entry) {
-        entry.connected(List.of());
+        entry.markConnected(List.of());
         active.put(entry.height(), entry);
     }
 
-    void forget(ChainEntry entry) {
+    void remove(ChainEntry entry) {
         active.remove(entry.height());
     }
 
@@ -112,45 +113,47 @@ final class BestChain {
             disconnectTip();
         }
         entry.fail("invalidated");
-        candidates.addAll(all);
+        candidates.addAll(allEntries);
         activateBest();
     }
 
     /** Validates a block by connecting it to the tip and undoing that again. */
-    void tryOut(RegtestBlock block) throws RejectedException {
+    void testConnect(RegtestBlock block) throws RejectedException {
         coins.undo(connect(block, tip().height() + 1));
     }
 
     private void activateBest() {
         while (true) {
             candidates.removeIf(entry -> entry.work().compareTo(tip().work()) <= 0);
-            ChainEntry goal =
-                    candidates.stream().filter(this::isConnectable).max(BETTER).orElse(null);
-            if (goal == null) {
+            ChainEntry target = candidates.stream()
+                    .filter(this::isConnectable)
+                    .max(BY_WORK_THEN_ARRIVAL)
+                    .orElse(null);
+            if (target == null) {
                 return;
             }
-            if (!moveTo(goal)) {
-                candidates.addAll(all); // The branch just disconnected is a candidate again.
+            if (!reorganiseTo(target)) {
+                candidates.addAll(allEntries); // The branch just disconnected is a candidate again.
             }
         }
     }
 
     private boolean isConnectable(ChainEntry last) {
-        return outside(last).stream().noneMatch(entry -> entry.isFailed() || entry.block() == null);
+        return inactiveBranch(last).stream().noneMatch(entry -> entry.isFailed() || entry.block() == null);
     }
 
     /**
      * Reorganises to the target. Returns false if a block on the way was rejected; the tip is then the last valid block
      * before it.
      */
-    private boolean moveTo(ChainEntry goal) {
-        Deque<ChainEntry> path = outside(goal);
+    private boolean reorganiseTo(ChainEntry target) {
+        Deque<ChainEntry> path = inactiveBranch(target);
         while (tip() != path.getFirst().parent()) {
             disconnectTip();
         }
         for (ChainEntry next : path) {
             try {
-                next.connected(connect(next.requireBlock(), next.height()));
+                next.markConnected(connect(next.requireBlock(), next.height()));
                 active.put(next.height(), next);
                 index(next);
             } catch (RejectedException e) {
@@ -163,21 +166,21 @@ final class BestChain {
 
     /** Applies a block to the UTXO set and returns the undo data. If the block is rejected, the set is unchanged. */
     private List<CoinSet.Change> connect(RegtestBlock block, int height) throws RejectedException {
-        List<CoinSet.Change> log = new ArrayList<>();
+        List<CoinSet.Change> undoLog = new ArrayList<>();
         try {
             long fees = 0;
             for (RegtestTransaction transaction : block.transactions()) {
                 if (!transaction.isCoinbase()) {
                     fees += rules.checkInputs(transaction, coins, height);
-                    invalidIf(!rules.consensus().isMoney(fees), "bad-txns-accumulated-fee-outofrange");
+                    invalidIf(!rules.consensus().isInMoneyRange(fees), "bad-txns-accumulated-fee-outofrange");
                     TransactionRules.checkScripts(transaction, coins, "block");
                 }
-                coins.apply(transaction, height, log);
+                coins.apply(transaction, height, undoLog);
             }
             invalidIf(block.coinbase().outputValue() > rules.consensus().subsidy(height) + fees, "bad-cb-amount");
-            return log;
+            return undoLog;
         } catch (RejectedException e) {
-            coins.undo(log);
+            coins.undo(undoLog);
             throw e;
         }
     }

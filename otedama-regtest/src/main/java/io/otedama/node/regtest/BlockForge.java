@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class BlockForge {
     private static final int COUNTER_BITS = 40;
     private static final int SEQUENCE = 0xfffffffe;
-    private static final int INTERRUPT_CHECK = 0xffff;
+    private static final int INTERRUPT_CHECK_MASK = 0xffff;
 
     private final ProofOfWork proofOfWork;
 
@@ -25,22 +25,22 @@ final class BlockForge {
     private final AtomicLong extranonce;
 
     /**
-     * @param starts how many times this chain has been opened before; seeds the extranonce so that no two runs produce
+     * @param previousStarts how many times this chain has been opened before; seeds the extranonce so that no two runs produce
      *     the same block
      */
-    BlockForge(ProofOfWork proofOfWork, Consensus consensus, int starts) {
+    BlockForge(ProofOfWork proofOfWork, Consensus consensus, int previousStarts) {
         this.consensus = consensus;
         this.proofOfWork = proofOfWork;
-        this.extranonce = new AtomicLong((long) starts << COUNTER_BITS);
+        this.extranonce = new AtomicLong((long) previousStarts << COUNTER_BITS);
     }
 
     /** Builds and solves a block that pays {@code outputScript}. Every block is unique. */
-    RegtestBlock forge(BlockPlan plan, byte[] outputScript) {
+    RegtestBlock mine(BlockPlan plan, byte[] outputScript) {
         RegtestBlock block = unsolved(plan, outputScript, consensus.version());
         return block(solve(block.header()), block.transactions());
     }
 
-    /** Like {@link #forge}, but without proof of work. */
+    /** Like {@link #mine}, but without proof of work. */
     RegtestBlock unsolved(BlockPlan plan, byte[] outputScript, int version) {
         RegtestTransaction coinbase = coinbase(plan, outputScript);
         List<RegtestTransaction> all = new ArrayList<>();
@@ -58,9 +58,9 @@ final class BlockForge {
 
     private RegtestTransaction coinbase(BlockPlan plan, byte[] outputScript) {
         byte[] nonce = new ByteWriter().writeLong(extranonce.getAndIncrement()).toBytes();
-        byte[] script = ByteArrays.concat(Scripts.heightPush(plan.height()), Scripts.around("", nonce, ""));
+        byte[] script = ByteArrays.concat(Scripts.heightPush(plan.height()), Scripts.withPush("", nonce, ""));
         TxInput input = new TxInput(OutPoint.NONE, script, SEQUENCE, List.of());
-        TxOutput reward = new TxOutput(plan.value(), outputScript.clone());
+        TxOutput reward = new TxOutput(plan.coinbaseValue(), outputScript.clone());
         if (!consensus.segwit()) {
             return new RegtestTransaction(2, List.of(input), List.of(reward), plan.height() - 1);
         }
@@ -82,7 +82,7 @@ final class BlockForge {
                 return BlockHeader.parse(bytes, 0);
             }
             nonce++;
-            if ((nonce & INTERRUPT_CHECK) == 0 && Thread.currentThread().isInterrupted()) {
+            if ((nonce & INTERRUPT_CHECK_MASK) == 0 && Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("interrupted while mining");
             }
         } while (nonce != 0);

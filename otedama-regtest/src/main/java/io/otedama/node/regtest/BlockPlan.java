@@ -30,7 +30,7 @@ record BlockPlan(
         long time,
         long mempoolSequence) {
     /** Returns the coinbase value (subsidy plus fees), in base units. */
-    long value() {
+    long coinbaseValue() {
         return consensus.subsidy(height)
                 + entries.stream().mapToLong(MempoolEntry::fee).sum();
     }
@@ -52,14 +52,15 @@ record BlockPlan(
                 .bits(consensus.bits())
                 .minTime(minTime)
                 .curTime(time)
-                .coinbaseValue(value())
+                .coinbaseValue(coinbaseValue())
                 .weightLimit(Consensus.MAX_BLOCK_WEIGHT)
-                .transactions(entries.stream().map(BlockPlan::inTemplate).toList())
+                .transactions(
+                        entries.stream().map(BlockPlan::toTemplateTransaction).toList())
                 .witnessCommitment(consensus.segwit() ? WitnessCommitment.script(transactions()) : null)
                 .build();
     }
 
-    private static TemplateTransaction inTemplate(MempoolEntry entry) {
+    private static TemplateTransaction toTemplateTransaction(MempoolEntry entry) {
         RegtestTransaction transaction = entry.transaction();
         return new TemplateTransaction(
                 transaction.toBytes(), transaction.txid(), transaction.wtxid(), entry.fee(), transaction.weight());
@@ -77,7 +78,7 @@ record BlockPlan(
         out.put("previousblockhash", parent.toString());
         addTransactions(out.putArray("transactions"));
         out.putObject("coinbaseaux");
-        out.put("coinbasevalue", value());
+        out.put("coinbasevalue", coinbaseValue());
         out.put("longpollid", longPollId());
         out.put("target", Target.ofCompact(consensus.bits()).toString());
         out.put("mintime", minTime);
@@ -101,20 +102,20 @@ record BlockPlan(
         Map<Hash256, Integer> positions = new HashMap<>();
         for (MempoolEntry entry : entries) {
             RegtestTransaction transaction = entry.transaction();
-            ObjectNode one = out.addObject();
-            one.put("data", Hex.encode(transaction.sharedBytes()));
-            one.put("txid", transaction.txid().toString());
-            one.put("hash", transaction.wtxid().toString());
-            ArrayNode depends = one.putArray("depends");
+            ObjectNode txJson = out.addObject();
+            txJson.put("data", Hex.encode(transaction.sharedBytes()));
+            txJson.put("txid", transaction.txid().toString());
+            txJson.put("hash", transaction.wtxid().toString());
+            ArrayNode depends = txJson.putArray("depends");
             entry.parents()
                     .map(positions::get)
                     .filter(Objects::nonNull)
                     .distinct()
                     .forEach(depends::add);
-            one.put("fee", entry.fee());
-            one.put("sigops", entry.sigopCost());
+            txJson.put("fee", entry.fee());
+            txJson.put("sigops", entry.sigopCost());
             if (consensus.segwit()) {
-                one.put("weight", transaction.weight());
+                txJson.put("weight", transaction.weight());
             }
             positions.put(transaction.txid(), positions.size() + 1);
         }

@@ -42,16 +42,16 @@ final class BlockRules {
                 .orElseThrow(() -> RejectedException.invalid("high-hash"));
         if (consensus.isMerged() && header.version() == consensus.mergedVersion()) {
             // Every invalid AuxPoW gets the same rejection reason.
-            invalidIf(!fault(block.proof(), block).isEmpty(), "high-hash");
+            invalidIf(!auxPowProblem(block.proof(), block).isEmpty(), "high-hash");
             return;
         }
         byte[] hash = new byte[Hash256.BYTES];
         hasher.hash(header.toBytes(), 0, hash, 0);
-        invalidIf(target.compareTo(Consensus.LIMIT) > 0 || !target.isMetBy(hash, 0), "high-hash");
+        invalidIf(target.compareTo(Consensus.POW_LIMIT) > 0 || !target.isMetBy(hash, 0), "high-hash");
     }
 
     /** Returns why an AuxPoW does not solve this block; empty if it does. */
-    String fault(byte[] proof, RegtestBlock block) {
+    String auxPowProblem(byte[] proof, RegtestBlock block) {
         return AuxPowRules.fault(
                 proof, block.hash(), consensus.chainId(), block.header().target(), hasher);
     }
@@ -89,20 +89,20 @@ final class BlockRules {
     private static void checkMerkleRoot(RegtestBlock block) throws RejectedException {
         List<Hash256> level =
                 block.transactions().stream().map(RegtestTransaction::txid).toList();
-        boolean twins = false;
+        boolean hasEqualSiblings = false;
         while (level.size() > 1) {
             List<Hash256> next = new ArrayList<>();
             for (int i = 0; i < level.size(); i += 2) {
                 boolean paired = i + 1 < level.size();
                 Hash256 right = level.get(paired ? i + 1 : i);
-                twins |= paired && level.get(i).equals(right);
+                hasEqualSiblings |= paired && level.get(i).equals(right);
                 next.add(MerkleTree.root(List.of(level.get(i), right)));
             }
             level = next;
         }
         Hash256 root = level.isEmpty() ? Hash256.ZERO : level.get(0);
         mutatedIf(!root.equals(block.header().merkleRoot()), "bad-txnmrklroot");
-        mutatedIf(twins, "bad-txns-duplicate");
+        mutatedIf(hasEqualSiblings, "bad-txns-duplicate");
     }
 
     /** Performs Bitcoin Core's {@code ContextualCheckBlock}. */

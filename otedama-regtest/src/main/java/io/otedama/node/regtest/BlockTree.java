@@ -30,7 +30,7 @@ final class BlockTree {
     static final int MAX_ENTRIES = 250_000;
 
     /** The maximum number of unvalidated blocks kept. Older ones are evicted, except for the genesis block. */
-    static final int MAX_BELIEVED = 10_000;
+    static final int MAX_UNCHECKED_BLOCKS = 10_000;
 
     private static final SubmitResult DUPLICATE = new SubmitResult(Outcome.DUPLICATE, "duplicate");
 
@@ -63,18 +63,18 @@ final class BlockTree {
 
     /** Validates and stores a block, and reorganises if it makes another branch the best. */
     SubmitResult submit(RegtestBlock block, long nowSeconds) {
-        ChainEntry known = entries.get(block.hash());
-        if (known != null && known.isFailed()) {
+        ChainEntry existing = entries.get(block.hash());
+        if (existing != null && existing.isFailed()) {
             return rejected("duplicate-invalid");
         }
-        if (known != null && known.wasConnected()) {
+        if (existing != null && existing.wasConnected()) {
             return DUPLICATE;
         }
         try {
             rules.checkWork(block);
             rules.check(block);
-            ChainEntry entry = known != null ? known : admit(block, nowSeconds);
-            return entry.block() != null ? DUPLICATE : receive(entry, block);
+            ChainEntry entry = existing != null ? existing : acceptHeader(block, nowSeconds);
+            return entry.block() != null ? DUPLICATE : acceptBlock(entry, block);
         } catch (RejectedException e) {
             return rejected(e.reason());
         }
@@ -86,11 +86,11 @@ final class BlockTree {
      * @return empty if it is valid, otherwise the rejection reason
      */
     String propose(RegtestBlock block, long nowSeconds) {
-        ChainEntry known = entries.get(block.hash());
-        if (known != null) {
-            return known.isFailed()
+        ChainEntry existing = entries.get(block.hash());
+        if (existing != null) {
+            return existing.isFailed()
                     ? "duplicate-invalid"
-                    : known.wasConnected() ? "duplicate" : "duplicate-inconclusive";
+                    : existing.wasConnected() ? "duplicate" : "duplicate-inconclusive";
         }
         ChainEntry tip = best.tip();
         if (!tip.hash().equals(block.header().previousBlock())) {
@@ -100,7 +100,7 @@ final class BlockTree {
             rules.checkHeader(block.header(), tip, nowSeconds);
             rules.check(block);
             rules.checkOnParent(block, tip);
-            best.tryOut(block);
+            best.testConnect(block);
             return "";
         } catch (RejectedException e) {
             return e.reason();
@@ -111,25 +111,25 @@ final class BlockTree {
      * Makes a block the tip without validation. Used only by {@link UncheckedChain}, all of whose blocks are added this
      * way.
      */
-    void believe(RegtestBlock block, int height) {
+    void appendUnchecked(RegtestBlock block, int height) {
         ChainEntry entry = new ChainEntry(block, null, height, best.tip().work());
         entry.receive(block, arrivals++);
         entries.put(entry.hash(), entry);
         best.append(entry);
-        ChainEntry old = height > MAX_BELIEVED ? best.at(height - MAX_BELIEVED) : null;
-        if (old != null) {
-            best.forget(old);
-            entries.remove(old.hash());
+        ChainEntry evicted = height > MAX_UNCHECKED_BLOCKS ? best.at(height - MAX_UNCHECKED_BLOCKS) : null;
+        if (evicted != null) {
+            best.remove(evicted);
+            entries.remove(evicted.hash());
         }
     }
 
-    private ChainEntry admit(RegtestBlock block, long nowSeconds) throws RejectedException {
+    private ChainEntry acceptHeader(RegtestBlock block, long nowSeconds) throws RejectedException {
         BlockHeader header = block.header();
         ChainEntry parent = entries.get(header.previousBlock());
         if (parent == null) {
             throw RejectedException.invalid("prev-blk-not-found");
         }
-        RejectedException.invalidIf(best.outside(parent).stream().anyMatch(ChainEntry::isFailed), "bad-prevblk");
+        RejectedException.invalidIf(best.inactiveBranch(parent).stream().anyMatch(ChainEntry::isFailed), "bad-prevblk");
         rules.checkHeader(header, parent, nowSeconds);
         if (entries.size() >= MAX_ENTRIES) {
             throw new IllegalStateException("the regtest chain has reached its limit of " + MAX_ENTRIES + " blocks");
@@ -139,7 +139,7 @@ final class BlockTree {
         return entry;
     }
 
-    private SubmitResult receive(ChainEntry entry, RegtestBlock block) {
+    private SubmitResult acceptBlock(ChainEntry entry, RegtestBlock block) {
         try {
             rules.checkOnParent(block, Objects.requireNonNull(entry.parent()));
         } catch (RejectedException e) {
@@ -210,7 +210,7 @@ final class BlockTree {
                     .writeBytes(message.length < Scripts.OP_PUSHDATA1 ? new byte[0] : new byte[] {Scripts.OP_PUSHDATA1})
                     .writeVarBytes(message)
                     .toBytes();
-            byte[] output = Scripts.around("", Hex.decode(key), "ac"); // OP_CHECKSIG
+            byte[] output = Scripts.withPush("", Hex.decode(key), "ac"); // OP_CHECKSIG
             return new RegtestTransaction(
                     1,
                     List.of(new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of())),
@@ -219,7 +219,8 @@ final class BlockTree {
         }
 
         private static RegtestBlock block(Network network, RegtestTransaction coinbase, int time, int nonce) {
-            BlockHeader header = new BlockHeader(1, Hash256.ZERO, coinbase.txid(), time, Consensus.LIMIT_BITS, nonce);
+            BlockHeader header =
+                    new BlockHeader(1, Hash256.ZERO, coinbase.txid(), time, Consensus.POW_LIMIT_BITS, nonce);
             return new RegtestBlock(header, network.genesis(), List.of(coinbase));
         }
     }

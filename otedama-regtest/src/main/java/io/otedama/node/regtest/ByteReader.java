@@ -22,7 +22,7 @@ final class ByteReader {
      * @param what the name of the value, for error messages
      * @throws IllegalArgumentException if it is malformed or followed by extra bytes
      */
-    static <T> T whole(byte[] bytes, String what, Function<ByteBuffer, T> reader) {
+    static <T> T parseAll(byte[] bytes, String what, Function<ByteBuffer, T> reader) {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         try {
             T value = reader.apply(in);
@@ -42,7 +42,7 @@ final class ByteReader {
     /** Reads a count, then that many items of at least {@code itemBytes} each. */
     static <T> List<T> list(ByteBuffer in, int itemBytes, Function<ByteBuffer, T> item) {
         List<T> items = new ArrayList<>();
-        for (int left = count(in, itemBytes); left > 0; left--) {
+        for (int remaining = count(in, itemBytes); remaining > 0; remaining--) {
             items.add(item.apply(in));
         }
         return items;
@@ -55,8 +55,8 @@ final class ByteReader {
     private static int count(ByteBuffer in, int itemBytes) {
         int start = in.position();
         long value = CompactSize.read(in);
-        boolean isShortest = in.position() - start == CompactSize.size(value);
-        if (!isShortest || value < 0 || value > in.remaining() / itemBytes) {
+        boolean isMinimal = in.position() - start == CompactSize.size(value);
+        if (!isMinimal || value < 0 || value > in.remaining() / itemBytes) {
             throw new IllegalArgumentException(
                     "count " + value + " exceeds the remaining data, at " + itemBytes + " or more bytes per item");
         }

@@ -36,21 +36,22 @@ final class ChainCalls {
         methods.put("getblockcount", a -> state.tip().height());
         methods.put("getblockheader", this::getBlockHeader);
         methods.put("getblock", this::getBlock);
-        methods.put("getblockchaininfo", a -> blockchain());
-        methods.put("getnetworkinfo", a -> network());
-        methods.put("getmempoolinfo", a -> mempool());
-        methods.put("getrawmempool", a -> waitingIds());
-        methods.put("validateaddress", a -> address(a.text(0, "address")));
+        methods.put("getblockchaininfo", a -> blockchainInfo());
+        methods.put("getnetworkinfo", a -> networkInfo());
+        methods.put("getmempoolinfo", a -> mempoolInfo());
+        methods.put("getrawmempool", a -> mempoolTxids());
+        methods.put("validateaddress", a -> validateAddress(a.text(0, "address")));
         methods.put("estimatesmartfee", ChainCalls::estimateSmartFee);
         methods.put("gettxout", this::getTxOut);
-        methods.put("testmempoolaccept", this::testAccept);
-        methods.put("getmempoolentry", this::getEntry);
+        methods.put("testmempoolaccept", this::testMempoolAccept);
+        methods.put("getmempoolentry", this::getMempoolEntry);
         methods.put("gettxspendingprevout", this::getSpenders);
     }
 
     private String getBlockHash(RpcArguments arguments) {
         int height = arguments.integer(0, "height");
-        ChainEntry entry = RpcError.found(state.best().at(height), RpcError.BAD_PARAMETER, "Block height out of range");
+        ChainEntry entry =
+                RpcError.requireFound(state.best().at(height), RpcError.BAD_PARAMETER, "Block height out of range");
         return entry.hash().toString();
     }
 
@@ -63,18 +64,19 @@ final class ChainCalls {
 
     private Object getBlock(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "blockhash");
-        JsonNode given = arguments.at(1);
-        int verbosity = given.isBoolean() ? given.asInt() : arguments.integer(1, "verbosity", 1);
+        JsonNode argument = arguments.at(1);
+        int verbosity = argument.isBoolean() ? argument.asInt() : arguments.integer(1, "verbosity", 1);
         ChainEntry entry = find(hash);
-        RegtestBlock block = RpcError.found(entry.block(), RpcError.MISC, "Block not available (not fully downloaded)");
+        RegtestBlock block =
+                RpcError.requireFound(entry.block(), RpcError.MISC, "Block not available (not fully downloaded)");
         return verbosity <= 0 ? Hex.encode(block.toBytes()) : describe(entry, block);
     }
 
     private ChainEntry find(Hash256 hash) {
-        return RpcError.found(state.tree().find(hash), RpcError.UNKNOWN_KEY, "Block not found");
+        return RpcError.requireFound(state.tree().find(hash), RpcError.UNKNOWN_KEY, "Block not found");
     }
 
-    private JsonNode blockchain() {
+    private JsonNode blockchainInfo() {
         ChainEntry tip = state.tip();
         ObjectNode out = Json.object();
         out.put("chain", "regtest");
@@ -95,7 +97,7 @@ final class ChainCalls {
         return out;
     }
 
-    private static JsonNode network() {
+    private static JsonNode networkInfo() {
         ObjectNode out = Json.object();
         out.put("version", VERSION);
         out.put("subversion", "/OtedamaRegtest/");
@@ -109,7 +111,7 @@ final class ChainCalls {
         return out;
     }
 
-    private JsonNode address(String text) {
+    private JsonNode validateAddress(String text) {
         ObjectNode out = Json.object();
         try {
             byte[] script = Address.parse(text, state.consensus().network()).script();
@@ -126,13 +128,13 @@ final class ChainCalls {
         return out;
     }
 
-    private List<String> waitingIds() {
+    private List<String> mempoolTxids() {
         return state.mempool().entries().stream()
                 .map(entry -> entry.txid().toString())
                 .toList();
     }
 
-    private JsonNode mempool() {
+    private JsonNode mempoolInfo() {
         long bytes = state.mempool().entries().stream()
                 .mapToLong(entry -> RelayRules.virtualBytes(entry.transaction()))
                 .sum();
@@ -161,41 +163,41 @@ final class ChainCalls {
         if (coin == null) {
             return null;
         }
-        boolean waits = coin.height() == Integer.MAX_VALUE;
+        boolean inMempool = coin.height() == Integer.MAX_VALUE;
         ObjectNode out = Json.object();
         out.put("bestblock", state.tip().hash().toString());
-        out.put("confirmations", waits ? 0 : state.tip().height() - coin.height() + 1);
+        out.put("confirmations", inMempool ? 0 : state.tip().height() - coin.height() + 1);
         out.put("value", Json.coins(coin.value()));
         out.putObject("scriptPubKey").put("hex", Hex.encode(coin.script()));
         out.put("coinbase", coin.coinbase());
         return out;
     }
 
-    private JsonNode testAccept(RpcArguments arguments) {
-        JsonNode given = arguments.at(0);
-        badParameterIf(given.size() != 1, "Array must contain exactly one raw transaction");
-        RegtestTransaction transaction = RawTransactionCalls.transaction(new RpcArguments(given));
+    private JsonNode testMempoolAccept(RpcArguments arguments) {
+        JsonNode argument = arguments.at(0);
+        badParameterIf(argument.size() != 1, "Array must contain exactly one raw transaction");
+        RegtestTransaction transaction = RawTransactionCalls.transaction(new RpcArguments(argument));
         ArrayNode out = Json.array();
-        ObjectNode one = out.addObject();
-        one.put("txid", transaction.txid().toString());
-        one.put("wtxid", transaction.wtxid().toString());
+        ObjectNode result = out.addObject();
+        result.put("txid", transaction.txid().toString());
+        result.put("wtxid", transaction.wtxid().toString());
         try {
-            MempoolEntry entry = state.judge(transaction);
-            one.put("allowed", true);
-            one.put("vsize", RelayRules.virtualBytes(transaction));
-            one.putObject("fees").put("base", Json.coins(entry.fee()));
+            MempoolEntry entry = state.testAccept(transaction);
+            result.put("allowed", true);
+            result.put("vsize", RelayRules.virtualBytes(transaction));
+            result.putObject("fees").put("base", Json.coins(entry.fee()));
         } catch (RejectedException e) {
             boolean missing = e.reason().equals("bad-txns-inputs-missingorspent");
-            one.put("allowed", false);
-            one.put("reject-reason", missing ? "missing-inputs" : e.reason());
+            result.put("allowed", false);
+            result.put("reject-reason", missing ? "missing-inputs" : e.reason());
         }
         return out;
     }
 
-    private JsonNode getEntry(RpcArguments arguments) {
+    private JsonNode getMempoolEntry(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         MempoolEntry entry =
-                RpcError.found(state.mempool().find(txid), RpcError.UNKNOWN_KEY, "Transaction not in mempool");
+                RpcError.requireFound(state.mempool().find(txid), RpcError.UNKNOWN_KEY, "Transaction not in mempool");
         ObjectNode out = Json.object();
         out.put("vsize", RelayRules.virtualBytes(entry.transaction()));
         out.put("weight", entry.transaction().weight());
@@ -205,15 +207,15 @@ final class ChainCalls {
     }
 
     private JsonNode getSpenders(RpcArguments arguments) {
-        JsonNode given = arguments.at(0);
+        JsonNode argument = arguments.at(0);
         ArrayNode out = Json.array();
-        for (JsonNode one : given) {
-            OutPoint outPoint = WalletCalls.outPoint(one);
+        for (JsonNode prevout : argument) {
+            OutPoint outPoint = WalletCalls.outPoint(prevout);
             MempoolEntry spender = state.mempool().spenderOf(outPoint);
-            ObjectNode answer = outPoint.toJson();
-            out.add(answer);
+            ObjectNode result = outPoint.toJson();
+            out.add(result);
             if (spender != null) {
-                answer.put("spendingtxid", spender.txid().toString());
+                result.put("spendingtxid", spender.txid().toString());
             }
         }
         return out;

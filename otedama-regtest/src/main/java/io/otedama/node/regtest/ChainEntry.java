@@ -24,14 +24,14 @@ final class ChainEntry {
 
     /**
      * @param parent null for the genesis block, or if the entry is not linked to its parent
-     * @param before the chain work up to, but excluding, this block
+     * @param parentWork the chain work up to, but excluding, this block
      */
-    ChainEntry(RegtestBlock block, @Nullable ChainEntry parent, int height, Work before) {
+    ChainEntry(RegtestBlock block, @Nullable ChainEntry parent, int height, Work parentWork) {
         this.header = block.header();
         this.hash = block.hash();
         this.parent = parent;
         this.height = height;
-        this.work = before.plus(Work.of(header.target()));
+        this.work = parentWork.plus(Work.of(header.target()));
     }
 
     BlockHeader header() {
@@ -95,8 +95,8 @@ final class ChainEntry {
         return undo != null;
     }
 
-    void connected(List<CoinSet.Change> spent) {
-        undo = spent;
+    void markConnected(List<CoinSet.Change> undo) {
+        this.undo = undo;
     }
 
     List<CoinSet.Change> requireUndo() {

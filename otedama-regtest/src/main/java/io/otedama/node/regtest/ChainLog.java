@@ -46,7 +46,7 @@ final class ChainLog {
     /** Larger than any block. */
     private static final int MAX_PAYLOAD_BYTES = Consensus.MAX_BLOCK_WEIGHT + 1;
 
-    private static final int HEAD_BYTES = 9;
+    private static final int HEADER_BYTES = 9;
 
     /** The record types. The letter is the value stored on disk. */
     enum Kind {
@@ -82,7 +82,7 @@ final class ChainLog {
         this.path = path;
         this.file = HeldFile.acquire(
                 path,
-                who -> refusal(
+                holder -> configError(
                         path + " is in use by another chain", "End that process first, or choose another directory"));
         this.channel = file.channel();
     }
@@ -106,33 +106,35 @@ final class ChainLog {
                 throw e;
             }
         } catch (IOException | UncheckedIOException e) {
-            throw refusal(directory + " cannot be used: " + e, "Choose a writable directory");
+            throw configError(directory + " cannot be used: " + e, "Choose a writable directory");
         }
     }
 
-    private static ConfigurationException refusal(String problem, String remedy) {
+    private static ConfigurationException configError(String problem, String remedy) {
         return new ConfigurationException("directory", problem, remedy);
     }
 
-    private void requireIdentity(Map<String, String> wanted) throws IOException {
+    private void requireIdentity(Map<String, String> expected) throws IOException {
         Entry first = read();
         if (first == null) {
-            String lines = wanted.entrySet().stream().map(one -> one + "\n").collect(Collectors.joining());
+            String lines = expected.entrySet().stream()
+                    .map(property -> property + "\n")
+                    .collect(Collectors.joining());
             append(Kind.IDENTITY, lines.getBytes(StandardCharsets.UTF_8));
             return;
         }
         if (first.kind != Kind.IDENTITY) {
-            throw refusal(path + " is damaged: it begins with " + first.kind, "Choose another directory");
+            throw configError(path + " is damaged: it begins with " + first.kind, "Choose another directory");
         }
-        Properties known = new Properties();
-        known.load(new StringReader(new String(first.payload, StandardCharsets.UTF_8)));
-        String differences = wanted.entrySet().stream()
-                .filter(one -> !one.getValue().equals(known.getProperty(one.getKey())))
-                .map(one -> one.getKey() + " is " + known.getProperty(one.getKey(), "absent") + " there, not "
-                        + one.getValue())
+        Properties stored = new Properties();
+        stored.load(new StringReader(new String(first.payload, StandardCharsets.UTF_8)));
+        String differences = expected.entrySet().stream()
+                .filter(property -> !property.getValue().equals(stored.getProperty(property.getKey())))
+                .map(property -> property.getKey() + " is " + stored.getProperty(property.getKey(), "absent")
+                        + " there, not " + property.getValue())
                 .collect(Collectors.joining(", "));
         if (!differences.isEmpty()) {
-            throw refusal(
+            throw configError(
                     path + " belongs to another chain: " + differences,
                     "Start it with the settings it was made with, or choose another directory");
         }
@@ -153,20 +155,21 @@ final class ChainLog {
     private @Nullable Entry read() throws IOException {
         long start = channel.position();
         InputStream in = Channels.newInputStream(channel);
-        ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
-        if (head.remaining() == HEAD_BYTES) {
-            int length = head.getInt();
-            int crc = head.getInt();
-            byte letter = head.get();
-            Optional<Kind> kind =
-                    Stream.of(Kind.values()).filter(one -> one.letter == letter).findFirst();
-            boolean sane = length >= 0 && length <= MAX_PAYLOAD_BYTES && kind.isPresent();
-            byte[] payload = in.readNBytes(sane ? length : 0);
-            if (sane && payload.length == length && crc(letter, payload) == crc) {
+        ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+        if (header.remaining() == HEADER_BYTES) {
+            int length = header.getInt();
+            int crc = header.getInt();
+            byte letter = header.get();
+            Optional<Kind> kind = Stream.of(Kind.values())
+                    .filter(candidate -> candidate.letter == letter)
+                    .findFirst();
+            boolean isPlausible = length >= 0 && length <= MAX_PAYLOAD_BYTES && kind.isPresent();
+            byte[] payload = in.readNBytes(isPlausible ? length : 0);
+            if (isPlausible && payload.length == length && crc(letter, payload) == crc) {
                 return new Entry(kind.orElseThrow(), payload);
             }
-            if (!(sane && channel.position() == channel.size()) && !restIsZero(start)) {
-                throw refusal(
+            if (!(isPlausible && channel.position() == channel.size()) && !restIsZero(start)) {
+                throw configError(
                         path + " is damaged: the record at byte " + start
                                 + " does not match its checksum, and more records follow",
                         "Restore it from a copy, or choose another directory");
@@ -194,13 +197,13 @@ final class ChainLog {
      * @throws UncheckedIOException if it could not be written; the chain is unusable afterwards
      */
     void append(Kind kind, byte[] payload) {
-        byte[] head = LittleEndian.bytes(HEAD_BYTES)
+        byte[] header = LittleEndian.bytes(HEADER_BYTES)
                 .putInt(payload.length)
                 .putInt(crc(kind.letter, payload))
                 .put(kind.letter)
                 .array();
         try {
-            WholeFile.contentOf(ByteArrays.concat(head, payload)).writeTo(channel);
+            WholeFile.contentOf(ByteArrays.concat(header, payload)).writeTo(channel);
             channel.force(false);
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be written", e);

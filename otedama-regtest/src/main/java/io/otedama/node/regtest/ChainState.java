@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainState {
     private final Consensus consensus;
-    private final ProofOfWork names;
+    private final ProofOfWork blockIdAlgorithm;
     private final PoolClock clock;
     private final int transactionsPerBlock;
-    private final long growthNs;
+    private final long transactionIntervalNs;
 
     private final HashLockRing walletLocks;
     private final CoinSet coins = new CoinSet();
@@ -31,19 +31,19 @@ final class ChainState {
     private final RegtestWallet wallet;
 
     private final @Nullable ChainLog log;
-    private long grownAtNs;
+    private long lastTrafficNs;
     private boolean live;
-    private int starts;
+    private int previousStarts;
 
     /** @param log null to keep the chain in memory only */
     ChainState(RegtestChainBuilder settings, @Nullable ChainLog log) {
         this.consensus = settings.consensus();
-        this.names = settings.algorithm().blockNames();
+        this.blockIdAlgorithm = settings.algorithm().blockNames();
         this.clock = settings.clock;
         this.log = log;
         this.transactionsPerBlock = settings.transactionsPerBlock;
-        this.growthNs = settings.transactionInterval.toNanos();
-        this.walletLocks = new HashLockRing("wallet", settings.seedOfWallet(), consensus.segwit());
+        this.transactionIntervalNs = settings.transactionInterval.toNanos();
+        this.walletLocks = new HashLockRing("wallet", settings.effectiveWalletSeed(), consensus.segwit());
         this.mempool = new Mempool(coins, consensus, settings.replacesTransactions);
         this.traffic = new SyntheticTraffic(settings, coins, mempool);
         this.tree = new BlockTree(new BlockRules(consensus, settings.algorithm().newHasher()), coins);
@@ -84,20 +84,20 @@ final class ChainState {
      *
      * @return how many times the chain was opened before
      */
-    int begin() {
+    int start() {
         if (log != null) {
             log.replay(entry -> replay(entry.kind(), entry.payload()));
         }
         live = true;
         store(ChainLog.Kind.START, new byte[0]);
         traffic.add(transactionsPerBlock - mempool.size(), tip());
-        grownAtNs = clock.nanoTime();
-        return starts;
+        lastTrafficNs = clock.nanoTime();
+        return previousStarts;
     }
 
     private void replay(ChainLog.Kind kind, byte[] payload) {
         switch (kind) {
-            case START -> starts++;
+            case START -> previousStarts++;
             case BLOCK -> {
                 SubmitResult result = submit(parse(payload));
                 if (result.outcome() == Outcome.REJECTED) {
@@ -130,7 +130,7 @@ final class ChainState {
     }
 
     RegtestBlock parse(byte[] rawBlock) {
-        return RegtestBlock.parse(rawBlock, consensus.isMerged() ? consensus.mergedVersion() : 0, names);
+        return RegtestBlock.parse(rawBlock, consensus.isMerged() ? consensus.mergedVersion() : 0, blockIdAlgorithm);
     }
 
     BestChain best() {
@@ -146,24 +146,24 @@ final class ChainState {
     }
 
     SubmitResult submit(RegtestBlock block) {
-        ChainEntry before = tip();
+        ChainEntry previousTip = tip();
         SubmitResult result = tree.submit(block, live ? nowSeconds() : block.time());
         if (result.outcome() == Outcome.ACCEPTED || result.outcome() == Outcome.INCONCLUSIVE) {
             store(ChainLog.Kind.BLOCK, block.toBytes());
         }
-        followFrom(before);
+        updateMempoolIfTipChanged(previousTip);
         return result;
     }
 
     void invalidate(ChainEntry entry) {
-        ChainEntry before = tip();
+        ChainEntry previousTip = tip();
         best().invalidate(entry);
         store(ChainLog.Kind.INVALIDATED, entry.hash().toBytes());
-        followFrom(before);
+        updateMempoolIfTipChanged(previousTip);
     }
 
     /** Checks whether the mempool would accept a submitted transaction, without adding it. */
-    MempoolEntry judge(RegtestTransaction transaction) throws RejectedException {
+    MempoolEntry testAccept(RegtestTransaction transaction) throws RejectedException {
         MempoolEntry entry = mempool.check(transaction, tip());
         RelayRules.check(entry, consensus);
         return entry;
@@ -171,10 +171,10 @@ final class ChainState {
 
     /** Accepts a submitted transaction into the mempool and logs it. */
     void send(RegtestTransaction transaction) throws RejectedException {
-        mempool.add(judge(transaction));
+        mempool.add(testAccept(transaction));
         Set<RegtestTransaction> unconfirmed = new LinkedHashSet<>();
-        addParents(transaction, unconfirmed);
-        unconfirmed.forEach(one -> store(ChainLog.Kind.TRANSACTION, one.sharedBytes()));
+        collectWithAncestors(transaction, unconfirmed);
+        unconfirmed.forEach(ancestor -> store(ChainLog.Kind.TRANSACTION, ancestor.sharedBytes()));
         wallet.remember(transaction);
     }
 
@@ -182,11 +182,11 @@ final class ChainState {
      * Collects the transaction's mempool ancestors, parents first, and then the transaction itself. Replay needs all of
      * them for it to be valid again.
      */
-    private void addParents(RegtestTransaction transaction, Set<RegtestTransaction> found) {
+    private void collectWithAncestors(RegtestTransaction transaction, Set<RegtestTransaction> found) {
         for (TxInput input : transaction.inputs()) {
             MempoolEntry parent = mempool.find(input.previous().txid());
             if (parent != null && !found.contains(parent.transaction())) {
-                addParents(parent.transaction(), found);
+                collectWithAncestors(parent.transaction(), found);
             }
         }
         found.add(transaction);
@@ -201,8 +201,8 @@ final class ChainState {
 
     /** Plans the next block, with the mempool's transactions. */
     BlockPlan plan() {
-        growIfDue();
-        return plan(tip(), mempool.forBlock());
+        addTrafficIfDue();
+        return plan(tip(), mempool.selectForBlock());
     }
 
     /** Plans a block with exactly these transactions on the given parent. */
@@ -220,28 +220,28 @@ final class ChainState {
         return entry;
     }
 
-    private void growIfDue() {
-        boolean due = transactionsPerBlock > 0 && clock.nanoTime() - grownAtNs >= growthNs;
+    private void addTrafficIfDue() {
+        boolean due = transactionsPerBlock > 0 && clock.nanoTime() - lastTrafficNs >= transactionIntervalNs;
         if (due && mempool.size() < 2 * transactionsPerBlock) {
             traffic.add(1, tip());
-            grownAtNs = clock.nanoTime();
+            lastTrafficNs = clock.nanoTime();
         }
     }
 
-    private void followFrom(ChainEntry before) {
-        if (before == tip()) {
+    private void updateMempoolIfTipChanged(ChainEntry previousTip) {
+        if (previousTip == tip()) {
             return;
         }
-        mempool.rebuild(transactionsLeftSince(before), tip());
+        mempool.rebuild(disconnectedTransactions(previousTip), tip());
         if (live) {
             traffic.add(transactionsPerBlock - mempool.size(), tip());
         }
-        grownAtNs = clock.nanoTime();
+        lastTrafficNs = clock.nanoTime();
     }
 
     /** Returns the transactions of the blocks that are no longer in the best chain, in chain order. */
-    private List<RegtestTransaction> transactionsLeftSince(ChainEntry before) {
-        return best().outside(before).stream()
+    private List<RegtestTransaction> disconnectedTransactions(ChainEntry previousTip) {
+        return best().inactiveBranch(previousTip).stream()
                 .flatMap(entry -> entry.requireBlock().transactions().stream())
                 .filter(transaction -> !transaction.isCoinbase())
                 .toList();

@@ -19,7 +19,7 @@ final class CoinSet implements TransactionRules.CoinView {
 
     private final Map<OutPoint, Coin> coins = new HashMap<>();
     /** The UTXOs of each owner, keyed by the predicate that recognises the owner's output scripts. */
-    private final Map<Predicate<byte[]>, Map<OutPoint, Coin>> owned = new HashMap<>();
+    private final Map<Predicate<byte[]>, Map<OutPoint, Coin>> utxosByOwner = new HashMap<>();
 
     @Override
     public @Nullable Coin find(OutPoint outPoint) {
@@ -28,14 +28,14 @@ final class CoinSet implements TransactionRules.CoinView {
 
     /** Returns a live view of one owner's UTXOs, oldest first. Call it before the owner has any. */
     Map<OutPoint, Coin> ownedBy(Predicate<byte[]> ownsScript) {
-        return Collections.unmodifiableMap(owned.computeIfAbsent(ownsScript, first -> new LinkedHashMap<>()));
+        return Collections.unmodifiableMap(utxosByOwner.computeIfAbsent(ownsScript, key -> new LinkedHashMap<>()));
     }
 
     /** Spends the inputs (unless it is a coinbase) and adds the outputs, recording both in {@code undoLog}. */
-    void apply(RegtestTransaction transaction, int height, List<Change> log) {
+    void apply(RegtestTransaction transaction, int height, List<Change> undoLog) {
         if (!transaction.isCoinbase()) {
             for (TxInput input : transaction.inputs()) {
-                log.add(new Change(input.previous(), Objects.requireNonNull(drop(input.previous())), false));
+                undoLog.add(new Change(input.previous(), Objects.requireNonNull(remove(input.previous())), false));
             }
         }
         for (int i = 0; i < transaction.outputs().size(); i++) {
@@ -44,17 +44,17 @@ final class CoinSet implements TransactionRules.CoinView {
                 OutPoint outPoint = new OutPoint(transaction.txid(), i);
                 Coin coin = new Coin(output.value(), output.script(), height, transaction.isCoinbase());
                 put(outPoint, coin);
-                log.add(new Change(outPoint, coin, true));
+                undoLog.add(new Change(outPoint, coin, true));
             }
         }
     }
 
     /** Reverts the changes in reverse order. */
-    void undo(List<Change> log) {
-        for (int i = log.size() - 1; i >= 0; i--) {
-            Change change = log.get(i);
+    void undo(List<Change> undoLog) {
+        for (int i = undoLog.size() - 1; i >= 0; i--) {
+            Change change = undoLog.get(i);
             if (change.added()) {
-                drop(change.outPoint());
+                remove(change.outPoint());
             } else {
                 put(change.outPoint(), change.coin());
             }
@@ -68,15 +68,15 @@ final class CoinSet implements TransactionRules.CoinView {
     /** Adds a UTXO. The faucet also uses this to create its initial UTXOs without a block. */
     void put(OutPoint outPoint, Coin coin) {
         coins.put(outPoint, coin);
-        owned.forEach((owns, its) -> {
+        utxosByOwner.forEach((owns, ownerUtxos) -> {
             if (owns.test(coin.script())) {
-                its.put(outPoint, coin);
+                ownerUtxos.put(outPoint, coin);
             }
         });
     }
 
-    private @Nullable Coin drop(OutPoint outPoint) {
-        owned.values().forEach(ours -> ours.remove(outPoint));
+    private @Nullable Coin remove(OutPoint outPoint) {
+        utxosByOwner.values().forEach(ownerUtxos -> ownerUtxos.remove(outPoint));
         return coins.remove(outPoint);
     }
 }

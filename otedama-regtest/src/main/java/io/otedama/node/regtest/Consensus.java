@@ -19,16 +19,16 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
     static final long MAX_FUTURE_SECONDS = 7_200;
 
     /** The bits of every regtest genesis block, which are also the easiest allowed. */
-    static final int LIMIT_BITS = 0x207fffff;
+    static final int POW_LIMIT_BITS = 0x207fffff;
 
-    static final Target LIMIT = Target.ofCompact(LIMIT_BITS);
+    static final Target POW_LIMIT = Target.ofCompact(POW_LIMIT_BITS);
 
     private static final int BIP9_VERSION = 0x20000000;
-    private static final int LAST_PLAIN_VERSION = 4;
+    private static final int LAST_PRE_BIP9_VERSION = 4;
     private static final long INITIAL_SUBSIDY = 50 * Amount.UNITS_PER_COIN;
 
     /** The subsidy for chains without a known subsidy rule; equal to Dogecoin's current one. */
-    private static final long OTHER_SUBSIDY = 10_000 * Amount.UNITS_PER_COIN;
+    private static final long FALLBACK_SUBSIDY = 10_000 * Amount.UNITS_PER_COIN;
 
     private static final long BITCOIN_COINS = 21_000_000;
     private static final long LITECOIN_COINS = 84_000_000;
@@ -48,8 +48,8 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         return network.equals(Network.LITECOIN_REGTEST);
     }
 
-    /** Returns whether the chain's daemons descend from Bitcoin Core 0.14, as Dogecoin's do; see {@link OlderCalls}. */
-    boolean isOlder() {
+    /** Returns whether the chain's daemons descend from Bitcoin Core 0.14, as Dogecoin's do; see {@link LegacyCalls}. */
+    boolean isLegacy() {
         return !segwit() && network.rules().chainId().isPresent();
     }
 
@@ -60,12 +60,12 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
     /** Returns the version of an ordinary block. If the chain has an AuxPoW chain ID, it is in the upper 16 bits. */
     int version() {
         OptionalInt chainId = network.rules().chainId();
-        return chainId.isEmpty() ? BIP9_VERSION : chainId.getAsInt() << 16 | LAST_PLAIN_VERSION;
+        return chainId.isEmpty() ? BIP9_VERSION : chainId.getAsInt() << 16 | LAST_PRE_BIP9_VERSION;
     }
 
     long subsidy(int height) {
         if (!network.hasSubsidyRule()) {
-            return OTHER_SUBSIDY;
+            return FALLBACK_SUBSIDY;
         }
         int halvings = network.subsidyHalvingInterval() == 0 ? 0 : height / network.subsidyHalvingInterval();
         halvings +=
@@ -85,7 +85,7 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         return !coin.coinbase() || spendHeight - coin.height() >= coinbaseMaturity;
     }
 
-    boolean isMoney(long value) {
+    boolean isInMoneyRange(long value) {
         return value >= 0 && value <= maxMoney();
     }
 }

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 record FoundTransaction(
         RegtestTransaction transaction, @Nullable ChainEntry entry, int index) {
     /** Returns the confirmations: 1 in the tip block, 0 in the mempool. */
-    int confirmations(ChainState s) {
-        return entry == null ? 0 : s.best().confirmations(entry);
+    int confirmations(ChainState state) {
+        return entry == null ? 0 : state.best().confirmations(entry);
     }
 
     /** Adds the confirmations to an RPC response, and the containing block if there is one. */
-    void addPlace(ObjectNode out, ChainState s) {
-        out.put("confirmations", confirmations(s));
+    void addBlockInfo(ObjectNode out, ChainState state) {
+        out.put("confirmations", confirmations(state));
         if (entry != null) {
             out.put("blockhash", entry.hash().toString());
             out.put("blockheight", entry.height());

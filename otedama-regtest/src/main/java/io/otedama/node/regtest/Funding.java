@@ -39,7 +39,7 @@ final class Funding {
             "lockUnspents",
             "replaceable",
             "subtractFeeFromOutputs");
-    private static final Set<String> OLDER_OPTIONS = Set.of(
+    private static final Set<String> LEGACY_OPTIONS = Set.of(
             "changeAddress",
             "changePosition",
             "feeRate",
@@ -64,15 +64,15 @@ final class Funding {
     ObjectNode fund(RegtestTransaction raw) {
         checkOptions();
         outputs.addAll(raw.outputs());
-        raw.inputs().forEach(this::take);
-        List<Integer> payers = new ArrayList<>();
-        options.path("subtractFeeFromOutputs").forEach(index -> payers.add(index.asInt(-1)));
+        raw.inputs().forEach(this::addInput);
+        List<Integer> feePayerIndexes = new ArrayList<>();
+        options.path("subtractFeeFromOutputs").forEach(index -> feePayerIndexes.add(index.asInt(-1)));
         List<RegtestWallet.Spendable> coins = new ArrayList<>(state.wallet().unlocked());
         coins.removeIf(
                 coin -> inputs.stream().anyMatch(input -> input.previous().equals(coin.outPoint())));
         coins.sort(Comparator.comparingLong(coin -> -coin.coin().value()));
-        long wanted = raw.outputValue();
-        while (inputValue < wanted + (payers.isEmpty() ? fee(raw, 0) : 0)) {
+        long targetValue = raw.outputValue();
+        while (inputValue < targetValue + (feePayerIndexes.isEmpty() ? fee(raw, 0) : 0)) {
             if (coins.isEmpty() || !options.path("add_inputs").asBoolean(true)) {
                 throw new RpcError(RpcError.WALLET, "Insufficient funds");
             }
@@ -80,18 +80,18 @@ final class Funding {
             inputs.add(TxInput.unsigned(coin.outPoint()));
             inputValue += coin.coin().value();
         }
-        return finish(raw, payers);
+        return finish(raw, feePayerIndexes);
     }
 
     /** Returns the options that this chain's daemon supports. */
-    static Set<String> options(Consensus consensus) {
-        return consensus.isOlder() ? OLDER_OPTIONS : OPTIONS;
+    static Set<String> supportedOptions(Consensus consensus) {
+        return consensus.isLegacy() ? LEGACY_OPTIONS : OPTIONS;
     }
 
     private void checkOptions() {
-        Set<String> known = options(state.consensus());
+        Set<String> supported = supportedOptions(state.consensus());
         options.fieldNames().forEachRemaining(name -> {
-            if (!known.contains(name)) {
+            if (!supported.contains(name)) {
                 throw new RpcError(RpcError.WRONG_TYPE, "Unexpected key " + name);
             }
         });
@@ -103,15 +103,15 @@ final class Funding {
                 "Cannot specify both change address and address type options");
     }
 
-    private ObjectNode finish(RegtestTransaction raw, List<Integer> payers) {
+    private ObjectNode finish(RegtestTransaction raw, List<Integer> feePayerIndexes) {
         long fee = fee(raw, CHANGE_BYTES);
-        long change = inputValue - raw.outputValue() - (payers.isEmpty() ? fee : 0);
-        long dust = state.consensus().isOlder() ? RelayRules.OLDER_SOFT_DUST : DUST;
+        long change = inputValue - raw.outputValue() - (feePayerIndexes.isEmpty() ? fee : 0);
+        long dust = state.consensus().isLegacy() ? RelayRules.LEGACY_SOFT_DUST : DUST;
         int position = -1;
         long surplus = inputValue - raw.outputValue();
-        subtract(change >= dust ? fee : Math.max(0, fee(raw, 0) - surplus), payers);
-        if (state.consensus().isOlder()) {
-            checkOlder(dust);
+        subtractFee(change >= dust ? fee : Math.max(0, fee(raw, 0) - surplus), feePayerIndexes);
+        if (state.consensus().isLegacy()) {
+            checkLegacyRules(dust);
         }
         if (change >= dust) {
             position = options.path("changePosition").asInt(outputs.size());
@@ -129,22 +129,22 @@ final class Funding {
     }
 
     /** Applies the dust and fee rules that a legacy wallet enforces itself. */
-    private void checkOlder(long dust) {
+    private void checkLegacyRules(long dust) {
         if (outputs.stream().anyMatch(output -> output.value() < dust)) {
             throw new RpcError(RpcError.WALLET, "Transaction amount too small");
         }
-        if (satsPerKilobyte() < RelayRules.OLDER_FEE_PER_KILOBYTE) {
+        if (satsPerKilobyte() < RelayRules.LEGACY_FEE_PER_KILOBYTE) {
             throw new RpcError(RpcError.WALLET, "Transaction too large for fee policy");
         }
     }
 
     /** Splits the fee equally among the paying outputs; the first one also pays the remainder. */
-    private void subtract(long fee, List<Integer> payers) {
-        for (int i = 0; i < payers.size(); i++) {
-            int index = payers.get(i);
+    private void subtractFee(long fee, List<Integer> feePayerIndexes) {
+        for (int i = 0; i < feePayerIndexes.size(); i++) {
+            int index = feePayerIndexes.get(i);
             badParameterIf(index < 0 || index >= outputs.size(), "Invalid parameter, value out of bounds: " + index);
             TxOutput output = outputs.get(index);
-            long value = output.value() - fee / payers.size() - (i == 0 ? fee % payers.size() : 0);
+            long value = output.value() - fee / feePayerIndexes.size() - (i == 0 ? fee % feePayerIndexes.size() : 0);
             if (value < 0) {
                 throw new RpcError(RpcError.WALLET, "The transaction amount is too small to pay the fee");
             }
@@ -152,17 +152,17 @@ final class Funding {
         }
     }
 
-    private void take(TxInput input) {
-        String unknown = "Unable to find UTXO for external input";
-        Coin coin = RpcError.found(state.mempool().find(input.previous()), RpcError.WALLET, unknown);
+    private void addInput(TxInput input) {
+        String notFoundMessage = "Unable to find UTXO for external input";
+        Coin coin = RpcError.requireFound(state.mempool().find(input.previous()), RpcError.WALLET, notFoundMessage);
         inputs.add(input);
         inputValue += coin.value();
     }
 
     private long fee(RegtestTransaction raw, int extraBytes) {
         int rawBytes = new RegtestTransaction(raw.version(), List.of(), raw.outputs(), 0).baseBytes();
-        int each = state.consensus().segwit() ? INPUT_BYTES : INPUT_BYTES_WITHOUT_SEGWIT;
-        long bytes = rawBytes + (long) inputs.size() * each + extraBytes + 2;
+        int inputBytes = state.consensus().segwit() ? INPUT_BYTES : INPUT_BYTES_WITHOUT_SEGWIT;
+        long bytes = rawBytes + (long) inputs.size() * inputBytes + extraBytes + 2;
         return (bytes * satsPerKilobyte() + 999) / 1_000;
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
 final class HashLock {
     private static final int LOCK_BYTES = 35;
 
-    private static final String NOT_OPENED =
+    private static final String EVAL_FALSE_MESSAGE =
             "Script evaluated without error but finished with a false/empty top stack element";
 
     private final byte[] preimage;
@@ -33,7 +33,7 @@ final class HashLock {
     HashLock(byte[] preimage, boolean segwit) {
         this.segwit = segwit;
         this.preimage = preimage.clone();
-        this.lock = lock(Sha256.of(preimage));
+        this.lock = lockScript(Sha256.of(preimage));
         this.outputScript = segwit ? Scripts.witnessScriptHash(lock) : Scripts.scriptHash(lock);
     }
 
@@ -43,7 +43,7 @@ final class HashLock {
     }
 
     /** Returns the input with the witness or script that unlocks this lock. */
-    TxInput open(TxInput input) {
+    TxInput unlock(TxInput input) {
         if (segwit) {
             return input.withWitness(List.of(preimage.clone(), lock.clone()));
         }
@@ -52,16 +52,16 @@ final class HashLock {
         return new TxInput(input.previous(), script, input.sequence(), List.of());
     }
 
-    /** Like {@link #check}, for a pay-to-script-hash output and the pushes in an input's script. */
+    /** Like {@link #checkWitness}, for a pay-to-script-hash output and the pushes in an input's script. */
     static String checkScript(byte[] outputScript, TxInput input) {
         if (!input.witness().isEmpty()) {
             return "Witness provided for non-witness script";
         }
         List<byte[]> pushes = pushes(input.script());
-        boolean fits = pushes.size() == 2
+        boolean isValid = pushes.size() == 2
                 && Arrays.equals(Scripts.scriptHash(pushes.get(1)), outputScript)
-                && opens(pushes.get(0), pushes.get(1));
-        return fits ? "" : NOT_OPENED;
+                && isPreimageOf(pushes.get(0), pushes.get(1));
+        return isValid ? "" : EVAL_FALSE_MESSAGE;
     }
 
     /**
@@ -69,7 +69,7 @@ final class HashLock {
      *
      * @return Bitcoin Core's error message, or empty if the witness is valid
      */
-    static String check(byte[] outputScript, List<byte[]> witness) {
+    static String checkWitness(byte[] outputScript, List<byte[]> witness) {
         if (witness.isEmpty()) {
             return "Witness program was passed an empty witness";
         }
@@ -85,26 +85,26 @@ final class HashLock {
                     ? "Operation not valid with the current stack size"
                     : "Stack size must be exactly one after execution";
         }
-        return opens(witness.get(0), lock) ? "" : NOT_OPENED;
+        return isPreimageOf(witness.get(0), lock) ? "" : EVAL_FALSE_MESSAGE;
     }
 
     /** Parses a script of exactly two short pushes; returns an empty list for any other script. */
     private static List<byte[]> pushes(byte[] script) {
-        return Calls.parsed(() -> ByteReader.whole(
+        return Calls.parsed(() -> ByteReader.parseAll(
                         script, "script", in -> List.of(ByteReader.varBytes(in), ByteReader.varBytes(in))))
                 .orElse(List.of());
     }
 
-    private static boolean opens(byte[] preimage, byte[] lock) {
-        return Arrays.equals(lock(Sha256.of(preimage)), lock);
+    private static boolean isPreimageOf(byte[] preimage, byte[] lock) {
+        return Arrays.equals(lockScript(Sha256.of(preimage)), lock);
     }
 
     private static boolean isLock(byte[] script) {
         return script.length == LOCK_BYTES
-                && Arrays.equals(lock(Arrays.copyOfRange(script, 2, LOCK_BYTES - 1)), script);
+                && Arrays.equals(lockScript(Arrays.copyOfRange(script, 2, LOCK_BYTES - 1)), script);
     }
 
-    private static byte[] lock(byte[] hash) {
-        return Scripts.around("a8", hash, "87");
+    private static byte[] lockScript(byte[] hash) {
+        return Scripts.withPush("a8", hash, "87");
     }
 }

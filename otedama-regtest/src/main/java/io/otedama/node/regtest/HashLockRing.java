@@ -55,7 +55,7 @@ final class HashLockRing {
     /** Returns the lock that this output script pays to, or null if it is not one of this owner's. */
     @Nullable
     HashLock find(byte[] outputScript) {
-        boolean possible = segwit ? Scripts.isWitnessScriptHash(outputScript) : Scripts.isScriptHash(outputScript);
-        return possible ? byScript.get(Hex.encode(outputScript)) : null;
+        boolean hasLockFormat = segwit ? Scripts.isWitnessScriptHash(outputScript) : Scripts.isScriptHash(outputScript);
+        return hasLockFormat ? byScript.get(Hex.encode(outputScript)) : null;
     }
 }

@@ -35,16 +35,16 @@ final class Mempool {
     private final TransactionRules rules;
     private final Map<Hash256, MempoolEntry> entries = new LinkedHashMap<>();
     private final Map<OutPoint, MempoolEntry> spenders = new HashMap<>();
-    private final boolean replaces;
+    private final boolean rbfEnabled;
     private long sequence;
 
     /**
-     * @param replaces whether a transaction with a higher fee replaces mempool transactions that spend the same UTXOs
+     * @param rbfEnabled whether a transaction with a higher fee replaces mempool transactions that spend the same UTXOs
      *     (RBF)
      */
-    Mempool(CoinSet coins, Consensus consensus, boolean replaces) {
+    Mempool(CoinSet coins, Consensus consensus, boolean rbfEnabled) {
         this.coins = coins;
-        this.replaces = replaces;
+        this.rbfEnabled = rbfEnabled;
         this.rules = new TransactionRules(consensus);
     }
 
@@ -65,16 +65,16 @@ final class Mempool {
      * Selects the transactions that fit into a block, parents first. Descendants of an omitted transaction are omitted
      * too.
      */
-    List<MempoolEntry> forBlock() {
+    List<MempoolEntry> selectForBlock() {
         List<MempoolEntry> chosen = new ArrayList<>();
-        Set<Hash256> leftOut = new HashSet<>();
+        Set<Hash256> omitted = new HashSet<>();
         long weight = Consensus.MAX_BLOCK_WEIGHT - RESERVED_WEIGHT;
         int sigops = Consensus.MAX_SIGOP_COST - RESERVED_SIGOP_COST;
         for (MempoolEntry entry : entries.values()) {
             RegtestTransaction transaction = entry.transaction();
             boolean fits = transaction.weight() <= weight && entry.sigopCost() <= sigops;
-            if (!fits || entry.parents().anyMatch(leftOut::contains)) {
-                leftOut.add(transaction.txid());
+            if (!fits || entry.parents().anyMatch(omitted::contains)) {
+                omitted.add(transaction.txid());
                 continue;
             }
             chosen.add(entry);
@@ -102,12 +102,12 @@ final class Mempool {
     /** Looks up an output; null if it does not exist or is spent. */
     @Nullable
     Coin find(OutPoint outPoint) {
-        return spenders.containsKey(outPoint) ? null : findSpentOrNot(outPoint);
+        return spenders.containsKey(outPoint) ? null : findIgnoringSpends(outPoint);
     }
 
     /** Like {@link #find(OutPoint)}, but also returns an output that a mempool transaction spends. */
     @Nullable
-    Coin findSpentOrNot(OutPoint outPoint) {
+    Coin findIgnoringSpends(OutPoint outPoint) {
         MempoolEntry parent = entries.get(outPoint.txid());
         if (parent == null) {
             return coins.find(outPoint);
@@ -128,31 +128,33 @@ final class Mempool {
         int height = tip.height() + 1;
         invalidIf(!TransactionRules.isFinal(transaction, height, tip.medianTimePast()), "non-final");
         invalidIf(entries.containsKey(transaction.txid()), "txn-already-in-mempool");
-        Set<MempoolEntry> rivals = rivals(transaction);
+        Set<MempoolEntry> conflicts = conflicts(transaction);
         invalidIf(
-                !rivals.isEmpty() && !(replaces && rivals.stream().noneMatch(this::hasChild)), "txn-mempool-conflict");
+                !conflicts.isEmpty() && !(rbfEnabled && conflicts.stream().noneMatch(this::hasChild)),
+                "txn-mempool-conflict");
         TransactionRules.CoinView view = outPoint -> {
             MempoolEntry spender = spenderOf(outPoint);
-            return spender == null || rivals.contains(spender) ? findSpentOrNot(outPoint) : null;
+            return spender == null || conflicts.contains(spender) ? findIgnoringSpends(outPoint) : null;
         };
         long fee = rules.checkInputs(transaction, view, height);
-        long replaced = rivals.stream().mapToLong(MempoolEntry::fee).sum();
-        invalidIf(!rivals.isEmpty() && fee < replaced + RelayRules.virtualBytes(transaction), "insufficient fee");
+        long replacedFees = conflicts.stream().mapToLong(MempoolEntry::fee).sum();
+        invalidIf(
+                !conflicts.isEmpty() && fee < replacedFees + RelayRules.virtualBytes(transaction), "insufficient fee");
         TransactionRules.checkScripts(transaction, view, "mempool");
         invalidIf(entries.size() >= MAX_TRANSACTIONS, "mempool full");
         return new MempoolEntry(transaction, fee, Scripts.signatureOperationCost(transaction));
     }
 
     /** Returns the mempool transactions that spend any of the same outputs. */
-    Set<MempoolEntry> rivals(RegtestTransaction transaction) {
-        Set<MempoolEntry> rivals = new LinkedHashSet<>();
+    Set<MempoolEntry> conflicts(RegtestTransaction transaction) {
+        Set<MempoolEntry> conflicts = new LinkedHashSet<>();
         for (TxInput input : transaction.inputs()) {
             MempoolEntry spender = spenderOf(input.previous());
             if (spender != null) {
-                rivals.add(spender);
+                conflicts.add(spender);
             }
         }
-        return rivals;
+        return conflicts;
     }
 
     private boolean hasChild(MempoolEntry entry) {
@@ -163,13 +165,13 @@ final class Mempool {
      * Rebuilds the mempool after a tip change: first the transactions of disconnected blocks, then the previous mempool
      * entries.
      */
-    void rebuild(List<RegtestTransaction> returned, ChainEntry tip) {
-        List<RegtestTransaction> waiting = new ArrayList<>(returned);
-        entries.values().forEach(entry -> waiting.add(entry.transaction()));
+    void rebuild(List<RegtestTransaction> disconnected, ChainEntry tip) {
+        List<RegtestTransaction> candidates = new ArrayList<>(disconnected);
+        entries.values().forEach(entry -> candidates.add(entry.transaction()));
         entries.clear();
         spenders.clear();
         sequence++;
-        waiting.forEach(transaction -> addIfValid(transaction, tip));
+        candidates.forEach(transaction -> addIfValid(transaction, tip));
     }
 
     /** Adds the transaction, or does nothing if it is invalid. */
@@ -184,9 +186,9 @@ final class Mempool {
     /** Adds an entry that {@link #check} has just validated, evicting any conflicts. */
     void add(MempoolEntry entry) {
         RegtestTransaction transaction = entry.transaction();
-        for (MempoolEntry rival : rivals(transaction)) {
-            entries.remove(rival.txid());
-            rival.transaction().inputs().forEach(input -> spenders.remove(input.previous()));
+        for (MempoolEntry conflict : conflicts(transaction)) {
+            entries.remove(conflict.txid());
+            conflict.transaction().inputs().forEach(input -> spenders.remove(input.previous()));
         }
         entries.put(transaction.txid(), entry);
         transaction.inputs().forEach(input -> spenders.put(input.previous(), entry));

@@ -22,10 +22,10 @@ final class MiningCalls {
     /** The maximum number of concurrent long polls; further ones return immediately. */
     static final int MAX_LONG_POLLS = 16;
 
-    static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
+    static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
     private static final int MAX_GENERATED = 10_000;
-    private static final Duration WAKE_UP = Duration.ofMillis(100);
+    private static final Duration WAKE_UP_INTERVAL = Duration.ofMillis(100);
 
     private final RegtestChain chain;
     private final long mempoolPauseNs;
@@ -53,7 +53,7 @@ final class MiningCalls {
         badParameterIf(!mode.equals("template"), "Invalid mode");
         checkRules(request.path("rules"));
         if (request.path("longpollid").isTextual()) {
-            awaitNews(request.path("longpollid").asText());
+            awaitNewTemplate(request.path("longpollid").asText());
         }
         return chain.locked(ChainState::plan).toJson();
     }
@@ -61,7 +61,7 @@ final class MiningCalls {
     /** Waits for a new tip. A time-out of 0 waits forever, as on a real node. */
     private JsonNode waitForNewBlock(RpcArguments arguments) throws InterruptedException {
         long millis = arguments.integer(0, "timeout");
-        chain.awaitTipChange(chain.tip().hash(), millis == 0 ? FOR_EVER : Duration.ofMillis(millis));
+        chain.awaitTipChange(chain.tip().hash(), millis == 0 ? FOREVER : Duration.ofMillis(millis));
         return tip(chain);
     }
 
@@ -75,22 +75,22 @@ final class MiningCalls {
         if (!chain.network().rules().segwit()) {
             return;
         }
-        List<String> given = new ArrayList<>();
-        rules.forEach(rule -> given.add(rule.asText()));
-        if (chain.consensus().isLitecoin() && !given.containsAll(List.of("segwit", "mweb"))) {
+        List<String> requestedRules = new ArrayList<>();
+        rules.forEach(rule -> requestedRules.add(rule.asText()));
+        if (chain.consensus().isLitecoin() && !requestedRules.containsAll(List.of("segwit", "mweb"))) {
             throw new RpcError(
                     RpcError.BAD_PARAMETER,
                     "getblocktemplate must be called with the segwit & mweb rule sets"
                             + " (call with {\"rules\": [\"mweb\", \"segwit\"]})");
         }
-        if (!given.contains("segwit")) {
+        if (!requestedRules.contains("segwit")) {
             throw new RpcError(
                     RpcError.BAD_PARAMETER,
                     "getblocktemplate must be called with the segwit rule set (call with {\"rules\": [\"segwit\"]})");
         }
     }
 
-    private void awaitNews(String longPollId) throws InterruptedException {
+    private void awaitNewTemplate(String longPollId) throws InterruptedException {
         int split = Math.min(longPollId.length(), 2 * Hash256.BYTES);
         Hash256 tip = RpcArguments.hash(longPollId.substring(0, split), "longpollid");
         String sequence = longPollId.substring(split);
@@ -99,9 +99,10 @@ final class MiningCalls {
         }
         try {
             long start = chain.clock().nanoTime();
-            while (!chain.awaitTipChange(tip, WAKE_UP)) {
-                boolean paused = chain.clock().nanoTime() - start >= mempoolPauseNs;
-                if (paused && !chain.locked(ChainState::plan).longPollId().endsWith(tip + sequence)) {
+            while (!chain.awaitTipChange(tip, WAKE_UP_INTERVAL)) {
+                boolean mempoolPauseElapsed = chain.clock().nanoTime() - start >= mempoolPauseNs;
+                if (mempoolPauseElapsed
+                        && !chain.locked(ChainState::plan).longPollId().endsWith(tip + sequence)) {
                     return;
                 }
             }
@@ -112,8 +113,8 @@ final class MiningCalls {
 
     private @Nullable String propose(String hex) {
         RegtestBlock block = decode(new RpcArguments(Json.array().add(hex)));
-        String fault = chain.locked(s -> s.tree().propose(block, s.nowSeconds()));
-        return fault.isEmpty() ? null : fault;
+        String rejectReason = chain.locked(s -> s.tree().propose(block, s.nowSeconds()));
+        return rejectReason.isEmpty() ? null : rejectReason;
     }
 
     private @Nullable String submitBlock(RpcArguments arguments) {

@@ -35,21 +35,23 @@ final class RawTransactionCalls {
 
     /** Decodes the raw transaction in the first parameter. */
     static RegtestTransaction transaction(RpcArguments arguments) {
-        String failure = "TX decode failed. Make sure the tx has at least one input.";
-        return arguments.decoded(0, "hexstring", RegtestTransaction::parse, failure);
+        String failureMessage = "TX decode failed. Make sure the tx has at least one input.";
+        return arguments.decoded(0, "hexstring", RegtestTransaction::parse, failureMessage);
     }
 
     private String create(RpcArguments arguments) {
         List<TxInput> inputs = new ArrayList<>();
-        for (JsonNode one : arguments.at(0)) {
-            OutPoint previous = WalletCalls.outPoint(one);
-            int sequence = one.has("sequence") ? (int) one.path("sequence").asLong() : TxInput.REPLACEABLE;
+        for (JsonNode item : arguments.at(0)) {
+            OutPoint previous = WalletCalls.outPoint(item);
+            int sequence = item.has("sequence") ? (int) item.path("sequence").asLong() : TxInput.REPLACEABLE;
             inputs.add(new TxInput(previous, new byte[0], sequence, List.of()));
         }
         List<TxOutput> outputs = new ArrayList<>();
         Set<String> seen = new HashSet<>();
-        JsonNode given = arguments.at(1);
-        ArrayNode list = given.isArray() ? (ArrayNode) given : Json.array().add(given);
+        JsonNode outputsArgument = arguments.at(1);
+        ArrayNode list = outputsArgument.isArray()
+                ? (ArrayNode) outputsArgument
+                : Json.array().add(outputsArgument);
         list.forEach(group -> group.properties().forEach(pair -> {
             if (!seen.add(pair.getKey())) {
                 throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, duplicated address: " + pair.getKey());
@@ -73,11 +75,11 @@ final class RawTransactionCalls {
 
     private JsonNode sign(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
-        state.wallet().keys().requireUnlocked();
+        state.wallet().walletLock().requireUnlocked();
         List<TxInput> inputs = new ArrayList<>();
         ArrayNode errors = Json.array();
         for (TxInput input : raw.inputs()) {
-            Coin coin = state.mempool().findSpentOrNot(input.previous());
+            Coin coin = state.mempool().findIgnoringSpends(input.previous());
             TxInput signed = coin == null ? null : state.wallet().sign(input, coin.script());
             if (signed == null && input.witness().isEmpty() && input.script().length == 0) {
                 String error = coin == null ? "Input not found or already spent" : "Unable to sign input";
@@ -85,9 +87,10 @@ final class RawTransactionCalls {
             }
             inputs.add(signed == null ? input : signed);
         }
-        RegtestTransaction whole = new RegtestTransaction(raw.version(), inputs, raw.outputs(), raw.lockTime());
+        RegtestTransaction signedTransaction =
+                new RegtestTransaction(raw.version(), inputs, raw.outputs(), raw.lockTime());
         ObjectNode out = Json.object();
-        out.put("hex", Hex.encode(whole.sharedBytes()));
+        out.put("hex", Hex.encode(signedTransaction.sharedBytes()));
         out.put("complete", errors.isEmpty());
         if (!errors.isEmpty()) {
             out.set("errors", errors);
@@ -118,15 +121,17 @@ final class RawTransactionCalls {
     private Object get(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         JsonNode verbose = arguments.at(1);
-        String unknown = "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.";
-        FoundTransaction found = RpcError.found(state.wallet().find(txid), RpcError.UNKNOWN_KEY, unknown);
+        String notFoundMessage =
+                "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.";
+        FoundTransaction found =
+                RpcError.requireFound(state.wallet().find(txid), RpcError.UNKNOWN_KEY, notFoundMessage);
         String hex = Hex.encode(found.transaction().sharedBytes());
         if (!verbose.asBoolean(false)) {
             return hex;
         }
         ObjectNode out = describe(found.transaction());
         out.put("hex", hex);
-        found.addPlace(out, state);
+        found.addBlockInfo(out, state);
         return out;
     }
 
@@ -146,28 +151,28 @@ final class RawTransactionCalls {
 
     private static void addInputs(ArrayNode out, RegtestTransaction transaction) {
         for (TxInput input : transaction.inputs()) {
-            ObjectNode one = out.addObject();
+            ObjectNode item = out.addObject();
             if (transaction.isCoinbase()) {
-                one.put("coinbase", Hex.encode(input.script()));
+                item.put("coinbase", Hex.encode(input.script()));
             } else {
-                one.setAll(input.previous().toJson());
-                one.putObject("scriptSig").put("asm", "").put("hex", Hex.encode(input.script()));
+                item.setAll(input.previous().toJson());
+                item.putObject("scriptSig").put("asm", "").put("hex", Hex.encode(input.script()));
             }
             if (!input.witness().isEmpty()) {
-                one.putPOJO(
+                item.putPOJO(
                         "txinwitness", input.witness().stream().map(Hex::encode).toList());
             }
-            one.put("sequence", Integer.toUnsignedLong(input.sequence()));
+            item.put("sequence", Integer.toUnsignedLong(input.sequence()));
         }
     }
 
     private void addOutputs(ArrayNode out, List<TxOutput> outputs) {
         for (int i = 0; i < outputs.size(); i++) {
             TxOutput output = outputs.get(i);
-            ObjectNode one = out.addObject();
-            one.put("value", Json.coins(output.value()));
-            one.put("n", i);
-            ObjectNode script = one.putObject("scriptPubKey");
+            ObjectNode item = out.addObject();
+            item.put("value", Json.coins(output.value()));
+            item.put("n", i);
+            ObjectNode script = item.putObject("scriptPubKey");
             script.put("hex", Hex.encode(output.script()));
             Address.ofScript(output.script(), state.consensus().network())
                     .ifPresent(address -> script.put("address", address.toString()));

@@ -42,21 +42,21 @@ public final class RegtestBlock {
      * Like {@link #parse(byte[])}, for a chain on which an AuxPoW follows headers of a given version.
      *
      * @param mergedVersion that version; 0 if the chain has no AuxPoW
-     * @param names the algorithm that hashes a header to the block ID
+     * @param blockIdAlgorithm the algorithm that hashes a header to the block ID
      */
-    static RegtestBlock parse(byte[] bytes, int mergedVersion, ProofOfWork names) {
-        return ByteReader.whole(bytes, "block", in -> {
+    static RegtestBlock parse(byte[] bytes, int mergedVersion, ProofOfWork blockIdAlgorithm) {
+        return ByteReader.parseAll(bytes, "block", in -> {
             BlockHeader header = BlockHeader.parse(ByteArrays.take(in, BlockHeader.BYTES), 0);
-            boolean proved = mergedVersion != 0 && header.version() == mergedVersion;
-            byte[] proof = ByteArrays.take(in, proved ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
+            boolean hasAuxPow = mergedVersion != 0 && header.version() == mergedVersion;
+            byte[] proof = ByteArrays.take(in, hasAuxPow ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
             List<RegtestTransaction> transactions =
                     ByteReader.list(in, MIN_TRANSACTION_BYTES, next -> RegtestTransaction.read(next, true));
-            return new RegtestBlock(header, names.hash(bytes), proof, transactions);
+            return new RegtestBlock(header, blockIdAlgorithm.hash(bytes), proof, transactions);
         });
     }
 
     /** Returns a copy of this block with the given AuxPoW. */
-    RegtestBlock provedBy(byte[] auxPow) {
+    RegtestBlock withAuxPow(byte[] auxPow) {
         return new RegtestBlock(header, hash, auxPow, transactions);
     }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Core's {@code submitblock} in rejecting trailing bytes after a block and a coinbase without its witness.
  */
 public final class RegtestChain implements AutoCloseable {
-    private static final int MINING_ATTEMPTS = 1_000;
+    private static final int MAX_MINING_ATTEMPTS = 1_000;
 
     private final Consensus consensus;
     private final PoolClock clock;
@@ -49,7 +49,7 @@ public final class RegtestChain implements AutoCloseable {
 
     private final BlockForge forge;
 
-    private final byte[] ownScript;
+    private final byte[] walletScript;
 
     /** A failed write is fatal, because the state on disk and in memory then differ. */
     private @Nullable UncheckedIOException failure;
@@ -58,10 +58,11 @@ public final class RegtestChain implements AutoCloseable {
     RegtestChain(RegtestChainBuilder settings, @Nullable ChainLog log) {
         this.state = new ChainState(settings, log);
         this.consensus = settings.consensus();
-        this.forge = new BlockForge(settings.algorithm(), consensus, state.begin());
+        this.forge = new BlockForge(settings.algorithm(), consensus, state.start());
         this.clock = settings.clock;
-        HashLock own = state.walletLocks().size() > 0 ? state.walletLocks().get(0) : state.newKey();
-        this.ownScript = own.outputScript().clone();
+        HashLock walletKey =
+                state.walletLocks().size() > 0 ? state.walletLocks().get(0) : state.newKey();
+        this.walletScript = walletKey.outputScript().clone();
     }
 
     Consensus consensus() {
@@ -151,20 +152,20 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Mines a block with the mempool's transactions, paying the chain's own wallet; returns once it is the tip. */
     public RegtestBlock mineBlock() {
-        return mineBlock(ownScript);
+        return mineBlock(walletScript);
     }
 
     /** Like {@link #mineBlock()}, paying {@code outputScript}. */
     public RegtestBlock mineBlock(byte[] outputScript) {
-        for (int i = 0; i < MINING_ATTEMPTS; i++) {
+        for (int i = 0; i < MAX_MINING_ATTEMPTS; i++) {
             BlockPlan plan = locked(ChainState::plan);
-            RegtestBlock block = forge.forge(plan, outputScript);
+            RegtestBlock block = forge.mine(plan, outputScript);
             if (submit(block).equals(SubmitResult.ACCEPTED)) {
                 return block;
             } // Another miner was faster, so retry on the new tip.
         }
         throw new IllegalStateException(
-                "another block replaced the tip in each of " + MINING_ATTEMPTS + " mining attempts");
+                "another block replaced the tip in each of " + MAX_MINING_ATTEMPTS + " mining attempts");
     }
 
     /** Mines blocks one after the other; returns them in order. */
@@ -189,9 +190,10 @@ public final class RegtestChain implements AutoCloseable {
      * transactions in the mempool and replace them.
      */
     public RegtestBlock mineOn(Hash256 parent, List<RegtestTransaction> transactions) {
-        List<MempoolEntry> withoutFees =
-                transactions.stream().map(one -> new MempoolEntry(one, 0, 0)).toList();
-        RegtestBlock block = forge.forge(locked(s -> s.plan(s.require(parent), withoutFees)), ownScript);
+        List<MempoolEntry> withoutFees = transactions.stream()
+                .map(transaction -> new MempoolEntry(transaction, 0, 0))
+                .toList();
+        RegtestBlock block = forge.mine(locked(s -> s.plan(s.require(parent), withoutFees)), walletScript);
         SubmitResult result = submit(block);
         if (result.outcome() == SubmitResult.Outcome.REJECTED) {
             throw new IllegalStateException("a block on " + parent + " was rejected: " + result.reason());
@@ -241,9 +243,9 @@ public final class RegtestChain implements AutoCloseable {
         listeners.remove(listener);
     }
 
-    /** Waits until the tip differs from {@code known}; returns false on time-out. */
-    public boolean awaitTipChange(Hash256 known, Duration timeout) throws InterruptedException {
-        return await(tip -> !tip.hash().equals(known), timeout);
+    /** Waits until the tip differs from {@code knownTip}; returns false on time-out. */
+    public boolean awaitTipChange(Hash256 knownTip, Duration timeout) throws InterruptedException {
+        return await(tip -> !tip.hash().equals(knownTip), timeout);
     }
 
     /** Waits until the best chain has at least this height; returns false on time-out. */
@@ -252,15 +254,15 @@ public final class RegtestChain implements AutoCloseable {
     }
 
     /** An action on the chain's state that runs under its lock. */
-    interface Step<T extends @Nullable Object, E extends Exception> {
-        T on(ChainState state) throws E;
+    interface StateAction<T extends @Nullable Object, E extends Exception> {
+        T apply(ChainState state) throws E;
     }
 
     /**
      * Runs an action on the state under the chain's lock. If the tip changes, wakes waiting threads and notifies the
      * listeners.
      */
-    <T extends @Nullable Object, E extends Exception> T locked(Step<T, E> step) throws E {
+    <T extends @Nullable Object, E extends Exception> T locked(StateAction<T, E> action) throws E {
         synchronized (state) {
             if (failure != null) {
                 throw new IllegalStateException(
@@ -268,7 +270,7 @@ public final class RegtestChain implements AutoCloseable {
             }
             try {
                 ChainEntry before = state.tip();
-                T result = step.on(state);
+                T result = action.apply(state);
                 ChainEntry after = state.tip();
                 if (before != after) {
                     state.notifyAll();
@@ -282,15 +284,15 @@ public final class RegtestChain implements AutoCloseable {
         }
     }
 
-    private boolean await(Predicate<ChainEntry> ofTip, Duration timeout) throws InterruptedException {
+    private boolean await(Predicate<ChainEntry> tipCondition, Duration timeout) throws InterruptedException {
         long startNs = System.nanoTime();
         synchronized (state) {
-            while (!ofTip.test(state.tip())) {
-                long leftNs = timeout.toNanos() - (System.nanoTime() - startNs);
-                if (leftNs <= 0) {
+            while (!tipCondition.test(state.tip())) {
+                long remainingNs = timeout.toNanos() - (System.nanoTime() - startNs);
+                if (remainingNs <= 0) {
                     return false;
                 }
-                TimeUnit.NANOSECONDS.timedWait(state, leftNs);
+                TimeUnit.NANOSECONDS.timedWait(state, remainingNs);
             }
             return true;
         }

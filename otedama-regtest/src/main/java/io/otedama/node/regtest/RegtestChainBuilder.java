@@ -30,7 +30,7 @@ public final class RegtestChainBuilder {
     PoolClock clock = PoolClock.system();
     Duration transactionInterval = Duration.ofSeconds(30);
     int transactionsPerBlock = 5;
-    private int bits = Consensus.LIMIT_BITS;
+    private int bits = Consensus.POW_LIMIT_BITS;
     long seed = 1;
     private @Nullable Long walletSeed;
     private @Nullable Integer coinbaseMaturity; // null to use the network's maturity
@@ -131,13 +131,13 @@ public final class RegtestChainBuilder {
      * requires the settings that it was created with. Blocks, sent transactions and the wallet's keys are kept; output
      * locks are not, as in a daemon. Close the chain to release the directory.
      */
-    public RegtestChainBuilder directory(Path place) {
-        directory = place;
+    public RegtestChainBuilder directory(Path directory) {
+        this.directory = directory;
         return this;
     }
 
-    public RegtestChainBuilder clock(PoolClock time) {
-        clock = time;
+    public RegtestChainBuilder clock(PoolClock clock) {
+        this.clock = clock;
         return this;
     }
 
@@ -147,17 +147,17 @@ public final class RegtestChainBuilder {
      * @throws ConfigurationException listing every error, or if the directory cannot be used
      */
     public RegtestChain build() {
-        ConfigChecks problems = new ConfigChecks("");
-        checkNetwork(problems);
-        String noTarget = Hex.encode8(bits) + " is not a valid target, or is easier than regtest allows";
-        problems.require(areBitsAllowed(), "bits", noTarget, "Choose 207fffff or a smaller target");
-        problems.range("transactionsPerBlock", transactionsPerBlock, 0, MAX_TRANSACTIONS_PER_BLOCK);
+        ConfigChecks checks = new ConfigChecks("");
+        checkNetwork(checks);
+        String invalidBitsMessage = Hex.encode8(bits) + " is not a valid target, or is easier than regtest allows";
+        checks.require(areBitsAllowed(), "bits", invalidBitsMessage, "Choose 207fffff or a smaller target");
+        checks.range("transactionsPerBlock", transactionsPerBlock, 0, MAX_TRANSACTIONS_PER_BLOCK);
         boolean isPositive = transactionInterval.compareTo(Duration.ZERO) > 0;
-        problems.require(isPositive, "transactionInterval", "is not positive", "Choose a duration of a few seconds");
-        int most = network.rules().coinbaseMaturity();
-        problems.range("coinbaseMaturity", consensus().coinbaseMaturity(), 1, most);
-        problems.range("mergedChainId", chainId, 0, MAX_CHAIN_ID);
-        problems.throwIfAny();
+        checks.require(isPositive, "transactionInterval", "is not positive", "Choose a duration of a few seconds");
+        int maxMaturity = network.rules().coinbaseMaturity();
+        checks.range("coinbaseMaturity", consensus().coinbaseMaturity(), 1, maxMaturity);
+        checks.range("mergedChainId", chainId, 0, MAX_CHAIN_ID);
+        checks.throwIfAny();
         return open();
     }
 
@@ -179,7 +179,7 @@ public final class RegtestChainBuilder {
         return proofOfWork == null ? ProofOfWorks.of(network) : ProofOfWorks.on(network, proofOfWork);
     }
 
-    long seedOfWallet() {
+    long effectiveWalletSeed() {
         return walletSeed == null ? seed : walletSeed;
     }
 
@@ -199,29 +199,29 @@ public final class RegtestChainBuilder {
         }
         identity.put("seed", Long.toString(seed));
         identity.put("transactionsPerBlock", Integer.toString(transactionsPerBlock));
-        if (seedOfWallet() != seed) {
-            identity.put("walletSeed", Long.toString(seedOfWallet()));
+        if (effectiveWalletSeed() != seed) {
+            identity.put("walletSeed", Long.toString(effectiveWalletSeed()));
         }
         return identity;
     }
 
-    private void checkNetwork(ConfigChecks problems) {
+    private void checkNetwork(ConfigChecks checks) {
         String name = network.name();
         String regtest = name.replaceFirst("-testnet\\d*$", "") + "-regtest";
         ChainRules.Landmark landmark = network.rules().landmark();
         if (Network.named(regtest).isPresent()) {
-            problems.add("network", name + " has its own regtest network", "Choose " + regtest);
+            checks.add("network", name + " has its own regtest network", "Choose " + regtest);
         } else if (landmark != null) {
             String problem = name + " is identified by its block " + landmark.height()
                     + ", which a simulated chain cannot reproduce";
-            problems.add("network", problem, "Describe " + regtest + " without the line block");
+            checks.add("network", problem, "Describe " + regtest + " without the line block");
         } else if (network.rules().decimals() != Json.COIN_DECIMALS) {
             String problem =
                     name + " writes amounts with " + network.rules().decimals() + " decimals, this chain with 8";
-            problems.add("network", problem, "Try it with its own daemon");
+            checks.add("network", problem, "Try it with its own daemon");
         }
         if (proofOfWork != null && !network.algorithm().equals(proofOfWork.name())) {
-            problems.add(
+            checks.add(
                     "proofOfWork",
                     proofOfWork.name() + " is not the algorithm of " + network.name(),
                     "Pass one called " + network.algorithm());
@@ -229,6 +229,6 @@ public final class RegtestChainBuilder {
     }
 
     private boolean areBitsAllowed() {
-        return Calls.falseIfInvalid(() -> Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0);
+        return Calls.falseIfInvalid(() -> Target.ofCompact(bits).compareTo(Consensus.POW_LIMIT) <= 0);
     }
 }

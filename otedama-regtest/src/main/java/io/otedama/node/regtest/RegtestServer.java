@@ -60,7 +60,7 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     private final HttpServer http;
-    private final ThreadPoolExecutor threads;
+    private final ThreadPoolExecutor executor;
     private final RegtestChain chain;
     private final String user;
     private final String password;
@@ -75,7 +75,7 @@ public final class RegtestServer implements AutoCloseable {
     /** A fault injected into one call. */
     private interface Fault {
         /** Returns the response to send, or null to close the connection instead. */
-        RpcMethods.@Nullable Answer answer(JsonNode request) throws InterruptedException;
+        RpcMethods.@Nullable Response respond(JsonNode request) throws InterruptedException;
     }
 
     private RegtestServer(RegtestChain chain, String user, String password, int port, Duration mempoolPause)
@@ -87,10 +87,10 @@ public final class RegtestServer implements AutoCloseable {
         this.authorization =
                 ("Basic " + Base64.getEncoder().encodeToString(secret)).getBytes(StandardCharsets.ISO_8859_1);
         this.methods = new RpcMethods(methods(chain, mempoolPause));
-        this.threads = Threads.pool("regtest-rpc", MAX_THREADS, MAX_WAITING);
+        this.executor = Threads.pool("regtest-rpc", MAX_THREADS, MAX_WAITING);
         this.http = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         http.createContext("/", this::handle);
-        http.setExecutor(threads);
+        http.setExecutor(executor);
         Thread starter = Threads.of(
                 "regtest-start", http::start); // The server's own thread inherits daemon status from this one.
         starter.start();
@@ -109,10 +109,10 @@ public final class RegtestServer implements AutoCloseable {
         if (chain.consensus().isMerged()) {
             new AuxBlockCalls(chain).register(methods);
         }
-        if (chain.consensus().isOlder()) {
-            OlderCalls.register(methods);
+        if (chain.consensus().isLegacy()) {
+            LegacyCalls.register(methods);
         }
-        methods.put("help", a -> help(new TreeSet<>(methods.keySet()), Funding.options(chain.consensus()), a));
+        methods.put("help", a -> help(new TreeSet<>(methods.keySet()), Funding.supportedOptions(chain.consensus()), a));
         return methods;
     }
 
@@ -201,7 +201,7 @@ public final class RegtestServer implements AutoCloseable {
 
     /** For tests: fails the next {@code times} calls of a method with an error, without executing them. */
     public void failCalls(String method, int times, int code, String message) {
-        addFault(method, times, request -> RpcMethods.refusal(request, new RpcError(code, message)));
+        addFault(method, times, request -> RpcMethods.errorResponse(request, new RpcError(code, message)));
     }
 
     /** For tests: closes the connection on the next {@code times} calls of a method, without executing them. */
@@ -221,8 +221,8 @@ public final class RegtestServer implements AutoCloseable {
      */
     public void fakeAnswers(String method, int times, String resultJson) {
         try {
-            JsonNode lie = Json.parse(resultJson.getBytes(StandardCharsets.UTF_8));
-            addFault(method, times, request -> RpcMethods.success(request, lie));
+            JsonNode fakeResult = Json.parse(resultJson.getBytes(StandardCharsets.UTF_8));
+            addFault(method, times, request -> RpcMethods.success(request, fakeResult));
         } catch (IOException e) {
             throw new IllegalArgumentException("not JSON: " + resultJson, e);
         }
@@ -246,16 +246,17 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     private synchronized @Nullable Fault nextFault(String method) {
-        Deque<Fault> waiting = faults.get(method);
-        return waiting == null ? null : waiting.poll();
+        Deque<Fault> pending = faults.get(method);
+        return pending == null ? null : pending.poll();
     }
 
     /** Stops the server, closing all connections and ending all threads. Idempotent. */
     @Override
     public void close() {
-        threads.shutdownNow();
+        executor.shutdownNow();
         http.stop(0);
-        if (!Threads.shutdownAndWait(threads, 10_000) && !Thread.currentThread().isInterrupted()) {
+        if (!Threads.shutdownAndWait(executor, 10_000)
+                && !Thread.currentThread().isInterrupted()) {
             throw new IllegalStateException("the regtest server's threads did not stop");
         }
     }
@@ -278,7 +279,7 @@ public final class RegtestServer implements AutoCloseable {
             } else if (!exchange.getRequestMethod().equals("POST")) {
                 send(exchange, 405, "JSONRPC server handles only POST requests".getBytes(StandardCharsets.UTF_8));
             } else {
-                answer(exchange);
+                respond(exchange);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The server is shutting down, which closes the connection.
@@ -286,11 +287,11 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     private boolean isAuthorized(HttpExchange exchange) {
-        String given = exchange.getRequestHeaders().getFirst("Authorization");
-        return given != null && MessageDigest.isEqual(given.getBytes(StandardCharsets.ISO_8859_1), authorization);
+        String header = exchange.getRequestHeaders().getFirst("Authorization");
+        return header != null && MessageDigest.isEqual(header.getBytes(StandardCharsets.ISO_8859_1), authorization);
     }
 
-    private void answer(HttpExchange exchange) throws IOException, InterruptedException {
+    private void respond(HttpExchange exchange) throws IOException, InterruptedException {
         byte[] body;
         try (InputStream in = exchange.getRequestBody()) {
             body = in.readNBytes(Json.MAX_REQUEST_BYTES + 1);
@@ -304,7 +305,7 @@ public final class RegtestServer implements AutoCloseable {
         try {
             request = Json.parse(body);
         } catch (IOException e) {
-            send(exchange, RpcMethods.unreadable());
+            send(exchange, RpcMethods.parseErrorResponse());
             return;
         }
         String method = request.path("method").asText("");
@@ -313,15 +314,15 @@ public final class RegtestServer implements AutoCloseable {
             return;
         }
         Fault fault = nextFault(method);
-        RpcMethods.Answer answer = fault == null ? methods.call(request) : fault.answer(request);
-        if (answer != null) {
-            send(exchange, answer);
+        RpcMethods.Response response = fault == null ? methods.call(request) : fault.respond(request);
+        if (response != null) {
+            send(exchange, response);
         } // Otherwise closing the exchange closes the connection.
     }
 
-    private static void send(HttpExchange exchange, RpcMethods.Answer answer) throws IOException {
+    private static void send(HttpExchange exchange, RpcMethods.Response response) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "application/json");
-        send(exchange, answer.status(), Json.write(answer.body()));
+        send(exchange, response.status(), Json.write(response.body()));
     }
 
     private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {

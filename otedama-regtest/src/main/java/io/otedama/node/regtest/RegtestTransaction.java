@@ -51,8 +51,8 @@ public final class RegtestTransaction {
      * @throws IllegalArgumentException if it is malformed
      */
     public static RegtestTransaction parse(byte[] bytes) {
-        return Calls.parsed(() -> ByteReader.whole(bytes, "transaction", in -> read(in, true)))
-                .orElseGet(() -> ByteReader.whole(bytes, "transaction", in -> read(in, false)));
+        return Calls.parsed(() -> ByteReader.parseAll(bytes, "transaction", in -> read(in, true)))
+                .orElseGet(() -> ByteReader.parseAll(bytes, "transaction", in -> read(in, false)));
     }
 
     static RegtestTransaction read(ByteBuffer in, boolean allowWitness) {

@@ -27,11 +27,11 @@ final class RegtestWallet {
     private final Map<OutPoint, Coin> owned;
     private final Map<Hash256, RegtestTransaction> sent = RecentMap.byAge(MAX_REMEMBERED);
 
-    private final WalletLock keys;
+    private final WalletLock walletLock;
 
-    RegtestWallet(ChainState state, WalletLock keys) {
+    RegtestWallet(ChainState state, WalletLock walletLock) {
         this.state = state;
-        this.keys = keys;
+        this.walletLock = walletLock;
         this.owned = state.coins().ownedBy(this::owns);
     }
 
@@ -41,8 +41,8 @@ final class RegtestWallet {
     }
 
     /** Returns the encryption lock, which controls whether the keys may be used. */
-    WalletLock keys() {
-        return keys;
+    WalletLock walletLock() {
+        return walletLock;
     }
 
     /** A UTXO of the wallet. */
@@ -67,16 +67,16 @@ final class RegtestWallet {
     @Nullable
     TxInput sign(TxInput input, byte[] outputScript) {
         HashLock lock = state.walletLocks().find(outputScript);
-        return lock == null ? null : lock.open(input);
+        return lock == null ? null : lock.unlock(input);
     }
 
     /** Returns the mature UTXOs that no mempool transaction spends, including locked ones. */
     List<Spendable> coins() {
-        int next = state.tip().height() + 1;
+        int nextHeight = state.tip().height() + 1;
         List<Spendable> coins = new ArrayList<>();
         owned.forEach((outPoint, coin) -> {
-            if (state.consensus().isMature(coin, next) && !state.mempool().isSpent(outPoint)) {
-                coins.add(new Spendable(outPoint, coin, next - coin.height()));
+            if (state.consensus().isMature(coin, nextHeight) && !state.mempool().isSpent(outPoint)) {
+                coins.add(new Spendable(outPoint, coin, nextHeight - coin.height()));
             }
         });
         return coins;
@@ -93,7 +93,7 @@ final class RegtestWallet {
                 if (coin != null
                         && owns(coin.script())
                         && !locked.contains(outPoint)
-                        && !spent(entry.transaction()).isEmpty()) {
+                        && !spentOutputs(entry.transaction()).isEmpty()) {
                     change.add(new Spendable(outPoint, coin, 0));
                 }
             }
@@ -102,10 +102,10 @@ final class RegtestWallet {
     }
 
     /** Returns the total value of the coinbase outputs that cannot be spent yet. */
-    long immature() {
-        int next = state.tip().height() + 1;
+    long immatureBalance() {
+        int nextHeight = state.tip().height() + 1;
         return owned.values().stream()
-                .filter(coin -> !state.consensus().isMature(coin, next))
+                .filter(coin -> !state.consensus().isMature(coin, nextHeight))
                 .mapToLong(Coin::value)
                 .sum();
     }
@@ -132,7 +132,7 @@ final class RegtestWallet {
     /** Keeps a transaction that was sent, so that it is known even after a reorganisation has dropped it. */
     void remember(RegtestTransaction transaction) {
         sent.put(transaction.txid(), transaction);
-        if (!state.consensus().isOlder()) {
+        if (!state.consensus().isLegacy()) {
             transaction.inputs().forEach(input -> locked.remove(input.previous()));
         }
     }
@@ -147,8 +147,8 @@ final class RegtestWallet {
         if (mined != null) {
             return mined;
         }
-        MempoolEntry waiting = state.mempool().find(txid);
-        RegtestTransaction transaction = waiting == null ? sent.get(txid) : waiting.transaction();
+        MempoolEntry mempoolEntry = state.mempool().find(txid);
+        RegtestTransaction transaction = mempoolEntry == null ? sent.get(txid) : mempoolEntry.transaction();
         if (transaction == null) {
             transaction = state.best().orphaned.get(txid);
         }
@@ -164,8 +164,8 @@ final class RegtestWallet {
                 conflicts.putIfAbsent(mined.transaction().txid(), mined);
             }
         }
-        for (MempoolEntry waiting : state.mempool().rivals(transaction)) {
-            RegtestTransaction other = waiting.transaction();
+        for (MempoolEntry mempoolEntry : state.mempool().conflicts(transaction)) {
+            RegtestTransaction other = mempoolEntry.transaction();
             conflicts.putIfAbsent(other.txid(), new FoundTransaction(other, null, 0));
         }
         conflicts.remove(transaction.txid());
@@ -173,24 +173,24 @@ final class RegtestWallet {
     }
 
     /** Returns the outputs of a transaction that pay this wallet. */
-    List<TxOutput> received(RegtestTransaction transaction) {
+    List<TxOutput> receivedOutputs(RegtestTransaction transaction) {
         return transaction.outputs().stream()
                 .filter(output -> owns(output.script()))
                 .toList();
     }
 
     /** Returns this wallet's outputs that a transaction spends, omitting any whose parent transaction is unknown. */
-    List<TxOutput> spent(RegtestTransaction transaction) {
-        List<TxOutput> ours = new ArrayList<>();
+    List<TxOutput> spentOutputs(RegtestTransaction transaction) {
+        List<TxOutput> walletOutputs = new ArrayList<>();
         for (TxInput input : transaction.inputs()) {
             FoundTransaction parent = find(input.previous().txid());
             TxOutput output = parent == null
                     ? null
                     : parent.transaction().output(input.previous().index());
             if (output != null && owns(output.script())) {
-                ours.add(output);
+                walletOutputs.add(output);
             }
         }
-        return ours;
+        return walletOutputs;
     }
 }

@@ -17,8 +17,8 @@ final class RejectedException extends Exception {
     }
 
     /** Throws {@link #invalid} if the rule is violated. */
-    static void invalidIf(boolean broken, String reason) throws RejectedException {
-        if (broken) {
+    static void invalidIf(boolean violated, String reason) throws RejectedException {
+        if (violated) {
             throw invalid(reason);
         }
     }
@@ -27,8 +27,8 @@ final class RejectedException extends Exception {
      * Throws if the block is mutated: these bytes are invalid, but others with the same block hash may be valid, so the
      * hash is not marked as invalid.
      */
-    static void mutatedIf(boolean broken, String reason) throws RejectedException {
-        if (broken) {
+    static void mutatedIf(boolean violated, String reason) throws RejectedException {
+        if (violated) {
             throw new RejectedException(reason, true);
         }
     }

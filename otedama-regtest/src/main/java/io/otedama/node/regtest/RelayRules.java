@@ -16,16 +16,16 @@ final class RelayRules {
     private static final long LITECOIN_DUST_FEE_PER_BYTE = 30;
 
     /** The smallest output that the wallet of Dogecoin and similar chains creates, in base units. */
-    static final long OLDER_SOFT_DUST = 1_000_000;
+    static final long LEGACY_SOFT_DUST = 1_000_000;
 
     /** The smallest output that their nodes accept, in base units. */
-    static final long OLDER_HARD_DUST = 100_000;
+    static final long LEGACY_HARD_DUST = 100_000;
 
     /** The lowest fee rate that their nodes accept. */
-    static final long OLDER_FEE_PER_KILOBYTE = 100_000;
+    static final long LEGACY_FEE_PER_KILOBYTE = 100_000;
 
     /** The fee rate that their wallets pay. */
-    static final long OLDER_WALLET_FEE_PER_KILOBYTE = 1_000_000;
+    static final long LEGACY_WALLET_FEE_PER_KILOBYTE = 1_000_000;
 
     private static final int AMOUNT_BYTES = 8;
     private static final int SPEND_BYTES = 148;
@@ -40,11 +40,11 @@ final class RelayRules {
                     !Scripts.isUnspendable(output.script()) && output.value() < dustLimit(output.script(), consensus),
                     "dust");
         }
-        long least = MIN_FEE_PER_BYTE * virtualBytes(transaction);
+        long minFee = MIN_FEE_PER_BYTE * virtualBytes(transaction);
         invalidIf(
-                consensus.isOlder() && entry.fee() < virtualBytes(transaction) * OLDER_FEE_PER_KILOBYTE / 1_000,
+                consensus.isLegacy() && entry.fee() < virtualBytes(transaction) * LEGACY_FEE_PER_KILOBYTE / 1_000,
                 "insufficient priority");
-        invalidIf(entry.fee() < least, "min relay fee not met, " + entry.fee() + " < " + least);
+        invalidIf(entry.fee() < minFee, "min relay fee not met, " + entry.fee() + " < " + minFee);
     }
 
     static long virtualBytes(RegtestTransaction transaction) {
@@ -56,8 +56,8 @@ final class RelayRules {
      * 540 for P2SH and 546 for P2PKH. Litecoin's limits are ten times as high.
      */
     private static long dustLimit(byte[] script, Consensus consensus) {
-        if (consensus.isOlder()) {
-            return OLDER_HARD_DUST;
+        if (consensus.isLegacy()) {
+            return LEGACY_HARD_DUST;
         }
         int size = AMOUNT_BYTES + CompactSize.size(script.length) + script.length;
         long feePerByte = consensus.isLitecoin() ? LITECOIN_DUST_FEE_PER_BYTE : DUST_FEE_PER_BYTE;

@@ -39,18 +39,18 @@ final class Scripts {
     }
 
     /** Builds a script of one short push between two hex-encoded opcode sequences. */
-    static byte[] around(String before, byte[] pushed, String after) {
+    static byte[] withPush(String before, byte[] pushed, String after) {
         return ByteArrays.concat(Hex.decode(before), new byte[] {(byte) pushed.length}, pushed, Hex.decode(after));
     }
 
     /** P2WSH: version 0 and the SHA-256 of the script. */
     static byte[] witnessScriptHash(byte[] witnessScript) {
-        return around("00", Sha256.of(witnessScript), "");
+        return withPush("00", Sha256.of(witnessScript), "");
     }
 
     /** P2SH: OP_HASH160, the hash of the script, OP_EQUAL. */
     static byte[] scriptHash(byte[] script) {
-        return around("a9", Ripemd160.of(Sha256.of(script)), "87");
+        return withPush("a9", Ripemd160.of(Sha256.of(script)), "87");
     }
 
     static boolean isScriptHash(byte[] script) {
@@ -59,7 +59,7 @@ final class Scripts {
 
     /** P2WPKH: version 0 and the hash of the key. */
     static byte[] witnessKeyHash(byte[] hash20) {
-        return around("00", hash20, "");
+        return withPush("00", hash20, "");
     }
 
     /** Returns whether the script is a witness program of any version, 2 to 40 bytes long. */
@@ -83,7 +83,7 @@ final class Scripts {
             return new byte[] {(byte) (OP_1 + height - 1)};
         }
         int length = BigInteger.valueOf(height).bitLength() / 8 + 1; // includes room for the sign bit
-        return around(
+        return withPush(
                 "",
                 Arrays.copyOf(LittleEndian.bytes(Integer.BYTES).putInt(height).array(), length),
                 "");

@@ -34,13 +34,13 @@ final class SyntheticPayments {
      *
      * @param seed the same seed gives the same payments
      */
-    static List<MempoolEntry> make(long seed, int count, int scriptBytes) {
+    static List<MempoolEntry> generate(long seed, int count, int scriptBytes) {
         SyntheticPayments payments = new SyntheticPayments(new SplittableRandom(seed), scriptBytes);
-        List<MempoolEntry> made = new ArrayList<>(count);
-        while (made.size() < count) {
-            made.add(payments.next(made));
+        List<MempoolEntry> generated = new ArrayList<>(count);
+        while (generated.size() < count) {
+            generated.add(payments.next(generated));
         }
-        return made;
+        return generated;
     }
 
     private MempoolEntry next(List<MempoolEntry> earlier) {
@@ -48,15 +48,16 @@ final class SyntheticPayments {
         OutPoint first = chained
                 ? new OutPoint(earlier.get(random.nextInt(earlier.size())).txid(), 0)
                 : unknownOutput();
-        int kind = random.nextInt(100);
+        int roll = random.nextInt(100);
         List<TxInput> inputs = new ArrayList<>();
-        for (int i = 0; i < (kind < 65 ? 1 : kind < 90 ? 2 : 3); i++) {
+        for (int i = 0; i < (roll < 65 ? 1 : roll < 90 ? 2 : 3); i++) {
             List<byte[]> witness = witness(i == 0 ? scriptBytes : 0);
             inputs.add(TxInput.unsigned(i == 0 ? first : unknownOutput()).withWitness(witness));
         }
         List<TxOutput> outputs = new ArrayList<>();
-        for (int left = random.nextInt(100) < 25 ? 1 : 2; left > 0; left--) {
-            outputs.add(new TxOutput(random.nextLong(1_000, MAX_VALUE), Scripts.witnessKeyHash(noise(KEY_HASH_BYTES))));
+        for (int remaining = random.nextInt(100) < 25 ? 1 : 2; remaining > 0; remaining--) {
+            outputs.add(new TxOutput(
+                    random.nextLong(1_000, MAX_VALUE), Scripts.witnessKeyHash(randomBytes(KEY_HASH_BYTES))));
         }
         RegtestTransaction payment = new RegtestTransaction(2, inputs, outputs, 0);
         long fee = RelayRules.virtualBytes(payment) * (1 + random.nextInt(MAX_FEE_RATE));
@@ -64,20 +65,20 @@ final class SyntheticPayments {
     }
 
     private OutPoint unknownOutput() {
-        return new OutPoint(Hash256.ofInternal(noise(Hash256.BYTES)), random.nextInt(4));
+        return new OutPoint(Hash256.ofInternal(randomBytes(Hash256.BYTES)), random.nextInt(4));
     }
 
-    private List<byte[]> witness(int script) {
-        byte[] signature = noise(SIGNATURE_BYTES);
+    private List<byte[]> witness(int extraScriptBytes) {
+        byte[] signature = randomBytes(SIGNATURE_BYTES);
         signature[0] = 0x30; // DER sequence
         signature[1] = 0x45;
         signature[SIGNATURE_BYTES - 1] = 1; // SIGHASH_ALL
-        byte[] key = noise(KEY_BYTES);
+        byte[] key = randomBytes(KEY_BYTES);
         key[0] = (byte) (2 + (key[0] & 1));
-        return script == 0 ? List.of(signature, key) : List.of(signature, key, noise(script));
+        return extraScriptBytes == 0 ? List.of(signature, key) : List.of(signature, key, randomBytes(extraScriptBytes));
     }
 
-    private byte[] noise(int length) {
+    private byte[] randomBytes(int length) {
         return ByteArrays.random(random, length);
     }
 }

@@ -30,7 +30,7 @@ final class SyntheticTraffic {
     private final HashLockRing locks;
     private final Map<OutPoint, Coin> faucet;
     private final Mempool mempool;
-    private final int coinsWanted;
+    private final int targetCoinCount;
     private final Consensus consensus;
 
     SyntheticTraffic(RegtestChainBuilder settings, CoinSet coins, Mempool mempool) {
@@ -38,14 +38,14 @@ final class SyntheticTraffic {
         this.consensus = settings.consensus();
         this.random = new Random(settings.seed);
         this.locks = new HashLockRing("faucet", settings.seed, consensus.segwit());
-        this.faucet = coins.ownedBy(this::isOurs);
+        this.faucet = coins.ownedBy(this::isFaucetScript);
         this.mempool = mempool;
         while (locks.size() < LOCKS) {
             locks.next();
         }
-        this.coinsWanted =
+        this.targetCoinCount =
                 transactionsPerBlock == 0 ? 0 : Math.max(MIN_COINS, COINS_PER_TRANSACTION * transactionsPerBlock);
-        mint(coins, coinsWanted);
+        mint(coins, targetCoinCount);
     }
 
     private void mint(CoinSet coins, int count) {
@@ -79,32 +79,35 @@ final class SyntheticTraffic {
 
     private List<OutPoint> chooseCoins(int height) {
         List<OutPoint> chosen = new ArrayList<>();
-        int wanted = hasEnoughCoins() && random.nextInt(4) == 0 ? 2 : 1;
+        int inputCount = hasEnoughCoins() && random.nextInt(4) == 0 ? 2 : 1;
         if (random.nextInt(4) == 0 && mempool.size() > 0) { // Spend the change of an unconfirmed transaction.
-            MempoolEntry waiting = List.copyOf(mempool.entries()).get(random.nextInt(mempool.size()));
-            if (hasFreeChange(waiting)) {
-                chosen.add(change(waiting));
+            MempoolEntry unconfirmed = List.copyOf(mempool.entries()).get(random.nextInt(mempool.size()));
+            if (hasUnspentChange(unconfirmed)) {
+                chosen.add(change(unconfirmed));
             }
         }
         for (Map.Entry<OutPoint, Coin> coin : faucet.entrySet()) {
-            if (chosen.size() >= wanted) {
+            if (chosen.size() >= inputCount) {
                 break;
             }
-            boolean good = coin.getValue().value() >= MIN_SPENDABLE && consensus.isMature(coin.getValue(), height);
-            if (good && !mempool.isSpent(coin.getKey())) {
+            boolean spendable = coin.getValue().value() >= MIN_SPENDABLE && consensus.isMature(coin.getValue(), height);
+            if (spendable && !mempool.isSpent(coin.getKey())) {
                 chosen.add(coin.getKey());
             }
         }
         if (chosen.isEmpty()) {
-            mempool.entries().stream().filter(this::hasFreeChange).findFirst().ifPresent(e -> chosen.add(change(e)));
+            mempool.entries().stream()
+                    .filter(this::hasUnspentChange)
+                    .findFirst()
+                    .ifPresent(e -> chosen.add(change(e)));
         }
         return chosen;
     }
 
-    private boolean hasFreeChange(MempoolEntry entry) {
+    private boolean hasUnspentChange(MempoolEntry entry) {
         List<TxOutput> outputs = entry.transaction().outputs();
         TxOutput last = outputs.get(outputs.size() - 1);
-        return isOurs(last.script()) && last.value() >= MIN_SPENDABLE && !mempool.isSpent(change(entry));
+        return isFaucetScript(last.script()) && last.value() >= MIN_SPENDABLE && !mempool.isSpent(change(entry));
     }
 
     private static OutPoint change(MempoolEntry entry) {
@@ -119,13 +122,13 @@ final class SyntheticTraffic {
             Coin coin = Objects.requireNonNull(mempool.find(source));
             HashLock lock = locks.find(coin.script());
             TxInput input = TxInput.unsigned(source);
-            inputs.add(lock == null ? input : lock.open(input));
+            inputs.add(lock == null ? input : lock.unlock(input));
             sum += coin.value();
         }
         long paid = MIN_FEE + random.nextInt((int) MAX_PAID);
         long fee = MIN_FEE + random.nextInt((int) (MAX_FEE - MIN_FEE));
         List<TxOutput> outputs = new ArrayList<>();
-        outputs.add(new TxOutput(paid, strangerScript()));
+        outputs.add(new TxOutput(paid, randomPayeeScript()));
         long change = sum - paid - fee;
         if (!hasEnoughCoins()) {
             outputs.add(new TxOutput(change / 2, changeScript()));
@@ -140,10 +143,10 @@ final class SyntheticTraffic {
      * which keeps the number near its initial value.
      */
     private boolean hasEnoughCoins() {
-        return faucet.size() >= coinsWanted;
+        return faucet.size() >= targetCoinCount;
     }
 
-    private boolean isOurs(byte[] script) {
+    private boolean isFaucetScript(byte[] script) {
         return Scripts.isAnyoneCanSpend(script) || locks.find(script) != null;
     }
 
@@ -153,12 +156,12 @@ final class SyntheticTraffic {
                 : locks.get(random.nextInt(LOCKS)).outputScript();
     }
 
-    private byte[] strangerScript() {
+    private byte[] randomPayeeScript() {
         int kind = random.nextInt(3);
         return switch (consensus.segwit() ? kind : 1) {
             case 0 -> Scripts.witnessKeyHash(ByteArrays.random(random, 20));
-            case 1 -> Scripts.around("76a9", ByteArrays.random(random, 20), "88ac"); // P2PKH
-            default -> Scripts.around("51", ByteArrays.random(random, 32), ""); // P2TR
+            case 1 -> Scripts.withPush("76a9", ByteArrays.random(random, 20), "88ac"); // P2PKH
+            default -> Scripts.withPush("51", ByteArrays.random(random, 32), ""); // P2TR
         };
     }
 }

@@ -46,7 +46,7 @@ final class TransactionRules {
             invalidIf(output.value() < 0, "bad-txns-vout-negative");
             invalidIf(output.value() > consensus.maxMoney(), "bad-txns-vout-toolarge");
             sum += output.value();
-            invalidIf(!consensus.isMoney(sum), "bad-txns-txouttotal-toolarge");
+            invalidIf(!consensus.isInMoneyRange(sum), "bad-txns-txouttotal-toolarge");
         }
     }
 
@@ -68,9 +68,9 @@ final class TransactionRules {
      * past.
      */
     static boolean isFinal(RegtestTransaction transaction, int height, long medianTimePast) {
-        long lock = Integer.toUnsignedLong(transaction.lockTime());
-        boolean passed = lock < (lock < LOCK_TIME_THRESHOLD ? height : medianTimePast);
-        return lock == 0
+        long lockTime = Integer.toUnsignedLong(transaction.lockTime());
+        boolean passed = lockTime < (lockTime < LOCK_TIME_THRESHOLD ? height : medianTimePast);
+        return lockTime == 0
                 || passed
                 || transaction.inputs().stream().allMatch(input -> input.sequence() == TxInput.FINAL_SEQUENCE);
     }
@@ -89,7 +89,7 @@ final class TransactionRules {
             Coin coin = Objects.requireNonNull(coins.find(input.previous()));
             invalidIf(!consensus.isMature(coin, height), "bad-txns-premature-spend-of-coinbase");
             sum += coin.value();
-            invalidIf(!consensus.isMoney(sum), "bad-txns-inputvalues-outofrange");
+            invalidIf(!consensus.isInMoneyRange(sum), "bad-txns-inputvalues-outofrange");
         }
         invalidIf(sum < transaction.outputValue(), "bad-txns-in-belowout");
         return sum - transaction.outputValue();
@@ -98,13 +98,14 @@ final class TransactionRules {
     /**
      * Verifies the script of every input. Call {@link #checkInputs} first.
      *
-     * @param where {@code block} or {@code mempool}, the prefix of Bitcoin Core's rejection reason
+     * @param reasonPrefix {@code block} or {@code mempool}, the prefix of Bitcoin Core's rejection reason
      */
-    static void checkScripts(RegtestTransaction transaction, CoinView coins, String where) throws RejectedException {
+    static void checkScripts(RegtestTransaction transaction, CoinView coins, String reasonPrefix)
+            throws RejectedException {
         for (TxInput input : transaction.inputs()) {
-            String fault = checkScript(
+            String scriptError = checkScript(
                     Objects.requireNonNull(coins.find(input.previous())).script(), input);
-            invalidIf(!fault.isEmpty(), where + "-script-verify-flag-failed (" + fault + ")");
+            invalidIf(!scriptError.isEmpty(), reasonPrefix + "-script-verify-flag-failed (" + scriptError + ")");
         }
     }
 
@@ -112,7 +113,7 @@ final class TransactionRules {
         if (Scripts.isWitnessScriptHash(outputScript)) {
             return input.script().length > 0
                     ? "Witness requires empty scriptSig"
-                    : HashLock.check(outputScript, input.witness());
+                    : HashLock.checkWitness(outputScript, input.witness());
         }
         if (Scripts.isScriptHash(outputScript)) {
             return HashLock.checkScript(outputScript, input);

@@ -38,7 +38,7 @@ public final class UncheckedChain {
     /** Delays preparing the next template, because the pool under test needs the CPU right after a new block. */
     private static final long PREPARE_AFTER_MILLIS = 500;
 
-    private static final List<String> AS_THEY_ARE = List.of(
+    private static final List<String> UNMODIFIED_METHODS = List.of(
             "getbestblockhash",
             "getblockcount",
             "getblockhash",
@@ -47,10 +47,10 @@ public final class UncheckedChain {
             "waitfornewblock");
 
     /** The RPC methods that describe a block. */
-    private static final List<String> OF_BLOCKS = List.of("getblockheader", "getblock", "getblockchaininfo");
+    private static final List<String> BLOCK_METHODS = List.of("getblockheader", "getblock", "getblockchaininfo");
 
     /** The block fields removed from responses, because the placeholder block's values would mislead a pool. */
-    private static final List<String> UNKNOWN = List.of(
+    private static final List<String> HIDDEN_BLOCK_FIELDS = List.of(
             "version",
             "versionHex",
             "merkleroot",
@@ -66,32 +66,32 @@ public final class UncheckedChain {
 
     private final RegtestChain chain;
     private final long seed;
-    private final int transactions;
+    private final int transactionCount;
     private final int scriptBytes;
 
     /** Guarded by the chain's lock. */
     private ObjectNode template = Json.object();
 
-    private volatile FutureTask<ObjectNode> next;
+    private volatile FutureTask<ObjectNode> nextTemplate;
 
     /**
      * Creates the chain.
      *
      * @param network Bitcoin or Bitcoin regtest
      * @param seed the same seed gives the same templates
-     * @param transactions the number of transactions in each template
+     * @param transactionCount the number of transactions in each template
      * @param scriptBytes extra witness bytes in each transaction, 0 to 252, to make blocks larger
      */
-    public UncheckedChain(Network network, int bits, long seed, int transactions, int scriptBytes) {
+    public UncheckedChain(Network network, int bits, long seed, int transactionCount, int scriptBytes) {
         this.chain = RegtestChain.builder()
                 .network(network)
                 .bits(bits)
                 .transactionsPerBlock(0)
                 .open();
         this.seed = seed;
-        this.transactions = transactions;
+        this.transactionCount = transactionCount;
         this.scriptBytes = scriptBytes;
-        this.next = prepare((network.test() ? TEST_HEIGHT : MAIN_HEIGHT) + 1);
+        this.nextTemplate = prepare((network.test() ? TEST_HEIGHT : MAIN_HEIGHT) + 1);
         newBlock();
     }
 
@@ -101,10 +101,10 @@ public final class UncheckedChain {
      * @param acceptBlocks whether a block submitted on the tip becomes the new tip
      */
     public Map<String, RpcMethod> methods(boolean acceptBlocks) {
-        Map<String, RpcMethod> methods = RegtestServer.methods(chain, MiningCalls.FOR_EVER);
-        methods.keySet().removeIf(name -> !AS_THEY_ARE.contains(name) && !OF_BLOCKS.contains(name));
-        for (String call : OF_BLOCKS) {
-            RpcMethods.change(methods, call, answer -> answer.remove(UNKNOWN));
+        Map<String, RpcMethod> methods = RegtestServer.methods(chain, MiningCalls.FOREVER);
+        methods.keySet().removeIf(name -> !UNMODIFIED_METHODS.contains(name) && !BLOCK_METHODS.contains(name));
+        for (String call : BLOCK_METHODS) {
+            RpcMethods.modifyResult(methods, call, response -> response.remove(HIDDEN_BLOCK_FIELDS));
         }
         methods.put("getblocktemplate", a -> template(a.at(0)));
         methods.put("submitblock", a -> {
@@ -136,7 +136,7 @@ public final class UncheckedChain {
 
     /** Waits until the next template is built, so that building it does not disturb a measurement. */
     public void awaitPrepared() {
-        prepared();
+        preparedTemplate();
     }
 
     private @Nullable ObjectNode template(JsonNode request) throws InterruptedException {
@@ -145,7 +145,7 @@ public final class UncheckedChain {
         }
         Hash256 tip = chain.tip().hash();
         if (request.path("longpollid").asText().startsWith(tip.toString())) {
-            chain.awaitTipChange(tip, MiningCalls.FOR_EVER);
+            chain.awaitTipChange(tip, MiningCalls.FOREVER);
         }
         return chain.locked(s -> template.deepCopy().put("curtime", s.nowSeconds()));
     }
@@ -163,28 +163,28 @@ public final class UncheckedChain {
     }
 
     private int nextHeight() {
-        return prepared().path("height").intValue() - 1;
+        return preparedTemplate().path("height").intValue() - 1;
     }
 
     /** Advances the tip and returns the new template. Waits if blocks arrive faster than templates are built. */
-    private ObjectNode advance(ChainState s, Hash256 hash) {
+    private ObjectNode advance(ChainState state, Hash256 hash) {
         int height = nextHeight();
-        long time = s.nowSeconds() - AGE_SECONDS - 1;
-        Hash256 parent = s.tip().height() == 0 ? Hash256.ZERO : s.tip().hash();
+        long time = state.nowSeconds() - AGE_SECONDS - 1;
+        Hash256 parent = state.tip().height() == 0 ? Hash256.ZERO : state.tip().hash();
         BlockPlan plan = new BlockPlan(chain.consensus(), parent, height, List.of(), time, time, 0);
         RegtestBlock empty = chain.forge()
                 .unsolved(plan, Scripts.anyoneCanSpend(), chain.consensus().version());
-        s.tree().believe(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
-        template = prepared();
-        next = prepare(height + 2);
+        state.tree().appendUnchecked(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
+        template = preparedTemplate();
+        nextTemplate = prepare(height + 2);
         template.put("previousblockhash", hash.toString());
         template.put("longpollid", hash.toString() + height);
         return template.put("mintime", time + 1);
     }
 
     /** Returns the next template, building it on this thread unless another has already started. */
-    private ObjectNode prepared() {
-        FutureTask<ObjectNode> task = next;
+    private ObjectNode preparedTemplate() {
+        FutureTask<ObjectNode> task = nextTemplate;
         task.run();
         return FutureResults.await(task, Long.MAX_VALUE, "no template");
     }
@@ -195,7 +195,7 @@ public final class UncheckedChain {
      */
     private FutureTask<ObjectNode> prepare(int height) {
         FutureTask<ObjectNode> task = new FutureTask<>(() -> {
-            List<MempoolEntry> payments = SyntheticPayments.make(seed * 31 + height, transactions, scriptBytes);
+            List<MempoolEntry> payments = SyntheticPayments.generate(seed * 31 + height, transactionCount, scriptBytes);
             ObjectNode json = new BlockPlan(chain.consensus(), Hash256.ZERO, height, payments, 0, 0, 0).toJson();
             byte[] rendered = Json.write(json.path("transactions"));
             return json.putRawValue("transactions", new RawValue(new String(rendered, StandardCharsets.US_ASCII)));

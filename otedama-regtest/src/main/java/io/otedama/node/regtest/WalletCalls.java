@@ -48,56 +48,56 @@ final class WalletCalls {
         methods.put(
                 "listlockunspent",
                 a -> state.wallet().locked().stream().map(OutPoint::toJson).toList());
-        methods.put("getwalletinfo", a -> describe());
+        methods.put("getwalletinfo", a -> walletInfo());
         methods.put("getbalances", a -> balances());
         methods.put("walletpassphrase", a -> {
-            state.wallet().keys().unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
+            state.wallet().walletLock().unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
             return null;
         });
         methods.put("walletlock", a -> {
-            state.wallet().keys().lock();
+            state.wallet().walletLock().lock();
             return null;
         });
     }
 
-    private long balance(int leastConfirmations) {
+    private long balance(int minConfirmations) {
         return state.wallet().coins().stream()
-                .filter(coin -> coin.confirmations() >= leastConfirmations)
+                .filter(coin -> coin.confirmations() >= minConfirmations)
                 .mapToLong(coin -> coin.coin().value())
                 .sum();
     }
 
     private List<ObjectNode> listUnspent(RpcArguments arguments) {
-        int least = arguments.integer(0, "minconf", 1);
-        int most = arguments.integer(1, "maxconf", ANY_CONFIRMATIONS);
+        int minConfirmations = arguments.integer(0, "minconf", 1);
+        int maxConfirmations = arguments.integer(1, "maxconf", ANY_CONFIRMATIONS);
         Set<String> addresses = new HashSet<>();
         arguments.at(2).forEach(address -> addresses.add(address.asText()));
         List<RegtestWallet.Spendable> coins = new ArrayList<>(state.wallet().unlocked());
-        if (least == 0) {
+        if (minConfirmations == 0) {
             coins.addAll(state.wallet().pendingChange());
         }
         return coins.stream()
-                .filter(coin -> coin.confirmations() >= least && coin.confirmations() <= most)
+                .filter(coin -> coin.confirmations() >= minConfirmations && coin.confirmations() <= maxConfirmations)
                 .map(this::unspent)
-                .filter(one -> addresses.isEmpty()
-                        || addresses.contains(one.path("address").asText()))
+                .filter(entry -> addresses.isEmpty()
+                        || addresses.contains(entry.path("address").asText()))
                 .toList();
     }
 
     private ObjectNode unspent(RegtestWallet.Spendable coin) {
-        ObjectNode one = coin.outPoint().toJson();
-        one.put("address", state.wallet().address(coin.coin().script()));
-        one.put("scriptPubKey", Hex.encode(coin.coin().script()));
-        one.put("amount", Json.coins(coin.coin().value()));
-        one.put("confirmations", coin.confirmations());
-        return one.put("spendable", true).put("solvable", true).put("safe", true);
+        ObjectNode entry = coin.outPoint().toJson();
+        entry.put("address", state.wallet().address(coin.coin().script()));
+        entry.put("scriptPubKey", Hex.encode(coin.coin().script()));
+        entry.put("amount", Json.coins(coin.coin().value()));
+        entry.put("confirmations", coin.confirmations());
+        return entry.put("spendable", true).put("solvable", true).put("safe", true);
     }
 
     private JsonNode getTransaction(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         FoundTransaction found = state.wallet().find(txid);
-        long credit = found == null ? 0 : sum(state.wallet().received(found.transaction()));
-        long debit = found == null ? 0 : sum(state.wallet().spent(found.transaction()));
+        long credit = found == null ? 0 : sum(state.wallet().receivedOutputs(found.transaction()));
+        long debit = found == null ? 0 : sum(state.wallet().spentOutputs(found.transaction()));
         if (found == null || credit + debit == 0) {
             throw new RpcError(RpcError.UNKNOWN_KEY, "Invalid or non-wallet transaction id");
         }
@@ -107,11 +107,11 @@ final class WalletCalls {
         if (debit > 0) {
             out.put("fee", Json.coins(-fee));
         }
-        found.addPlace(out, state);
+        found.addBlockInfo(out, state);
         out.put("txid", txid.toString());
         addConflicts(out, found);
         List<ObjectNode> details = new ArrayList<>();
-        add(details, found);
+        addHistoryEntries(details, found);
         Collections.reverse(details);
         out.putArray("details").addAll(details);
         out.put("hex", Hex.encode(found.transaction().sharedBytes()));
@@ -137,9 +137,9 @@ final class WalletCalls {
         }
     }
 
-    static OutPoint outPoint(JsonNode one) {
-        Hash256 txid = RpcArguments.hash(one.path("txid").asText(""), "txid");
-        JsonNode index = one.path("vout");
+    static OutPoint outPoint(JsonNode entry) {
+        Hash256 txid = RpcArguments.hash(entry.path("txid").asText(""), "txid");
+        JsonNode index = entry.path("vout");
         badParameterIf(
                 !index.isIntegralNumber() || !index.canConvertToInt() || index.intValue() < 0,
                 "Invalid parameter, missing vout key");
@@ -152,24 +152,25 @@ final class WalletCalls {
         int count = arguments.integer(1, "count", DEFAULT_COUNT);
         int skip = arguments.integer(2, "skip", 0);
         badParameterIf(count < 0 || skip < 0, count < 0 ? "Negative count" : "Negative from");
-        List<ObjectNode> newestFirst = collect((long) count + skip);
+        List<ObjectNode> newestFirst = collectHistory((long) count + skip);
         List<ObjectNode> page =
                 new ArrayList<>(newestFirst.stream().skip(skip).limit(count).toList());
         Collections.reverse(page);
         return page;
     }
 
-    private List<ObjectNode> collect(long wanted) {
+    private List<ObjectNode> collectHistory(long minEntries) {
         List<ObjectNode> entries = new ArrayList<>();
-        List<MempoolEntry> waiting = List.copyOf(state.mempool().entries());
-        for (int i = waiting.size() - 1; i >= 0; i--) {
-            add(entries, new FoundTransaction(waiting.get(i).transaction(), null, 0));
+        List<MempoolEntry> mempoolEntries = List.copyOf(state.mempool().entries());
+        for (int i = mempoolEntries.size() - 1; i >= 0; i--) {
+            addHistoryEntries(
+                    entries, new FoundTransaction(mempoolEntries.get(i).transaction(), null, 0));
         }
         ChainEntry block = state.tip();
-        for (int depth = 0; block != null && depth < MAX_BLOCKS && entries.size() < wanted; depth++) {
+        for (int depth = 0; block != null && depth < MAX_BLOCKS && entries.size() < minEntries; depth++) {
             List<RegtestTransaction> all = block.requireBlock().transactions();
             for (int i = all.size() - 1; i >= 0; i--) {
-                add(entries, new FoundTransaction(all.get(i), block, i));
+                addHistoryEntries(entries, new FoundTransaction(all.get(i), block, i));
             }
             block = block.parent();
         }
@@ -180,23 +181,23 @@ final class WalletCalls {
      * Adds a transaction's history entries, last output first: the outputs to others if the wallet sent it, otherwise
      * the outputs to the wallet.
      */
-    private void add(List<ObjectNode> entries, FoundTransaction found) {
+    private void addHistoryEntries(List<ObjectNode> entries, FoundTransaction found) {
         RegtestTransaction transaction = found.transaction();
-        boolean sent = !state.wallet().spent(transaction).isEmpty();
+        boolean sent = !state.wallet().spentOutputs(transaction).isEmpty();
         for (int i = transaction.outputs().size() - 1; i >= 0; i--) {
             TxOutput output = transaction.outputs().get(i);
             if (state.wallet().owns(output.script()) == sent) {
                 continue;
             }
-            ObjectNode one = Json.object();
-            one.put("address", state.wallet().address(output.script()));
-            one.put("category", sent ? "send" : transaction.isCoinbase() ? "generate" : "receive");
-            one.put("amount", Json.coins(sent ? -output.value() : output.value()));
-            one.put("vout", i);
-            found.addPlace(one, state);
-            one.put("txid", transaction.txid().toString());
-            one.put("time", one.path("blocktime").asLong(state.nowSeconds()));
-            entries.add(one);
+            ObjectNode entry = Json.object();
+            entry.put("address", state.wallet().address(output.script()));
+            entry.put("category", sent ? "send" : transaction.isCoinbase() ? "generate" : "receive");
+            entry.put("amount", Json.coins(sent ? -output.value() : output.value()));
+            entry.put("vout", i);
+            found.addBlockInfo(entry, state);
+            entry.put("txid", transaction.txid().toString());
+            entry.put("time", entry.path("blocktime").asLong(state.nowSeconds()));
+            entries.add(entry);
         }
     }
 
@@ -207,24 +208,24 @@ final class WalletCalls {
      */
     private boolean lockUnspent(RpcArguments arguments) {
         boolean unlock = arguments.flag(0, "unlock", false);
-        JsonNode given = arguments.at(1);
+        JsonNode outputsArgument = arguments.at(1);
         badParameterIf(
                 arguments.flag(2, "persistent", false), "Invalid parameter, this wallet keeps no lock over a restart");
-        if (unlock && given.isMissingNode()) {
+        if (unlock && outputsArgument.isMissingNode()) {
             state.wallet().locked().clear();
         }
-        List<OutPoint> wanted = new ArrayList<>();
-        given.forEach(one -> wanted.add(outPoint(one)));
-        if (!state.consensus().isOlder()) {
-            wanted.forEach(outPoint -> check(outPoint, unlock));
+        List<OutPoint> outPoints = new ArrayList<>();
+        outputsArgument.forEach(entry -> outPoints.add(outPoint(entry)));
+        if (!state.consensus().isLegacy()) {
+            outPoints.forEach(outPoint -> checkLockable(outPoint, unlock));
         }
-        wanted.forEach(unlock ? state.wallet().locked()::remove : state.wallet()::lock);
+        outPoints.forEach(unlock ? state.wallet().locked()::remove : state.wallet()::lock);
         return true;
     }
 
-    private void check(OutPoint outPoint, boolean unlock) {
+    private void checkLockable(OutPoint outPoint, boolean unlock) {
         String invalid = "Invalid parameter, ";
-        FoundTransaction found = RpcError.found(
+        FoundTransaction found = RpcError.requireFound(
                 state.wallet().find(outPoint.txid()), RpcError.BAD_PARAMETER, invalid + "unknown transaction");
         badParameterIf(outPoint.index() >= found.transaction().outputs().size(), invalid + "vout index out of bounds");
         badParameterIf(state.mempool().find(outPoint) == null, invalid + "expected unspent output");
@@ -235,13 +236,13 @@ final class WalletCalls {
 
     // ---- wallet information
 
-    private ObjectNode describe() {
+    private ObjectNode walletInfo() {
         ObjectNode out = Json.object();
         out.put("walletname", "");
         out.put("walletversion", WALLET_VERSION);
         out.put("format", "memory");
         out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks().size());
-        WalletLock keys = state.wallet().keys();
+        WalletLock keys = state.wallet().walletLock();
         if (keys.isEncrypted()) {
             out.put("unlocked_until", keys.unlockedUntil());
         }
@@ -254,19 +255,19 @@ final class WalletCalls {
     }
 
     private ObjectNode balances() {
-        long waiting = 0;
+        long pendingBalance = 0;
         for (MempoolEntry entry : state.mempool().entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
-                boolean free = !state.mempool().isSpent(new OutPoint(entry.txid(), i));
-                waiting += free && state.wallet().owns(output.script()) ? output.value() : 0;
+                boolean unspent = !state.mempool().isSpent(new OutPoint(entry.txid(), i));
+                pendingBalance += unspent && state.wallet().owns(output.script()) ? output.value() : 0;
             }
         }
         ObjectNode out = Json.object();
         out.putObject("mine")
                 .put("trusted", Json.coins(balance(0)))
-                .put("untrusted_pending", Json.coins(waiting))
-                .put("immature", Json.coins(state.wallet().immature()));
+                .put("untrusted_pending", Json.coins(pendingBalance))
+                .put("immature", Json.coins(state.wallet().immatureBalance()));
         return out;
     }
 }

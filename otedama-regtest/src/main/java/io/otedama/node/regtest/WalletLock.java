@@ -41,16 +41,16 @@ final class WalletLock {
      *
      * @throws RpcError with the daemon's error if the request is rejected
      */
-    void unlock(String given, long seconds) {
+    void unlock(String attempt, long seconds) {
         requireEncrypted("walletpassphrase");
         badParameterIf(seconds < 0, "Timeout cannot be negative.");
-        badParameterIf(given.isEmpty(), "passphrase cannot be empty");
-        if (!MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), passphrase)) {
+        badParameterIf(attempt.isEmpty(), "passphrase cannot be empty");
+        if (!MessageDigest.isEqual(attempt.getBytes(StandardCharsets.UTF_8), passphrase)) {
             throw new RpcError(RpcError.WRONG_PASSPHRASE, "Error: The wallet passphrase entered was incorrect.");
         }
-        long limited = Math.min(seconds, MAX_SECONDS);
-        unlockedUntilNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(limited);
-        unlockedUntilSeconds = TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis()) + limited;
+        long cappedSeconds = Math.min(seconds, MAX_SECONDS);
+        unlockedUntilNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(cappedSeconds);
+        unlockedUntilSeconds = TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis()) + cappedSeconds;
     }
 
     void lock() {

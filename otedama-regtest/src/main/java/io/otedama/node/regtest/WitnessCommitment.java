@@ -47,9 +47,9 @@ final class WitnessCommitment {
         }
         List<byte[]> witness = block.coinbase().inputs().get(0).witness();
         mutatedIf(witness.size() != 1 || witness.get(0).length != RESERVED_BYTES, "bad-witness-nonce-size");
-        List<RegtestTransaction> others =
+        List<RegtestTransaction> nonCoinbase =
                 block.transactions().subList(1, block.transactions().size());
-        byte[] expected = commitment(others, witness.get(0));
+        byte[] expected = commitment(nonCoinbase, witness.get(0));
         mutatedIf(
                 !Arrays.equals(expected, Arrays.copyOfRange(script, PREFIX.length, SCRIPT_BYTES)),
                 "bad-witness-merkle-match");
@@ -70,10 +70,10 @@ final class WitnessCommitment {
         return found;
     }
 
-    private static byte[] commitment(List<RegtestTransaction> others, byte[] reserved) {
-        List<Hash256> leaves = new ArrayList<>(others.size() + 1);
+    private static byte[] commitment(List<RegtestTransaction> nonCoinbase, byte[] reserved) {
+        List<Hash256> leaves = new ArrayList<>(nonCoinbase.size() + 1);
         leaves.add(Hash256.ZERO);
-        others.forEach(transaction -> leaves.add(transaction.wtxid()));
+        nonCoinbase.forEach(transaction -> leaves.add(transaction.wtxid()));
         return Sha256d.of(ByteArrays.concat(MerkleTree.root(leaves).toBytes(), reserved))
                 .toBytes();
     }

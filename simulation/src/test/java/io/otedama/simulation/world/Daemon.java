@@ -117,7 +117,7 @@ final class Daemon implements AutoCloseable {
             if (!isReachable) {
                 return;
             }
-            RpcMethods.Answer response = respond(method, request);
+            RpcMethods.Response response = respond(method, request);
             observe(method, request);
             if (isReachable) {
                 byte[] body = Json.write(response.body());
@@ -129,7 +129,7 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private RpcMethods.Answer respond(String method, JsonNode request) throws InterruptedException {
+    private RpcMethods.Response respond(String method, JsonNode request) throws InterruptedException {
         if (method.equals("getblocktemplate") || method.equals("createauxblock")) {
             servedTip = chain.tip().hash();
         }
@@ -145,7 +145,7 @@ final class Daemon implements AutoCloseable {
                     request,
                     Json.object().put("feerate", Json.coins(CONGESTED_FEE_RATE)).put("blocks", 2));
         }
-        RpcMethods.Answer response = methods.call(request);
+        RpcMethods.Response response = methods.call(request);
         if (method.equals("createauxblock")) {
             JsonNode candidate = JSON.valueToTree(response.body()).path("result");
             parentsOfCandidates.put(

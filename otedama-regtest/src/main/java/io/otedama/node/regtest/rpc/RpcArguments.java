@@ -32,12 +32,12 @@ public record RpcArguments(JsonNode values) {
                 .intValue();
     }
 
-    public int integer(int index, String name, int otherwise) {
-        return has(index) ? integer(index, name) : otherwise;
+    public int integer(int index, String name, int defaultValue) {
+        return has(index) ? integer(index, name) : defaultValue;
     }
 
-    public boolean flag(int index, String name, boolean otherwise) {
-        return has(index) ? required(index, name, "bool", JsonNode::isBoolean).booleanValue() : otherwise;
+    public boolean flag(int index, String name, boolean defaultValue) {
+        return has(index) ? required(index, name, "bool", JsonNode::isBoolean).booleanValue() : defaultValue;
     }
 
     public Hash256 hash(int index, String name) {
@@ -56,9 +56,9 @@ public record RpcArguments(JsonNode values) {
     }
 
     /** Decodes and parses a hex parameter, failing with Bitcoin Core's deserialisation error if it is malformed. */
-    public <T> T decoded(int index, String name, Function<byte[], T> parser, String failure) {
+    public <T> T decoded(int index, String name, Function<byte[], T> parser, String failureMessage) {
         return Calls.parsed(() -> parser.apply(Hex.decode(text(index, name))))
-                .orElseThrow(() -> new RpcError(RpcError.NOT_DECODABLE, failure));
+                .orElseThrow(() -> new RpcError(RpcError.NOT_DECODABLE, failureMessage));
     }
 
     /**

@@ -30,14 +30,14 @@ public final class RpcError extends RuntimeException {
     }
 
     /** Fails the call with {@link #BAD_PARAMETER} if the condition is true. */
-    public static void badParameterIf(boolean broken, String message) {
-        if (broken) {
+    public static void badParameterIf(boolean invalid, String message) {
+        if (invalid) {
             throw new RpcError(BAD_PARAMETER, message);
         }
     }
 
     /** Returns the value, or fails the call with this code and message if it is null. */
-    public static <T> T found(@Nullable T value, int code, String message) {
+    public static <T> T requireFound(@Nullable T value, int code, String message) {
         if (value == null) {
             throw new RpcError(code, message);
         }

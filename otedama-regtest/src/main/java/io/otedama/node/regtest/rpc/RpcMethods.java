@@ -16,41 +16,41 @@ public final class RpcMethods {
     }
 
     /** A complete response: its HTTP status and body. */
-    public record Answer(int status, JsonNode body) {}
+    public record Response(int status, JsonNode body) {}
 
     /** Wraps a method whose result is a JSON object, so that fields can be added to or removed from it. */
-    public static void change(Map<String, RpcMethod> methods, String name, Consumer<ObjectNode> change) {
-        RpcMethod usual = Objects.requireNonNull(methods.get(name), name);
+    public static void modifyResult(Map<String, RpcMethod> methods, String name, Consumer<ObjectNode> modifier) {
+        RpcMethod original = Objects.requireNonNull(methods.get(name), name);
         methods.put(name, arguments -> {
-            ObjectNode answer = (ObjectNode) Objects.requireNonNull(usual.call(arguments));
-            change.accept(answer);
-            return answer;
+            ObjectNode result = (ObjectNode) Objects.requireNonNull(original.call(arguments));
+            modifier.accept(result);
+            return result;
         });
     }
 
-    public Answer call(JsonNode request) throws InterruptedException {
+    public Response call(JsonNode request) throws InterruptedException {
         try {
             return success(request, dispatch(request));
         } catch (RpcError e) {
-            return refusal(request, e);
+            return errorResponse(request, e);
         } catch (RuntimeException e) {
-            return refusal(request, new RpcError(RpcError.MISC, String.valueOf(e.getMessage())));
+            return errorResponse(request, new RpcError(RpcError.MISC, String.valueOf(e.getMessage())));
         }
     }
 
-    public static Answer success(JsonNode request, @Nullable Object result) {
-        return new Answer(
+    public static Response success(JsonNode request, @Nullable Object result) {
+        return new Response(
                 200, Json.object().putPOJO("result", result).putNull("error").set("id", request.get("id")));
     }
 
-    public static Answer refusal(JsonNode request, RpcError error) {
+    public static Response errorResponse(JsonNode request, RpcError error) {
         ObjectNode body = Json.object().putNull("result");
         body.putObject("error").put("code", error.code()).put("message", error.getMessage());
-        return new Answer(status(error.code()), body.set("id", request.get("id")));
+        return new Response(status(error.code()), body.set("id", request.get("id")));
     }
 
-    public static Answer unreadable() {
-        return refusal(Json.object(), new RpcError(RpcError.PARSE, "Parse error"));
+    public static Response parseErrorResponse() {
+        return errorResponse(Json.object(), new RpcError(RpcError.PARSE, "Parse error"));
     }
 
     private @Nullable Object dispatch(JsonNode request) throws InterruptedException {
@@ -65,7 +65,7 @@ public final class RpcMethods {
             throw new RpcError(RpcError.INVALID_REQUEST, "Params must be an array");
         }
         String name = request.path("method").textValue();
-        RpcMethod method = RpcError.found(methods.get(name), RpcError.METHOD_NOT_FOUND, "Method not found");
+        RpcMethod method = RpcError.requireFound(methods.get(name), RpcError.METHOD_NOT_FOUND, "Method not found");
         return method.call(new RpcArguments(parameters));
     }
 

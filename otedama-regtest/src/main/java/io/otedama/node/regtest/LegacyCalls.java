@@ -19,27 +19,28 @@ import java.util.Objects;
  *   <li>{@code getnetworkinfo} reports the chain's dust limits.
  * </ul>
  */
-final class OlderCalls {
-    private static final List<String> NOT_YET = List.of("testmempoolaccept", "gettxspendingprevout", "getbalances");
+final class LegacyCalls {
+    private static final List<String> UNSUPPORTED_METHODS =
+            List.of("testmempoolaccept", "gettxspendingprevout", "getbalances");
 
-    private OlderCalls() {}
+    private LegacyCalls() {}
 
     /** Registers the legacy variants. Call after registering the methods that they replace. */
     static void register(Map<String, RpcMethod> methods) {
         methods.put("signrawtransaction", Objects.requireNonNull(methods.remove("signrawtransactionwithwallet")));
-        NOT_YET.forEach(methods::remove);
+        UNSUPPORTED_METHODS.forEach(methods::remove);
         methods.put("estimatesmartfee", a -> Json.object().put("feerate", -1).put("blocks", a.integer(0, "nblocks")));
-        RpcMethods.change(methods, "getnetworkinfo", answer -> {
-            answer.put("relayfee", Json.coins(RelayRules.OLDER_FEE_PER_KILOBYTE));
-            answer.put("incrementalfee", Json.coins(RelayRules.OLDER_FEE_PER_KILOBYTE / 10));
-            answer.put("softdustlimit", Json.coins(RelayRules.OLDER_SOFT_DUST));
-            answer.put("harddustlimit", Json.coins(RelayRules.OLDER_HARD_DUST));
+        RpcMethods.modifyResult(methods, "getnetworkinfo", response -> {
+            response.put("relayfee", Json.coins(RelayRules.LEGACY_FEE_PER_KILOBYTE));
+            response.put("incrementalfee", Json.coins(RelayRules.LEGACY_FEE_PER_KILOBYTE / 10));
+            response.put("softdustlimit", Json.coins(RelayRules.LEGACY_SOFT_DUST));
+            response.put("harddustlimit", Json.coins(RelayRules.LEGACY_HARD_DUST));
         });
-        RpcMethods.change(methods, "getmempoolinfo", answer -> answer.put("mempoolminfee", Json.coins(0)));
-        RpcMethods.change(methods, "getwalletinfo", answer -> {
-            answer.put("paytxfee", Json.coins(RelayRules.OLDER_WALLET_FEE_PER_KILOBYTE));
-            answer.remove(List.of("private_keys_enabled", "avoid_reuse", "scanning", "descriptors", "walletname"));
+        RpcMethods.modifyResult(methods, "getmempoolinfo", response -> response.put("mempoolminfee", Json.coins(0)));
+        RpcMethods.modifyResult(methods, "getwalletinfo", response -> {
+            response.put("paytxfee", Json.coins(RelayRules.LEGACY_WALLET_FEE_PER_KILOBYTE));
+            response.remove(List.of("private_keys_enabled", "avoid_reuse", "scanning", "descriptors", "walletname"));
         });
-        RpcMethods.change(methods, "gettransaction", answer -> answer.remove("blockheight"));
+        RpcMethods.modifyResult(methods, "gettransaction", response -> response.remove("blockheight"));
     }
 }
