@@ -89,8 +89,10 @@ public class OtedamaAutoConfiguration {
         HealthIndicator otedamaHealthIndicator(PoolLifecycle lifecycle) {
             Otedama pool = lifecycle.pool();
             return () -> {
-                PoolHealth now = pool.health();
-                return Health.status(status(now)).withDetails(details(now)).build();
+                PoolHealth current = pool.health();
+                return Health.status(status(current))
+                        .withDetails(details(current))
+                        .build();
             };
         }
     }
@@ -103,9 +105,9 @@ public class OtedamaAutoConfiguration {
         org.springframework.boot.health.contributor.HealthIndicator otedamaHealthContributor(PoolLifecycle lifecycle) {
             Otedama pool = lifecycle.pool();
             return () -> {
-                PoolHealth now = pool.health();
-                return org.springframework.boot.health.contributor.Health.status(status(now))
-                        .withDetails(details(now))
+                PoolHealth current = pool.health();
+                return org.springframework.boot.health.contributor.Health.status(status(current))
+                        .withDetails(details(current))
                         .build();
             };
         }

@@ -47,8 +47,8 @@ final class PoolLifecycle implements SmartLifecycle, DisposableBean {
             throw SpringSettings.withPrefix(e);
         }
         running = true;
-        var unused = pool.termination().thenAccept(end -> {
-            if (end == PoolState.FAILED) {
+        var unused = pool.termination().thenAccept(finalState -> {
+            if (finalState == PoolState.FAILED) {
                 AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
             }
         });

@@ -43,7 +43,7 @@ final class SpringSettings {
     private static final String PREFIX = "otedama.";
 
     /** Not pool settings: the on/off switch, and system properties that modules and contract tests read directly. */
-    private static final Pattern OTHERS =
+    private static final Pattern NON_SETTINGS =
             Pattern.compile("(?i)otedama\\.(enabled|lastDay|replicaEntries|replicaSegment|seed|long-runs)");
 
     private static final Pattern INDEX = Pattern.compile("\\[\\d{1,4}].*");
@@ -71,7 +71,7 @@ final class SpringSettings {
     private final Map<String, String> variables = new HashMap<>();
 
     /** The keys that sources of higher precedence have set, spelled as environment variables. */
-    private final Set<String> taken = new HashSet<>();
+    private final Set<String> overriddenKeys = new HashSet<>();
 
     private final Map<Resource, Map<List<Integer>, ScalarEvent>> files = new HashMap<>();
 
@@ -80,10 +80,10 @@ final class SpringSettings {
                 .filter(source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
                 .toList();
         for (PropertySource<?> source : sources) {
-            if (source instanceof EnumerablePropertySource<?> listed) {
-                Set<String> own = new HashSet<>();
-                Stream.of(listed.getPropertyNames()).forEach(name -> add(listed, name, own));
-                taken.addAll(own);
+            if (source instanceof EnumerablePropertySource<?> enumerable) {
+                Set<String> sourceKeys = new HashSet<>();
+                Stream.of(enumerable.getPropertyNames()).forEach(name -> add(enumerable, name, sourceKeys));
+                overriddenKeys.addAll(sourceKeys);
             }
         }
     }
@@ -97,12 +97,12 @@ final class SpringSettings {
         return variables;
     }
 
-    private void add(PropertySource<?> source, String name, Set<String> own) {
+    private void add(PropertySource<?> source, String name, Set<String> sourceKeys) {
         String property = FlatSettings.repairEncoding(name);
         if (source instanceof SystemEnvironmentPropertySource && !name.contains(".")) {
             String joined = FIRST_WORD.matcher(name).replaceFirst("$1");
             if (!NUMBERED.matcher(joined).matches()) {
-                if (!isTaken(joined) && !name.equals("OTEDAMA_ENABLED")) {
+                if (!isOverridden(joined) && !name.equals("OTEDAMA_ENABLED")) {
                     variables.putIfAbsent(name, String.valueOf(source.getProperty(name)));
                 }
                 return;
@@ -112,7 +112,7 @@ final class SpringSettings {
                     .replace('_', '.');
         }
         if (!property.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
-                || OTHERS.matcher(property).matches()) {
+                || NON_SETTINGS.matcher(property).matches()) {
             return;
         }
         String variable = INDEX.matcher(property)
@@ -120,35 +120,37 @@ final class SpringSettings {
                 .replaceAll("[-_\\]]", "")
                 .replaceAll("[.\\[]", "_")
                 .toUpperCase(Locale.ROOT);
-        if (!isTaken(variable)) {
-            own.add(variable);
-            Object value = written(source, name);
+        if (!isOverridden(variable)) {
+            sourceKeys.add(variable);
+            Object value = rawValue(source, name);
             if (value != null) {
-                values.put(property.substring(PREFIX.length()), value instanceof String text ? resolved(text) : value);
+                values.put(
+                        property.substring(PREFIX.length()),
+                        value instanceof String text ? resolvePlaceholders(text) : value);
             }
         }
     }
 
     /** Resolves placeholders. One that follows {@code key=} is passed on as a variable, so that it stays a single value
      * even if it contains commas, as in {@code pool.yaml}. */
-    private String resolved(String text) {
+    private String resolvePlaceholders(String text) {
         Matcher name = BEFORE_VALUE.matcher(text);
-        int value = name.lookingAt() ? name.end() : text.length();
-        String all = PLACEHOLDERS.replacePlaceholders(text.substring(0, value), this::placeholder)
-                + PLACEHOLDERS.replacePlaceholders(text.substring(value), this::asVariable);
+        int valueStart = name.lookingAt() ? name.end() : text.length();
+        String replaced = PLACEHOLDERS.replacePlaceholders(text.substring(0, valueStart), this::placeholder)
+                + PLACEHOLDERS.replacePlaceholders(text.substring(valueStart), this::asVariable);
         return UNRESOLVED
-                .matcher(all)
-                .replaceAll(left -> Matcher.quoteReplacement(
-                        left.group().replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT)));
+                .matcher(replaced)
+                .replaceAll(unresolved -> Matcher.quoteReplacement(
+                        unresolved.group().replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT)));
     }
 
     /** Returns whether a source of higher precedence has set this key, a key inside it, or its enclosing section. */
-    private boolean isTaken(String variable) {
-        String words = variable.replaceFirst("_FILE$", "").replace("_", "");
-        return taken.stream()
-                .anyMatch(one -> one.startsWith(variable + "_")
-                        || variable.startsWith(one + "_")
-                        || one.replace("_", "").equals(words));
+    private boolean isOverridden(String variable) {
+        String normalized = variable.replaceFirst("_FILE$", "").replace("_", "");
+        return overriddenKeys.stream()
+                .anyMatch(key -> key.startsWith(variable + "_")
+                        || variable.startsWith(key + "_")
+                        || key.replace("_", "").equals(normalized));
     }
 
     private @Nullable String asVariable(String name) {
@@ -168,13 +170,13 @@ final class SpringSettings {
         return sources.stream()
                 .filter(source -> source.containsProperty(name))
                 .findFirst()
-                .map(source -> Objects.toString(written(source, name), ""))
+                .map(source -> Objects.toString(rawValue(source, name), ""))
                 .orElse(null);
     }
 
     /** Returns the value as it was written, or null if there is none. Spring converts {@code 0123} to 83 and {@code off}
      * to false, so such values are read again from the YAML file. */
-    private @Nullable Object written(PropertySource<?> source, String name) {
+    private @Nullable Object rawValue(PropertySource<?> source, String name) {
         Object value = source.getProperty(name);
         if (value instanceof Map || value instanceof Collection) {
             return value;
@@ -214,7 +216,7 @@ final class SpringSettings {
     }
 
     /** Renames the errors after their Spring properties. Errors in variables and files keep their names. */
-    static ConfigurationException withPrefix(ConfigurationException wrong) {
-        return Problems.renamed(wrong, key -> key.matches("[a-z][^/:]*") ? PREFIX + key : key);
+    static ConfigurationException withPrefix(ConfigurationException error) {
+        return Problems.renamed(error, key -> key.matches("[a-z][^/:]*") ? PREFIX + key : key);
     }
 }
