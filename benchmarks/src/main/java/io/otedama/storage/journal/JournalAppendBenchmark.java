@@ -44,7 +44,7 @@ public class JournalAppendBenchmark extends ShortRuns {
             bare.write(ByteBuffer.allocate(1 << 20), offset);
         }
         bare.force(true);
-        bytes = ByteBuffer.allocateDirect(batch * FrameFormat.bytes(ShareRecord.BYTES));
+        bytes = ByteBuffer.allocateDirect(batch * FrameFormat.frameBytes(ShareRecord.BYTES));
     }
 
     @TearDown

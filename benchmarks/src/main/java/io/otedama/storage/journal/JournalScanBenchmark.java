@@ -91,7 +91,7 @@ public class JournalScanBenchmark extends ShortRuns {
                 }
             }
         }
-        if (bytes < (long) RECORDS * FrameFormat.bytes(ShareRecord.BYTES)) {
+        if (bytes < (long) RECORDS * FrameFormat.frameBytes(ShareRecord.BYTES)) {
             throw new IllegalStateException("only " + bytes + " bytes in the journal, too few for this benchmark");
         }
         return sum.getValue();

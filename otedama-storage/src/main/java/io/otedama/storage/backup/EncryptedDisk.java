@@ -22,7 +22,7 @@ public final class EncryptedDisk extends NioDisk {
      * @throws IllegalArgumentException if the key has the wrong length
      */
     public EncryptedDisk(Path directory, KeySource source) throws IOException {
-        this(directory, secret(source.key()));
+        this(directory, toSecretKey(source.key()));
     }
 
     private EncryptedDisk(Path directory, SecretKeySpec key) {
@@ -30,7 +30,7 @@ public final class EncryptedDisk extends NioDisk {
         this.key = key;
     }
 
-    private static SecretKeySpec secret(byte[] key) {
+    private static SecretKeySpec toSecretKey(byte[] key) {
         if (key.length != KeySource.KEY_BYTES) {
             throw new IllegalArgumentException(
                     "the key must have " + KeySource.KEY_BYTES + " bytes, not " + key.length);
@@ -48,7 +48,7 @@ public final class EncryptedDisk extends NioDisk {
     /** Returns whether the file is encrypted with this disk's key. */
     public boolean hasKeyOf(String name) throws IOException {
         try (JournalFile file = super.open(name, false)) {
-            return EncryptedFile.isEncrypted(file) && EncryptedFile.isKeyOf(file, key);
+            return EncryptedFile.isEncrypted(file) && EncryptedFile.isEncryptedWith(file, key);
         }
     }
 

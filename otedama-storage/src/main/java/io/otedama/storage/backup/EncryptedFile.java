@@ -24,14 +24,14 @@ final class EncryptedFile implements JournalFile {
      * The plaintext block size. It is small because Java encrypts at a tenth of its full speed for the first few
      * thousand blocks.
      */
-    static final int BLOCK = 1 << 13;
+    static final int BLOCK_BYTES = 1 << 13;
 
-    static final int HEADER = 72;
-    private static final int SALT = 8;
-    private static final int PROOF = 40;
+    static final int HEADER_BYTES = 72;
+    private static final int SALT_OFFSET = 8;
+    private static final int KEY_CHECK_OFFSET = 40;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
-    private static final int BLOCK_ON_DISK = NONCE_BYTES + BLOCK + TAG_BYTES;
+    private static final int STORED_BLOCK_BYTES = NONCE_BYTES + BLOCK_BYTES + TAG_BYTES;
     private static final byte[] MAGIC = "OTEDENCR".getBytes(StandardCharsets.US_ASCII);
 
     private final String name;
@@ -39,75 +39,79 @@ final class EncryptedFile implements JournalFile {
     private final SecretKeySpec key;
     private final Cipher cipher;
     private final SecureRandom random = new SecureRandom();
-    private final byte[] block = new byte[BLOCK];
-    private long number = -1;
-    private boolean changed;
+    private final byte[] block = new byte[BLOCK_BYTES];
+    private long blockIndex = -1;
+    private boolean dirty;
     private long size;
 
     /**
      * @param file an empty file or an existing encrypted file
      * @throws IOException if it is neither, is truncated, or was encrypted with another key
      */
-    EncryptedFile(String name, JournalFile file, SecretKeySpec master) throws IOException {
+    EncryptedFile(String name, JournalFile file, SecretKeySpec masterKey) throws IOException {
         this.name = name;
         this.file = file;
         long bytes = file.size();
         if (bytes == 0) {
-            file.write(newHeader(master), 0);
-            number = 0;
-            changed = true;
+            file.write(newHeader(masterKey), 0);
+            blockIndex = 0;
+            dirty = true;
         } else if (!isEncrypted(file)) {
             throw new IOException(name + " is not encrypted");
-        } else if (!isKeyOf(file, master)) {
+        } else if (!isEncryptedWith(file, masterKey)) {
             throw new IOException(name + " was encrypted with another key");
         } else {
-            long last = (bytes - HEADER) % BLOCK_ON_DISK - NONCE_BYTES - TAG_BYTES;
-            if (last < 0) {
+            long lastBlockBytes = (bytes - HEADER_BYTES) % STORED_BLOCK_BYTES - NONCE_BYTES - TAG_BYTES;
+            if (lastBlockBytes < 0) {
                 throw new IOException(name + " is truncated");
             }
-            size = (bytes - HEADER) / BLOCK_ON_DISK * BLOCK + last;
+            size = (bytes - HEADER_BYTES) / STORED_BLOCK_BYTES * BLOCK_BYTES + lastBlockBytes;
         }
-        key = new SecretKeySpec(derive(master, "file", header(file)), "AES");
+        key = new SecretKeySpec(derive(masterKey, "file", header(file)), "AES");
         cipher = Calls.withoutCheckedException(
                 () -> Cipher.getInstance("AES/GCM/NoPadding"), "AES-GCM is not available in this Java runtime");
-        load(size / BLOCK); // Decrypting the last block proves that the file is not truncated.
+        load(size / BLOCK_BYTES); // Decrypting the last block proves that the file is not truncated.
     }
 
-    private ByteBuffer newHeader(SecretKeySpec master) {
-        byte[] header = Arrays.copyOf(MAGIC, HEADER);
-        byte[] salt = ByteArrays.random(random, PROOF - SALT);
-        System.arraycopy(salt, 0, header, SALT, salt.length);
-        System.arraycopy(derive(master, "proof", header), 0, header, PROOF, HEADER - PROOF);
+    private ByteBuffer newHeader(SecretKeySpec masterKey) {
+        byte[] header = Arrays.copyOf(MAGIC, HEADER_BYTES);
+        byte[] salt = ByteArrays.random(random, KEY_CHECK_OFFSET - SALT_OFFSET);
+        System.arraycopy(salt, 0, header, SALT_OFFSET, salt.length);
+        System.arraycopy(
+                derive(masterKey, "proof", header), 0, header, KEY_CHECK_OFFSET, HEADER_BYTES - KEY_CHECK_OFFSET);
         return ByteBuffer.wrap(header);
     }
 
     private static byte[] header(JournalFile file) throws IOException {
-        ByteBuffer header = ByteBuffer.allocate(HEADER);
+        ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         int unused = file.read(header, 0);
         return header.array();
     }
 
     static boolean isEncrypted(JournalFile file) throws IOException {
-        return Arrays.equals(header(file), 0, SALT, MAGIC, 0, SALT);
+        return Arrays.equals(header(file), 0, SALT_OFFSET, MAGIC, 0, SALT_OFFSET);
     }
 
-    static boolean isKeyOf(JournalFile file, SecretKeySpec master) throws IOException {
+    static boolean isEncryptedWith(JournalFile file, SecretKeySpec masterKey) throws IOException {
         byte[] header = header(file);
-        return MessageDigest.isEqual(derive(master, "proof", header), Arrays.copyOfRange(header, PROOF, HEADER));
+        return MessageDigest.isEqual(
+                derive(masterKey, "proof", header), Arrays.copyOfRange(header, KEY_CHECK_OFFSET, HEADER_BYTES));
     }
 
-    private static byte[] derive(SecretKeySpec master, String purpose, byte[] header) {
+    private static byte[] derive(SecretKeySpec masterKey, String purpose, byte[] header) {
         return Sha256.hmac(
-                master, purpose.getBytes(StandardCharsets.US_ASCII), Arrays.copyOfRange(header, SALT, PROOF));
+                masterKey,
+                purpose.getBytes(StandardCharsets.US_ASCII),
+                Arrays.copyOfRange(header, SALT_OFFSET, KEY_CHECK_OFFSET));
     }
 
-    private static long place(long block) {
-        return HEADER + block * BLOCK_ON_DISK;
+    private static long blockOffset(long block) {
+        return HEADER_BYTES + block * STORED_BLOCK_BYTES;
     }
 
     /** Returns the plaintext length of a block; only the last one is not full. */
     private int lengthOf(long block) {
-        return (int) Math.min(BLOCK, size - block * BLOCK);
+        return (int) Math.min(BLOCK_BYTES, size - block * BLOCK_BYTES);
     }
 
     private int process(int mode, long block, byte[] nonce, ByteBuffer from, ByteBuffer to)
@@ -117,22 +121,22 @@ final class EncryptedFile implements JournalFile {
         return cipher.doFinal(from, to);
     }
 
-    private void load(long wanted) throws IOException {
-        if (wanted == number) {
+    private void load(long index) throws IOException {
+        if (index == blockIndex) {
             return;
         }
         save();
-        ByteBuffer stored = ByteBuffer.allocate(NONCE_BYTES + lengthOf(wanted) + TAG_BYTES);
-        int unused = file.read(stored, place(wanted));
+        ByteBuffer stored = ByteBuffer.allocate(NONCE_BYTES + lengthOf(index) + TAG_BYTES);
+        int unused = file.read(stored, blockOffset(index));
         byte[] nonce = new byte[NONCE_BYTES];
         stored.flip().get(nonce);
         try {
-            process(Cipher.DECRYPT_MODE, wanted, nonce, stored, ByteBuffer.wrap(block));
+            process(Cipher.DECRYPT_MODE, index, nonce, stored, ByteBuffer.wrap(block));
         } catch (GeneralSecurityException e) {
-            number = -1;
+            blockIndex = -1;
             throw new IOException(name + " is damaged or has been tampered with", e);
         }
-        number = wanted;
+        blockIndex = index;
     }
 
     /**
@@ -140,18 +144,18 @@ final class EncryptedFile implements JournalFile {
      * expose both plaintexts.
      */
     private void save() throws IOException {
-        if (!changed) {
+        if (!dirty) {
             return;
         }
         byte[] nonce = ByteArrays.random(random, NONCE_BYTES);
-        ByteBuffer stored = ByteBuffer.allocate(BLOCK_ON_DISK).put(nonce);
+        ByteBuffer stored = ByteBuffer.allocate(STORED_BLOCK_BYTES).put(nonce);
         try {
-            process(Cipher.ENCRYPT_MODE, number, nonce, ByteBuffer.wrap(block, 0, lengthOf(number)), stored);
+            process(Cipher.ENCRYPT_MODE, blockIndex, nonce, ByteBuffer.wrap(block, 0, lengthOf(blockIndex)), stored);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
-        file.write(stored.flip(), place(number));
-        changed = false;
+        file.write(stored.flip(), blockOffset(blockIndex));
+        dirty = false;
     }
 
     @Override
@@ -159,32 +163,32 @@ final class EncryptedFile implements JournalFile {
         if (position != size) {
             throw new IOException(name + " is encrypted and can only be appended to");
         }
-        load(size / BLOCK);
+        load(size / BLOCK_BYTES);
         while (bytes.hasRemaining()) {
-            int at = (int) (size % BLOCK);
-            int count = Math.min(bytes.remaining(), BLOCK - at);
-            bytes.get(block, at, count);
+            int offset = (int) (size % BLOCK_BYTES);
+            int count = Math.min(bytes.remaining(), BLOCK_BYTES - offset);
+            bytes.get(block, offset, count);
             size += count;
-            changed = true;
-            if (at + count == BLOCK) {
+            dirty = true;
+            if (offset + count == BLOCK_BYTES) {
                 save();
-                number++; // The next block starts empty.
-                changed = true;
+                blockIndex++; // The next block starts empty.
+                dirty = true;
             }
         }
     }
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
-        long at = position;
-        while (target.hasRemaining() && at < size) {
-            load(at / BLOCK);
-            int from = (int) (at % BLOCK);
-            int count = Math.min(target.remaining(), lengthOf(number) - from);
+        long offset = position;
+        while (target.hasRemaining() && offset < size) {
+            load(offset / BLOCK_BYTES);
+            int from = (int) (offset % BLOCK_BYTES);
+            int count = Math.min(target.remaining(), lengthOf(blockIndex) - from);
             target.put(block, from, count);
-            at += count;
+            offset += count;
         }
-        return (int) Math.max(0, at - position);
+        return (int) Math.max(0, offset - position);
     }
 
     @Override
@@ -194,12 +198,12 @@ final class EncryptedFile implements JournalFile {
     }
 
     @Override
-    public void truncate(long shorter) throws IOException {
-        if (shorter < size) {
-            load(shorter / BLOCK);
-            size = shorter;
-            changed = true;
-            file.truncate(place(number));
+    public void truncate(long newSize) throws IOException {
+        if (newSize < size) {
+            load(newSize / BLOCK_BYTES);
+            size = newSize;
+            dirty = true;
+            file.truncate(blockOffset(blockIndex));
         }
     }
 

@@ -38,7 +38,7 @@ public final class ChronicleSessionStore implements SessionStore {
     private static final int AVERAGE_NAME_BYTES = 48;
 
     /** How far the map may grow when names are longer than expected. */
-    private static final double BLOAT = 8;
+    private static final double MAX_BLOAT_FACTOR = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(ChronicleSessionStore.class);
 
@@ -79,7 +79,7 @@ public final class ChronicleSessionStore implements SessionStore {
         System.getProperties().putIfAbsent("chronicle.announcer.disable", "true");
         try {
             return SessionFile.open(
-                    file, ".open", maxWorkers, held -> new ChronicleSessionStore(file, maxWorkers, held));
+                    file, ".open", maxWorkers, lockedFile -> new ChronicleSessionStore(file, maxWorkers, lockedFile));
         } catch (NoClassDefFoundError e) {
             throw new SessionStoreException(
                     "ChronicleSessionStore needs net.openhft:chronicle-map on the class path, or use FileSessionStore",
@@ -93,10 +93,10 @@ public final class ChronicleSessionStore implements SessionStore {
                 .entries(maxWorkers)
                 .averageKeySize(AVERAGE_NAME_BYTES)
                 .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
-                .maxBloatFactor(BLOAT)
+                .maxBloatFactor(MAX_BLOAT_FACTOR)
                 .checksumEntries(false); // With checksums, a torn write would also lose the value's intact copy.
-        boolean unclean = Files.exists(path) && file.lock().size() > 0;
-        file.lock().write(ByteBuffer.wrap(new byte[] {1}), 0);
+        boolean unclean = Files.exists(path) && file.lockChannel().size() > 0;
+        file.lockChannel().write(ByteBuffer.wrap(new byte[] {1}), 0);
         try {
             return unclean
                     ? builder.recoverPersistedTo(
@@ -147,16 +147,16 @@ public final class ChronicleSessionStore implements SessionStore {
     @Override
     public synchronized int forget(long seenBeforeMillis) {
         file.requireOpen();
-        List<byte[]> old = new ArrayList<>();
+        List<byte[]> expired = new ArrayList<>();
         map.forEach((name, value) -> {
             WorkerState state = new WorkerEntry(value).newest();
             if (state == null || state.lastSeenMillis() < seenBeforeMillis) {
-                old.add(name.clone()); // the map reuses the array
+                expired.add(name.clone()); // the map reuses the array
             }
         });
-        old.forEach(map::remove);
-        size -= old.size();
-        return old.size();
+        expired.forEach(map::remove);
+        size -= expired.size();
+        return expired.size();
     }
 
     /** Does nothing: saved data is already in the operating system's page cache. */
@@ -186,7 +186,7 @@ public final class ChronicleSessionStore implements SessionStore {
     public synchronized void close() {
         file.close(() -> {
             map.close();
-            file.lock().truncate(0);
+            file.lockChannel().truncate(0);
         });
     }
 
@@ -208,20 +208,23 @@ public final class ChronicleSessionStore implements SessionStore {
          * @throws SessionStoreException naming the first flag that is missing
          */
         static void require() {
-            Module here = ChronicleFlags.class.getModule();
+            Module thisModule = ChronicleFlags.class.getModule();
             for (String name : OPENS) {
-                check("java.base", "--add-opens java.base/" + name, module -> module.isOpen(name, here));
+                check("java.base", "--add-opens java.base/" + name, module -> module.isOpen(name, thisModule));
             }
-            check("jdk.compiler", "--add-exports jdk.compiler/" + JAVAC, module -> module.isExported(JAVAC, here));
+            check(
+                    "jdk.compiler",
+                    "--add-exports jdk.compiler/" + JAVAC,
+                    module -> module.isExported(JAVAC, thisModule));
         }
 
-        private static void check(String moduleName, String flag, Predicate<Module> holds) {
+        private static void check(String moduleName, String flag, Predicate<Module> condition) {
             Optional<Module> module = ModuleLayer.boot().findModule(moduleName);
             if (module.isEmpty()) {
                 throw new SessionStoreException("ChronicleSessionStore needs the module " + moduleName
                         + ": run on a JDK instead of a JRE, or use FileSessionStore");
             }
-            if (!holds.test(module.get())) {
+            if (!condition.test(module.get())) {
                 throw new SessionStoreException("ChronicleSessionStore needs the flag " + flag
                         + "=ALL-UNNAMED: add it to the java command line, or use FileSessionStore");
             }
@@ -233,8 +236,8 @@ public final class ChronicleSessionStore implements SessionStore {
         static final int BYTES = 112;
 
         private static final int COPY_BYTES = 56;
-        private static final int STATE = 8;
-        private static final int CRC = STATE + WorkerState.BYTES;
+        private static final int STATE_OFFSET = 8;
+        private static final int CRC_OFFSET = STATE_OFFSET + WorkerState.BYTES;
 
         private final ByteBuffer bytes;
 
@@ -249,18 +252,19 @@ public final class ChronicleSessionStore implements SessionStore {
 
         /** Returns the generation of the newest intact copy, or 0 if there is none. */
         private long generation() {
-            return Math.max(wholeGeneration(0), wholeGeneration(1));
+            return Math.max(intactGeneration(0), intactGeneration(1));
         }
 
-        private long wholeGeneration(int copy) {
+        private long intactGeneration(int copy) {
             long generation = bytes.getLong(copy * COPY_BYTES);
-            boolean whole =
-                    generation > 0 && generation % 2 == copy && bytes.getInt(copy * COPY_BYTES + CRC) == checksum(copy);
-            return whole ? generation : 0;
+            boolean intact = generation > 0
+                    && generation % 2 == copy
+                    && bytes.getInt(copy * COPY_BYTES + CRC_OFFSET) == checksum(copy);
+            return intact ? generation : 0;
         }
 
         private int checksum(int copy) {
-            return CheckedFile.crc(bytes.slice(copy * COPY_BYTES, CRC));
+            return CheckedFile.crc(bytes.slice(copy * COPY_BYTES, CRC_OFFSET));
         }
 
         /** Returns the newest state, or null if no copy is intact. */
@@ -271,7 +275,7 @@ public final class ChronicleSessionStore implements SessionStore {
                 return null;
             }
             // It may have been written by a version with different states.
-            return Calls.parsed(() -> WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE))
+            return Calls.parsed(() -> WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE_OFFSET))
                     .orElse(null);
         }
 
@@ -280,8 +284,8 @@ public final class ChronicleSessionStore implements SessionStore {
             long next = generation() + 1;
             int copy = (int) (next % 2);
             bytes.putLong(copy * COPY_BYTES, next);
-            state.encode(bytes, copy * COPY_BYTES + STATE);
-            bytes.putInt(copy * COPY_BYTES + CRC, checksum(copy));
+            state.encode(bytes, copy * COPY_BYTES + STATE_OFFSET);
+            bytes.putInt(copy * COPY_BYTES + CRC_OFFSET, checksum(copy));
             return bytes.array();
         }
     }

@@ -34,7 +34,7 @@ public final class FileGuardStore implements GuardStore {
     static final long MAX_BYTES = 1L << 28;
 
     static final String FILE = "guard.bin";
-    static final String UNFINISHED = "guard.bin.new";
+    static final String TEMP_FILE = "guard.bin.new";
 
     private static final Logger LOG = LoggerFactory.getLogger(FileGuardStore.class);
 
@@ -70,7 +70,7 @@ public final class FileGuardStore implements GuardStore {
     public synchronized List<GuardRecord> load() {
         requireOpen();
         try {
-            return recordsOrNone();
+            return readOrDiscard();
         } catch (IOException e) {
             throw new GuardStoreException("guard store " + disk.describe(FILE) + " cannot be read: " + e, e);
         }
@@ -81,18 +81,18 @@ public final class FileGuardStore implements GuardStore {
     }
 
     /** Reads the records. If the file is damaged, renames it and returns none. */
-    private List<GuardRecord> recordsOrNone() throws IOException {
+    private List<GuardRecord> readOrDiscard() throws IOException {
         try {
             return records(disk);
         } catch (IllegalArgumentException e) {
-            String aside = CheckedFile.damagedName(FILE);
-            disk.rename(FILE, aside);
+            String damagedName = CheckedFile.damagedName(FILE);
+            disk.rename(FILE, damagedName);
             LOG.warn(
                     "Guard store {} is damaged: {}. It was renamed to {}, and the pool starts without its earlier"
                             + " bans and scores",
                     disk.describe(FILE),
                     e.getMessage(),
-                    aside);
+                    damagedName);
             return List.of();
         }
     }
@@ -103,7 +103,7 @@ public final class FileGuardStore implements GuardStore {
         GuardStore.check(records);
         ByteBuffer bytes = GuardFileFormat.encode(records);
         try {
-            disk.replace(FILE, UNFINISHED, bytes);
+            disk.replace(FILE, TEMP_FILE, bytes);
         } catch (IOException e) {
             throw new GuardStoreException(
                     "guard store " + disk.describe(FILE) + " cannot be written: " + e
@@ -147,14 +147,14 @@ public final class FileGuardStore implements GuardStore {
          * @throws IllegalArgumentException if a string is too long
          */
         static ByteBuffer encode(List<GuardRecord> records) {
-            ByteArrayOutputStream all = new ByteArrayOutputStream();
-            ByteBuffer one = ByteBuffer.allocate(MAX_RECORD_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+            ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+            ByteBuffer recordBuffer = ByteBuffer.allocate(MAX_RECORD_BYTES).order(ByteOrder.LITTLE_ENDIAN);
             for (GuardRecord record : records) {
-                put(one.clear(), record);
-                all.write(one.array(), 0, one.position());
+                put(recordBuffer.clear(), record);
+                encoded.write(recordBuffer.array(), 0, recordBuffer.position());
             }
-            ByteBuffer file = FILE.begin(FILE.newestFormat(), Integer.BYTES + all.size());
-            return CheckedFile.finish(file.putInt(records.size()).put(all.toByteArray()));
+            ByteBuffer file = FILE.begin(FILE.newestFormat(), Integer.BYTES + encoded.size());
+            return CheckedFile.finish(file.putInt(records.size()).put(encoded.toByteArray()));
         }
 
         private static void put(ByteBuffer out, GuardRecord record) {
@@ -211,7 +211,7 @@ public final class FileGuardStore implements GuardStore {
             long good = in.getLong();
             long bad = in.getLong();
             String step = text(in);
-            long at = in.getLong();
+            long atMillis = in.getLong();
             int events = Short.toUnsignedInt(in.getShort());
             require(
                     events <= GuardRecord.MAX_EVENTS,
@@ -223,7 +223,7 @@ public final class FileGuardStore implements GuardStore {
             int banned = in.get();
             require(banned == 0 || banned == 1, "a record has an invalid ban flag");
             Ban ban = banned == 0 ? null : new Ban(text(in), in.getLong(), in.getLong(), in.getInt(), text(in));
-            return new GuardRecord(subject, good, bad, step, at, list, ban);
+            return new GuardRecord(subject, good, bad, step, atMillis, list, ban);
         }
 
         private static String text(ByteBuffer in) throws CharacterCodingException {

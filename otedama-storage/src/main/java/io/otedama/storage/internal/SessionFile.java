@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SessionFile {
     private final Path path;
-    private final HeldFile hold;
+    private final HeldFile lockFile;
     private boolean closed;
 
     /** Creates a store from a locked file. */
@@ -29,9 +29,9 @@ public final class SessionFile {
         this.path = path;
         WholeFile.makeDirectory(path.toAbsolutePath().resolveSibling(""));
         String remedy = "; one pool per file, stop the other one or give this one its own file";
-        this.hold = HeldFile.acquire(
+        this.lockFile = HeldFile.acquire(
                 path.resolveSibling(path.getFileName() + lockSuffix),
-                who -> new SessionStoreException(this + " is in use: " + who + remedy));
+                holder -> new SessionStoreException(this + " is in use: " + holder + remedy));
     }
 
     /**
@@ -42,16 +42,16 @@ public final class SessionFile {
      * @throws SessionStoreException if the file is in use or cannot be opened
      * @throws IllegalArgumentException if {@code maxWorkers} is not positive
      */
-    public static <S> S open(Path path, String lockSuffix, int maxWorkers, Opener<S> store) {
+    public static <S> S open(Path path, String lockSuffix, int maxWorkers, Opener<S> opener) {
         if (maxWorkers <= 0) {
             throw new IllegalArgumentException("a session store keeps at least 1 worker, asked for " + maxWorkers);
         }
         try {
             SessionFile file = new SessionFile(path, lockSuffix);
             try {
-                return store.open(file);
+                return opener.open(file);
             } catch (IOException | RuntimeException | LinkageError e) {
-                file.hold.close();
+                file.lockFile.close();
                 throw e;
             }
         } catch (IOException e) {
@@ -62,17 +62,23 @@ public final class SessionFile {
     }
 
     /** Returns the channel of the lock file, in which a store may keep a marker. */
-    public FileChannel lock() {
-        return hold.channel();
+    public FileChannel lockChannel() {
+        return lockFile.channel();
     }
 
     /** Renames a damaged file, logs a warning and returns the new path. */
-    public Path setAside(String why, @Nullable Exception cause) throws IOException {
-        Path aside = CheckedFile.setAside(path);
-        String then = "the pool starts without it: workers begin at the vardiff policy's initial difficulty";
+    public Path setAside(String reason, @Nullable Exception cause) throws IOException {
+        Path renamed = CheckedFile.setAside(path);
+        String consequence = "the pool starts without it: workers begin at the vardiff policy's initial difficulty";
         LoggerFactory.getLogger(SessionFile.class)
-                .warn("{} is damaged: {}. It was renamed to {}, and {}", this, why, aside.getFileName(), then, cause);
-        return aside;
+                .warn(
+                        "{} is damaged: {}. It was renamed to {}, and {}",
+                        this,
+                        reason,
+                        renamed.getFileName(),
+                        consequence,
+                        cause);
+        return renamed;
     }
 
     public void requireOpen() {
@@ -82,11 +88,11 @@ public final class SessionFile {
     }
 
     /** Runs the store's final step and releases the lock, even if that step throws. Idempotent. */
-    public void close(Closeable last) {
+    public void close(Closeable finalStep) {
         if (!closed) {
             closed = true;
-            try (hold) {
-                last.close();
+            try (lockFile) {
+                finalStep.close();
             } catch (IOException e) {
                 throw new SessionStoreException(this + " could not be closed: " + e, e);
             }

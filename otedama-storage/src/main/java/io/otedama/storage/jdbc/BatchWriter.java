@@ -45,21 +45,21 @@ final class BatchWriter {
     }
 
     void write(StoreBatch batch) throws SQLException {
-        StorePosition now = JdbcQuery.position(sql);
-        if (!now.equals(batch.after())) {
-            throw new StoreException("the store is at record " + now.sequence() + ", but the batch begins after "
+        StorePosition current = JdbcQuery.position(sql);
+        if (!current.equals(batch.after())) {
+            throw new StoreException("the store is at record " + current.sequence() + ", but the batch begins after "
                     + batch.after().sequence() + ": another process has written to the store");
         }
-        accounts(batch.accounts());
-        learnIds(batch);
-        workers(batch.workers());
-        blocks(batch.blocks());
-        credits(batch.credits());
-        payments(batch.payments());
-        rounds(batch.rounds());
-        new WorkHistory(sql, this::account).add(batch.work());
-        new StatementTables(sql).add(batch.entries(), this::account);
-        position(batch.position());
+        writeAccounts(batch.accounts());
+        loadAccountIds(batch);
+        writeWorkers(batch.workers());
+        writeBlocks(batch.blocks());
+        writeCredits(batch.credits());
+        writePayments(batch.payments());
+        writeRounds(batch.rounds());
+        new WorkHistory(sql, this::accountId).add(batch.work());
+        new StatementTables(sql).add(batch.entries(), this::accountId);
+        writePosition(batch.position());
     }
 
     void clear() throws SQLException {
@@ -68,7 +68,7 @@ final class BatchWriter {
         }
     }
 
-    private void accounts(List<StoredAccount> rows) throws SQLException {
+    private void writeAccounts(List<StoredAccount> rows) throws SQLException {
         sql.batch(
                 "INSERT INTO account (name, miner, immature, payable, paying, paid) VALUES (?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT (name) DO UPDATE SET immature = excluded.immature, payable = excluded.payable,"
@@ -78,15 +78,15 @@ final class BatchWriter {
                         insert.add(row.name(), row.miner(), row.immature(), row.payable(), row.paying(), row.paid()));
     }
 
-    private void workers(List<StoredWorker> rows) throws SQLException {
+    private void writeWorkers(List<StoredWorker> rows) throws SQLException {
         sql.batch(
                 "INSERT INTO worker (id, name, account_id) VALUES (?, ?, ?)"
                         + " ON CONFLICT (id) DO UPDATE SET name = excluded.name, account_id = excluded.account_id",
                 rows,
-                (row, insert) -> insert.add(row.id(), row.name(), account(row.account())));
+                (row, insert) -> insert.add(row.id(), row.name(), accountId(row.account())));
     }
 
-    private void blocks(List<StoredBlock> rows) throws SQLException {
+    private void writeBlocks(List<StoredBlock> rows) throws SQLException {
         sql.batch(
                 "INSERT INTO block (sequence, hash, height, status, value, finder, status_millis)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE SET height = excluded.height,"
@@ -103,7 +103,7 @@ final class BatchWriter {
                         row.statusMillis()));
     }
 
-    private void credits(List<StoredCredits> rows) throws SQLException {
+    private void writeCredits(List<StoredCredits> rows) throws SQLException {
         Map<Long, StoredCredits> byBlock = new LinkedHashMap<>();
         for (StoredCredits row : rows) {
             byBlock.put(sequenceOf(row.block()), row);
@@ -115,12 +115,12 @@ final class BatchWriter {
                 byBlock.entrySet(),
                 (block, insert) -> {
                     for (StoredCredits.Credit credit : block.getValue().credits()) {
-                        insert.add(block.getKey(), account(credit.account()), credit.owed(), credit.direct());
+                        insert.add(block.getKey(), accountId(credit.account()), credit.owed(), credit.direct());
                     }
                 });
     }
 
-    private void payments(List<StoredPayment> rows) throws SQLException {
+    private void writePayments(List<StoredPayment> rows) throws SQLException {
         sql.batch(
                 "INSERT INTO payment (id, decided_millis, status, txid, fee, payees, sent)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
@@ -128,7 +128,7 @@ final class BatchWriter {
                         + " fee = excluded.fee, payees = excluded.payees, sent = excluded.sent",
                 rows,
                 (row, insert) -> {
-                    StoredPaymentTotal all = StoredPaymentTotal.of(row);
+                    StoredPaymentTotal total = StoredPaymentTotal.of(row);
                     byte[] txid = row.txid().toBytes();
                     insert.add(
                             row.id(),
@@ -136,22 +136,23 @@ final class BatchWriter {
                             row.status().name(),
                             txid,
                             row.fee(),
-                            all.payees(),
-                            all.sent());
+                            total.payees(),
+                            total.sent());
                 });
         sql.batch("DELETE FROM payment_output WHERE payment_id = ?", rows, (row, delete) -> delete.add(row.id()));
         sql.batch(
                 "INSERT INTO payment_output (payment_id, place, account_id, debited, sent) VALUES (?, ?, ?, ?, ?)",
                 rows,
                 (row, insert) -> {
-                    int place = 0;
-                    for (StoredPayment.Output o : row.outputs()) {
-                        insert.add(row.id(), place++, account(o.account()), o.debited(), o.sent());
+                    int outputIndex = 0;
+                    for (StoredPayment.Output output : row.outputs()) {
+                        insert.add(
+                                row.id(), outputIndex++, accountId(output.account()), output.debited(), output.sent());
                     }
                 });
     }
 
-    private void rounds(List<StoredRound> rows) throws SQLException {
+    private void writeRounds(List<StoredRound> rows) throws SQLException {
         if (rows.isEmpty()) {
             return;
         }
@@ -173,7 +174,7 @@ final class BatchWriter {
                         row.networkWork().lo()));
     }
 
-    private void position(StorePosition position) throws SQLException {
+    private void writePosition(StorePosition position) throws SQLException {
         sql.update(
                 "INSERT INTO position (only_row, sequence, digest) VALUES (1, ?, ?) ON CONFLICT (only_row) DO UPDATE SET"
                         + " sequence = excluded.sequence, digest = excluded.digest",
@@ -181,14 +182,14 @@ final class BatchWriter {
                 position.digest().toBytes());
     }
 
-    void keep(byte[] state) throws SQLException {
+    void saveProjectionState(byte[] state) throws SQLException {
         sql.update(
                 "INSERT INTO projection (only_row, state) VALUES (1, ?)"
                         + " ON CONFLICT (only_row) DO UPDATE SET state = excluded.state",
                 state);
     }
 
-    private void learnIds(StoreBatch batch) throws SQLException {
+    private void loadAccountIds(StoreBatch batch) throws SQLException {
         Set<String> names = new HashSet<>();
         batch.workers().forEach(row -> names.add(row.account()));
         batch.credits().forEach(row -> row.credits().forEach(credit -> names.add(credit.account())));
@@ -202,20 +203,20 @@ final class BatchWriter {
                 .forEach(id -> accountIds.put(id.getKey(), id.getValue()));
     }
 
-    private long account(String name) {
-        Long known = accountIds.get(name);
-        if (known == null) {
-            throw unknown("account " + name);
+    private long accountId(String name) {
+        Long id = accountIds.get(name);
+        if (id == null) {
+            throw missingReference("account " + name);
         }
-        return known;
+        return id;
     }
 
     private long sequenceOf(Hash256 block) throws SQLException {
         return sql.first("SELECT sequence FROM block WHERE hash = ?", row -> row.getLong(1), block.toBytes())
-                .orElseThrow(() -> unknown("block " + block));
+                .orElseThrow(() -> missingReference("block " + block));
     }
 
-    private static StoreException unknown(String what) {
+    private static StoreException missingReference(String what) {
         return new StoreException("a row refers to the " + what + ", which is not in the store");
     }
 }

@@ -44,7 +44,7 @@ public final class CachedPoolQuery implements PoolQuery {
     private final Ticker ticker;
 
     /** One cache for each other kind of query, keyed by the query's arguments. */
-    private final Map<String, Cache<List<?>, Object>> kinds = new ConcurrentHashMap<>();
+    private final Map<String, Cache<List<?>, Object>> cachesByKind = new ConcurrentHashMap<>();
 
     public CachedPoolQuery(PoolQuery store) {
         this(store, DEFAULT_EXPIRY, Ticker.systemTicker());
@@ -60,34 +60,35 @@ public final class CachedPoolQuery implements PoolQuery {
         this.store = store;
         this.expiry = expiry;
         this.ticker = ticker;
-        this.accounts = fresh().maximumSize(MAX_ACCOUNTS).build();
+        this.accounts = newCacheBuilder().maximumSize(MAX_ACCOUNTS).build();
     }
 
-    private Caffeine<Object, Object> fresh() {
+    private Caffeine<Object, Object> newCacheBuilder() {
         return Caffeine.newBuilder().expireAfterWrite(expiry).ticker(ticker);
     }
 
     @SuppressWarnings("unchecked") // all results of one kind have the same type
-    private <T> T kept(String kind, List<?> asked, Supplier<T> load) {
-        Cache<List<?>, Object> answers = kinds.computeIfAbsent(
+    private <T> T cached(String kind, List<?> arguments, Supplier<T> load) {
+        Cache<List<?>, Object> cache = cachesByKind.computeIfAbsent(
                 kind,
-                first -> fresh().maximumWeight(MAX_ROWS)
-                        .weigher((question, found) -> 1 + rows(found))
+                newKind -> newCacheBuilder()
+                        .maximumWeight(MAX_ROWS)
+                        .weigher((key, found) -> 1 + rows(found))
                         .build());
-        return (T) answers.get(asked, missing -> load.get());
+        return (T) cache.get(arguments, missingKey -> load.get());
     }
 
-    private static int rows(Object answer) {
-        if (answer instanceof List<?> list) {
+    private static int rows(Object result) {
+        if (result instanceof List<?> list) {
             return list.stream().mapToInt(CachedPoolQuery::rows).sum();
         }
-        if (answer instanceof Optional<?> found && found.orElse(null) instanceof Statement statement) {
+        if (result instanceof Optional<?> found && found.orElse(null) instanceof Statement statement) {
             return statement.lines().size();
         }
-        if (answer instanceof StoredPayment payment) {
+        if (result instanceof StoredPayment payment) {
             return payment.outputs().size();
         }
-        return answer instanceof StoredCredits block ? block.credits().size() : 1;
+        return result instanceof StoredCredits block ? block.credits().size() : 1;
     }
 
     /** Not cached, so other results may lag this position by up to the expiry. */
@@ -103,17 +104,17 @@ public final class CachedPoolQuery implements PoolQuery {
 
     @Override
     public List<StoredAccount> accounts(String after, int limit) {
-        return kept("pages", List.of(after, limit), () -> store.accounts(after, limit));
+        return cached("pages", List.of(after, limit), () -> store.accounts(after, limit));
     }
 
     @Override
     public List<StoredWorker> workers(String account, int afterId, int limit) {
-        return kept("workers", List.of(account, afterId, limit), () -> store.workers(account, afterId, limit));
+        return cached("workers", List.of(account, afterId, limit), () -> store.workers(account, afterId, limit));
     }
 
     @Override
     public List<StoredBlock> blocks(long before, int limit) {
-        return kept("blocks", List.of(before, limit), () -> store.blocks(before, limit));
+        return cached("blocks", List.of(before, limit), () -> store.blocks(before, limit));
     }
 
     /** Not cached. */
@@ -124,49 +125,49 @@ public final class CachedPoolQuery implements PoolQuery {
 
     @Override
     public List<StoredRound> rounds(long before, int limit) {
-        return kept("rounds", List.of(before, limit), () -> store.rounds(before, limit));
+        return cached("rounds", List.of(before, limit), () -> store.rounds(before, limit));
     }
 
     @Override
     public StoredCredits credits(Hash256 block) {
-        return kept("credits", List.of(block), () -> store.credits(block));
+        return cached("credits", List.of(block), () -> store.credits(block));
     }
 
     @Override
     public List<StoredPayment> payments(String account, long before, int limit) {
-        return kept("payments", List.of(account, before, limit), () -> store.payments(account, before, limit));
+        return cached("payments", List.of(account, before, limit), () -> store.payments(account, before, limit));
     }
 
     @Override
     public List<StoredWork> work(String account, long fromMillis, long toMillis) {
         long from = StoredWork.bucketOf(fromMillis);
-        return kept("work", List.of(account, from, toMillis), () -> store.work(account, from, toMillis));
+        return cached("work", List.of(account, from, toMillis), () -> store.work(account, from, toMillis));
     }
 
     @Override
     public List<StoredBlockCredit> credits(String account, long before, int limit) {
-        return kept("accountCredits", List.of(account, before, limit), () -> store.credits(account, before, limit));
+        return cached("accountCredits", List.of(account, before, limit), () -> store.credits(account, before, limit));
     }
 
     @Override
     public List<StoredPayment> payments(long before, int limit) {
-        return kept("poolPayments", List.of(before, limit), () -> store.payments(before, limit));
+        return cached("poolPayments", List.of(before, limit), () -> store.payments(before, limit));
     }
 
     @Override
     public List<StoredPaymentTotal> paymentTotals(long before, int limit) {
-        return kept("paymentTotals", List.of(before, limit), () -> store.paymentTotals(before, limit));
+        return cached("paymentTotals", List.of(before, limit), () -> store.paymentTotals(before, limit));
     }
 
     @Override
     public List<StoredWork> work(long fromMillis, long toMillis) {
         long from = StoredWork.bucketOf(fromMillis);
-        return kept("poolWork", List.of(from, toMillis), () -> store.work(from, toMillis));
+        return cached("poolWork", List.of(from, toMillis), () -> store.work(from, toMillis));
     }
 
     @Override
     public Optional<Statement> statement(String account, long fromMillis, long toMillis) {
-        return kept(
+        return cached(
                 "statements",
                 List.of(account, fromMillis, toMillis),
                 () -> store.statement(account, fromMillis, toMillis));
@@ -174,6 +175,7 @@ public final class CachedPoolQuery implements PoolQuery {
 
     @Override
     public List<StatementLine> shareCredits(String account, long before, int limit) {
-        return kept("shareCredits", List.of(account, before, limit), () -> store.shareCredits(account, before, limit));
+        return cached(
+                "shareCredits", List.of(account, before, limit), () -> store.shareCredits(account, before, limit));
     }
 }

@@ -6,16 +6,16 @@ import java.sql.SQLException;
 interface Database extends JdbcQuery.Reader, AutoCloseable {
     /** The body of a transaction that returns a result. */
     interface Transaction<T> {
-        T in(Sql sql) throws SQLException;
+        T execute(Sql sql) throws SQLException;
     }
 
     /** The body of a transaction without a result. */
     interface Change {
-        void in(Sql sql) throws SQLException;
+        void execute(Sql sql) throws SQLException;
 
         default Transaction<Boolean> asTransaction() {
             return sql -> {
-                in(sql);
+                execute(sql);
                 return true;
             };
         }

@@ -60,7 +60,8 @@ class JdbcQuery implements PoolQuery {
 
     @Override
     public List<StoredAccount> accounts(String after, int limit) {
-        return list(ACCOUNTS + " WHERE name > ? ORDER BY name LIMIT ?", JdbcQuery::account, after, page(limit));
+        return list(
+                ACCOUNTS + " WHERE name > ? ORDER BY name LIMIT ?", JdbcQuery::account, after, checkPageSize(limit));
     }
 
     private static StoredAccount account(ResultSet row) throws SQLException {
@@ -76,7 +77,7 @@ class JdbcQuery implements PoolQuery {
                 row -> new StoredWorker(row.getInt(1), row.getString(2), account),
                 account,
                 afterId,
-                page(limit));
+                checkPageSize(limit));
     }
 
     @Override
@@ -87,7 +88,10 @@ class JdbcQuery implements PoolQuery {
     @Override
     public List<StoredBlock> blocks(long before, int limit) {
         return list(
-                BLOCKS + " WHERE sequence < ? ORDER BY sequence DESC LIMIT ?", JdbcQuery::block, before, page(limit));
+                BLOCKS + " WHERE sequence < ? ORDER BY sequence DESC LIMIT ?",
+                JdbcQuery::block,
+                before,
+                checkPageSize(limit));
     }
 
     private static StoredBlock block(ResultSet row) throws SQLException {
@@ -111,7 +115,7 @@ class JdbcQuery implements PoolQuery {
                 row -> new StoredBlockCredit(block(row), row.getLong(8), row.getLong(9)),
                 account,
                 before,
-                page(limit));
+                checkPageSize(limit));
     }
 
     @Override
@@ -130,7 +134,7 @@ class JdbcQuery implements PoolQuery {
                         new Work(row.getLong(7), row.getLong(8)),
                         new Work(row.getLong(9), row.getLong(10))),
                 before,
-                page(limit));
+                checkPageSize(limit));
     }
 
     @Override
@@ -146,29 +150,30 @@ class JdbcQuery implements PoolQuery {
 
     @Override
     public List<StoredPayment> payments(String account, long before, int limit) {
-        return whole(list(
+        return groupByPayment(list(
                 "SELECT p.id, p.decided_millis, p.status, p.txid, p.fee, o.debited, o.sent FROM payment_output o"
                         + " JOIN payment p ON p.id = o.payment_id WHERE o.account_id ="
                         + " (SELECT id FROM account WHERE name = ?) AND o.payment_id IN"
                         + " (SELECT DISTINCT payment_id FROM payment_output WHERE account_id ="
                         + " (SELECT id FROM account WHERE name = ?) AND payment_id < ?"
                         + " ORDER BY payment_id DESC LIMIT ?) ORDER BY p.id DESC, o.place",
-                row -> part(row, new StoredPayment.Output(account, row.getLong(6), row.getLong(7))),
+                row -> singleOutputPayment(row, new StoredPayment.Output(account, row.getLong(6), row.getLong(7))),
                 account,
                 account,
                 before,
-                page(limit)));
+                checkPageSize(limit)));
     }
 
     @Override
     public List<StoredPayment> payments(long before, int limit) {
-        return whole(list(
+        return groupByPayment(list(
                 "SELECT p.id, p.decided_millis, p.status, p.txid, p.fee, a.name, o.debited, o.sent FROM payment_output"
                         + " o JOIN payment p ON p.id = o.payment_id JOIN account a ON a.id = o.account_id WHERE p.id IN"
                         + " (SELECT id FROM payment WHERE id < ? ORDER BY id DESC LIMIT ?) ORDER BY p.id DESC, o.place",
-                row -> part(row, new StoredPayment.Output(row.getString(6), row.getLong(7), row.getLong(8))),
+                row -> singleOutputPayment(
+                        row, new StoredPayment.Output(row.getString(6), row.getLong(7), row.getLong(8))),
                 before,
-                page(limit)));
+                checkPageSize(limit)));
     }
 
     @Override
@@ -185,10 +190,10 @@ class JdbcQuery implements PoolQuery {
                         row.getInt(6),
                         row.getLong(7)),
                 before,
-                page(limit));
+                checkPageSize(limit));
     }
 
-    private static StoredPayment part(ResultSet row, StoredPayment.Output output) throws SQLException {
+    private static StoredPayment singleOutputPayment(ResultSet row, StoredPayment.Output output) throws SQLException {
         StoredPayment.Status status = StoredPayment.Status.valueOf(row.getString(3));
         return new StoredPayment(row.getLong(1), row.getLong(2), status, hash(row, 4), row.getLong(5), List.of(output));
     }
@@ -198,18 +203,18 @@ class JdbcQuery implements PoolQuery {
      *
      * @param parts rows with one output each; those of one payment are adjacent
      */
-    private static List<StoredPayment> whole(List<StoredPayment> parts) {
+    private static List<StoredPayment> groupByPayment(List<StoredPayment> parts) {
         Map<Long, List<StoredPayment>> byId = new LinkedHashMap<>();
         parts.forEach(
                 part -> byId.computeIfAbsent(part.id(), id -> new ArrayList<>()).add(part));
-        return byId.values().stream().map(JdbcQuery::together).toList();
+        return byId.values().stream().map(JdbcQuery::mergeOutputs).toList();
     }
 
-    private static StoredPayment together(List<StoredPayment> parts) {
-        StoredPayment any = parts.get(0);
+    private static StoredPayment mergeOutputs(List<StoredPayment> parts) {
+        StoredPayment first = parts.get(0);
         List<StoredPayment.Output> outputs =
                 parts.stream().flatMap(part -> part.outputs().stream()).toList();
-        return new StoredPayment(any.id(), any.decidedMillis(), any.status(), any.txid(), any.fee(), outputs);
+        return new StoredPayment(first.id(), first.decidedMillis(), first.status(), first.txid(), first.fee(), outputs);
     }
 
     @Override
@@ -243,7 +248,7 @@ class JdbcQuery implements PoolQuery {
 
     @Override
     public List<StatementLine> shareCredits(String account, long before, int limit) {
-        int rows = page(limit);
+        int rows = checkPageSize(limit);
         return reader.read(sql -> new StatementTables(sql).shareCredits(account, before, rows));
     }
 
@@ -281,12 +286,12 @@ class JdbcQuery implements PoolQuery {
         return Hash256.ofInternal(row.getBytes(column));
     }
 
-    private <T> List<T> list(String question, Sql.RowMapper<T> mapper, Object... values) {
-        return reader.read(sql -> sql.list(question, mapper, values));
+    private <T> List<T> list(String query, Sql.RowMapper<T> mapper, Object... values) {
+        return reader.read(sql -> sql.list(query, mapper, values));
     }
 
     /** Validates and returns a page size. */
-    private static int page(int limit) {
+    private static int checkPageSize(int limit) {
         if (limit < 1 || limit > MAX_PAGE) {
             throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " rows, asked for " + limit);
         }

@@ -37,7 +37,7 @@ class JdbcStore extends JdbcQuery implements QueryStore {
 
     @Override
     public boolean keep(byte[] state) {
-        database.write(sql -> new BatchWriter(sql).keep(state));
+        database.write(sql -> new BatchWriter(sql).saveProjectionState(state));
         database.force(); // The journal may now drop earlier records.
         return true;
     }

@@ -24,10 +24,10 @@ import org.postgresql.Driver;
  */
 record PostgresAddress(String url, String schema) {
     /** How long to wait for a connection to the server. */
-    static final int CONNECT_SECONDS = 5;
+    static final int CONNECT_TIMEOUT_SECONDS = 5;
 
     /** How long a response may take before the connection is considered dead. */
-    private static final int ANSWER_SECONDS = 60;
+    private static final int SOCKET_TIMEOUT_SECONDS = 60;
 
     private static final String KEY = "store";
     private static final String DRIVER = "jdbc:postgresql://";
@@ -64,11 +64,11 @@ record PostgresAddress(String url, String schema) {
                     "is not a valid database URL",
                     "Write " + DRIVER + "HOST/DATABASE?user=NAME&password=PASSWORD");
         }
-        String all = DRIVER + url.group(3) + parameter(url.group(3), "user", url.group(1));
-        all += parameter(all, "password", url.group(2));
-        Matcher schema = SCHEMA.matcher(all);
+        String jdbcUrl = DRIVER + url.group(3) + parameter(url.group(3), "user", url.group(1));
+        jdbcUrl += parameter(jdbcUrl, "password", url.group(2));
+        Matcher schema = SCHEMA.matcher(jdbcUrl);
         if (!schema.find()) {
-            return new PostgresAddress(all, DEFAULT_SCHEMA);
+            return new PostgresAddress(jdbcUrl, DEFAULT_SCHEMA);
         }
         String name = URLDecoder.decode(schema.group(2), StandardCharsets.UTF_8);
         if (!NAME.matcher(name).matches()) {
@@ -77,15 +77,16 @@ record PostgresAddress(String url, String schema) {
                     "has the schema '" + name + "'",
                     "Use at most 40 letters, digits and _, not starting with a digit");
         }
-        String rest = schema.group(3).isEmpty() ? "" : schema.group(1);
+        String separator = schema.group(3).isEmpty() ? "" : schema.group(1);
         return new PostgresAddress(
-                all.substring(0, schema.start()) + rest + all.substring(schema.end()), name.toLowerCase(Locale.ROOT));
+                jdbcUrl.substring(0, schema.start()) + separator + jdbcUrl.substring(schema.end()),
+                name.toLowerCase(Locale.ROOT));
     }
 
-    private static String parameter(String before, String name, @Nullable String value) {
+    private static String parameter(String urlSoFar, String name, @Nullable String value) {
         return value == null || value.isEmpty()
                 ? ""
-                : (before.indexOf('?') < 0 ? '?' : '&')
+                : (urlSoFar.indexOf('?') < 0 ? '?' : '&')
                         + name
                         + '='
                         + value.replace("+", "%2B").replace("&", "%26");
@@ -100,21 +101,21 @@ record PostgresAddress(String url, String schema) {
      * Returns the connection properties. A connection keeps neither a schema nor prepared statements, because behind
      * PgBouncer each transaction may get a different session.
      */
-    Properties session() {
-        Properties session = new Properties();
-        session.setProperty("prepareThreshold", "0");
-        session.setProperty("connectTimeout", Integer.toString(CONNECT_SECONDS));
-        session.setProperty("socketTimeout", Integer.toString(ANSWER_SECONDS));
-        session.setProperty("tcpKeepAlive", "true");
-        session.setProperty("ApplicationName", "otedama");
+    Properties connectionProperties() {
+        Properties properties = new Properties();
+        properties.setProperty("prepareThreshold", "0");
+        properties.setProperty("connectTimeout", Integer.toString(CONNECT_TIMEOUT_SECONDS));
+        properties.setProperty("socketTimeout", Integer.toString(SOCKET_TIMEOUT_SECONDS));
+        properties.setProperty("tcpKeepAlive", "true");
+        properties.setProperty("ApplicationName", "otedama");
         // Multi-row inserts are safe because no batch has duplicate keys.
-        session.setProperty("reWriteBatchedInserts", "true");
-        return session;
+        properties.setProperty("reWriteBatchedInserts", "true");
+        return properties;
     }
 
     /** Opens an auto-commit connection. */
     Connection connect() throws SQLException {
-        return DriverManager.getConnection(url, session());
+        return DriverManager.getConnection(url, connectionProperties());
     }
 
     String quotedSchema() {
@@ -122,9 +123,9 @@ record PostgresAddress(String url, String schema) {
     }
 
     /** Translates an error by its SQLSTATE class. */
-    StoreException explain(SQLException e) {
+    StoreException translate(SQLException e) {
         // The connection pool wraps the original error.
-        SQLException reason = e.getCause() instanceof SQLException first ? first : e;
+        SQLException reason = e.getCause() instanceof SQLException cause ? cause : e;
         String state = reason.getSQLState() == null ? "" : reason.getSQLState();
         BiFunction<String, String, StoreException> failure =
                 (problem, remedy) -> new StoreFailure(this, problem, remedy, String.valueOf(reason.getMessage()), e);

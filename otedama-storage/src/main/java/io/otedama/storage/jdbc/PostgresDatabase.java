@@ -24,7 +24,7 @@ final class PostgresDatabase implements Database {
     private final PostgresAddress address;
     private final PostgresSchema schema;
     private final boolean readOnly;
-    private final HikariDataSource connections;
+    private final HikariDataSource dataSource;
     private volatile boolean ready;
     private volatile @Nullable SchemaOwner owner;
 
@@ -37,22 +37,22 @@ final class PostgresDatabase implements Database {
         this.address = address;
         this.schema = new PostgresSchema(address);
         this.readOnly = readOnly;
-        this.connections = new HikariDataSource(); // It does not connect until a connection is requested.
-        connections.setJdbcUrl(address.url());
-        connections.setPoolName("otedama-store");
-        connections.setMaximumPoolSize(MAX_CONNECTIONS);
-        connections.setMinimumIdle(0);
-        connections.setInitializationFailTimeout(-1);
-        connections.setConnectionTimeout(PostgresAddress.CONNECT_SECONDS * 1_000L);
-        connections.setAutoCommit(false);
-        connections.setDataSourceProperties(address.session());
+        this.dataSource = new HikariDataSource(); // It does not connect until a connection is requested.
+        dataSource.setJdbcUrl(address.url());
+        dataSource.setPoolName("otedama-store");
+        dataSource.setMaximumPoolSize(MAX_CONNECTIONS);
+        dataSource.setMinimumIdle(0);
+        dataSource.setInitializationFailTimeout(-1);
+        dataSource.setConnectionTimeout(PostgresAddress.CONNECT_TIMEOUT_SECONDS * 1_000L);
+        dataSource.setAutoCommit(false);
+        dataSource.setDataSourceProperties(address.connectionProperties());
     }
 
     /**
      * Binds this database to a journal. From now on, every transaction fails while the tables belong to a different
      * journal.
      */
-    void belongTo(JournalSource journal) {
+    void bindTo(JournalSource journal) {
         owner = new SchemaOwner(journal);
     }
 
@@ -70,12 +70,12 @@ final class PostgresDatabase implements Database {
      * Runs a change without the writer's lock and without synchronous commit, so the latest commits may be lost in a
      * power failure.
      */
-    void replace(Change change) {
+    void writeWithoutLock(Change change) {
         run("SET LOCAL synchronous_commit TO off", change.asTransaction());
     }
 
-    private <T> T run(String begin, Transaction<T> transaction) {
-        try (Connection connection = connections.getConnection()) { // Closing it rolls back anything uncommitted.
+    private <T> T run(String firstStatement, Transaction<T> transaction) {
+        try (Connection connection = dataSource.getConnection()) { // Closing it rolls back anything uncommitted.
             Sql sql = new Sql(connection);
             if (!ready) {
                 sql.execute(searchPath());
@@ -87,13 +87,13 @@ final class PostgresDatabase implements Database {
                 connection.commit();
                 ready = true;
             }
-            begin(sql, begin);
-            T result = transaction.in(sql);
+            begin(sql, firstStatement);
+            T result = transaction.execute(sql);
             connection.commit();
             return result;
         } catch (SQLException e) {
             ready = false; // The tables may have been dropped.
-            throw address.explain(e);
+            throw address.translate(e);
         }
     }
 
@@ -101,17 +101,17 @@ final class PostgresDatabase implements Database {
         return "SET LOCAL search_path TO " + address.quotedSchema();
     }
 
-    private void begin(Sql sql, String first) throws SQLException {
-        sql.execute(searchPath() + "; " + first);
-        SchemaOwner mine = owner;
-        if (mine != null) {
-            mine.require(sql);
+    private void begin(Sql sql, String firstStatement) throws SQLException {
+        sql.execute(searchPath() + "; " + firstStatement);
+        SchemaOwner schemaOwner = owner;
+        if (schemaOwner != null) {
+            schemaOwner.require(sql);
         }
     }
 
     /** Checks write access: fails as {@link #write} would, and leaves no changes behind. */
-    void tryToWrite() {
-        attempt(sql -> {
+    void checkWritable() {
+        runAndRollBack(sql -> {
             schema.prepare(sql);
             begin(sql, LOCK);
             return true;
@@ -119,13 +119,13 @@ final class PostgresDatabase implements Database {
     }
 
     /** Runs a transaction and rolls it back. */
-    <T> T attempt(Transaction<T> transaction) {
-        try (Connection connection = connections.getConnection()) {
+    <T> T runAndRollBack(Transaction<T> transaction) {
+        try (Connection connection = dataSource.getConnection()) {
             Sql sql = new Sql(connection);
             sql.execute(searchPath());
-            return transaction.in(sql);
+            return transaction.execute(sql);
         } catch (SQLException e) {
-            throw address.explain(e);
+            throw address.translate(e);
         }
     }
 
@@ -140,7 +140,7 @@ final class PostgresDatabase implements Database {
 
     @Override
     public void close() {
-        connections.close();
+        dataSource.close();
     }
 
     /**
@@ -150,15 +150,15 @@ final class PostgresDatabase implements Database {
      */
     private final class SchemaOwner {
         private final JournalSource journal;
-        private volatile @Nullable Oldest oldest;
+        private volatile @Nullable OldestRecord oldest;
 
-        private record Oldest(long sequence, long epochMillis) {
+        private record OldestRecord(long sequence, long epochMillis) {
             /**
              * Returns whether the journal could have started at this time. If it has dropped its first records, it
              * started no later than its oldest remaining one.
              */
-            boolean fits(long beganMillis) {
-                return sequence == 1 ? beganMillis == epochMillis : beganMillis <= epochMillis;
+            boolean matchesStart(long startMillis) {
+                return sequence == 1 ? startMillis == epochMillis : startMillis <= epochMillis;
             }
         }
 
@@ -172,14 +172,14 @@ final class PostgresDatabase implements Database {
          * @throws StoreFailure if another journal has filled them
          */
         void require(Sql sql) throws SQLException {
-            Optional<Long> began = sql.first(
+            Optional<Long> startMillis = sql.first(
                     "SELECT start_millis FROM round WHERE first_sequence < 2 ORDER BY first_sequence DESC",
                     row -> row.getLong(1));
-            if (began.isEmpty()) {
+            if (startMillis.isEmpty()) {
                 return;
             }
-            Oldest record = oldest();
-            if (record == null || !record.fits(began.get())) {
+            OldestRecord record = oldest();
+            if (record == null || !record.matchesStart(startMillis.get())) {
                 throw new StoreFailure(
                         address,
                         "contains the history of another pool",
@@ -189,11 +189,11 @@ final class PostgresDatabase implements Database {
         }
 
         /** Returns the journal's oldest record, or null while it is empty. */
-        private @Nullable Oldest oldest() {
+        private @Nullable OldestRecord oldest() {
             if (oldest == null) {
                 try (JournalCursor records = journal.readFrom(journal.firstSequence())) {
                     if (records.next()) {
-                        oldest = new Oldest(
+                        oldest = new OldestRecord(
                                 records.record().sequence(), records.record().epochMillis());
                     }
                 }

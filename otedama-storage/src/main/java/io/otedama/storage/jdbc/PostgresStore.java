@@ -40,7 +40,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
     /**
      * The {@code LISTEN} connection that is notified of new reports; null until the first wait, and after a failure.
      */
-    private @Nullable Connection news;
+    private @Nullable Connection listenConnection;
 
     private PostgresStore(PostgresAddress address, PostgresDatabase database) {
         super(database);
@@ -78,21 +78,21 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     @Override
     public void belongTo(JournalSource journal) {
-        database.belongTo(journal);
+        database.bindTo(journal);
     }
 
     /**
      * Runs any number of queries on one consistent snapshot, regardless of concurrent writes. The {@link PoolQuery} is
      * valid only during the call.
      */
-    public <T> T atOneMoment(Function<PoolQuery, T> questions) {
-        return database.read(moment -> questions.apply(new JdbcQuery(new Reader() {
+    public <T> T atOneMoment(Function<PoolQuery, T> queries) {
+        return database.read(snapshot -> queries.apply(new JdbcQuery(new Reader() {
             @Override
-            public <R> R read(Database.Transaction<R> question) {
+            public <R> R read(Database.Transaction<R> transaction) {
                 try {
-                    return question.in(moment);
+                    return transaction.execute(snapshot);
                 } catch (SQLException e) {
-                    throw address.explain(e);
+                    throw address.translate(e);
                 }
             }
         })));
@@ -100,7 +100,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     /** Returns whether a pool has created the tables, without creating them. */
     public boolean exists() {
-        return database.attempt(new PostgresSchema(address)::exists);
+        return database.runAndRollBack(new PostgresSchema(address)::exists);
     }
 
     /**
@@ -109,12 +109,12 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
      * @throws StoreException with a remedy, if a pool could not write to this store
      */
     public void tryToWrite() {
-        database.tryToWrite();
+        database.checkWritable();
     }
 
     /** Returns whether this database user has write access to the tables. */
     public boolean mayWrite() {
-        return database.read(sql -> sql.number("SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0);
+        return database.read(sql -> sql.queryInt("SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0);
     }
 
     /** Opens the store of a merge-mined coin, in a sibling schema. The caller closes it. */
@@ -129,7 +129,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     @Override
     public void report(String name, byte[] content) {
-        database.replace(sql -> {
+        database.writeWithoutLock(sql -> {
             // A timestamp keeps the number increasing even if the table was recreated.
             long number = System.currentTimeMillis();
             sql.update(
@@ -157,18 +157,19 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
      * at a time.
      */
     @Override
-    public void awaitReport(Duration most) throws InterruptedException {
-        long end = System.nanoTime() + most.toNanos();
+    public void awaitReport(Duration timeout) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
         try {
-            Connection open = news == null ? listen() : news;
-            int millis = Math.toIntExact(most.toMillis());
-            if (open.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
-                new Sql(open).execute("SELECT 1"); // A dead connection delivers no notifications either, so test it.
+            Connection connection = listenConnection == null ? listen() : listenConnection;
+            int millis = Math.toIntExact(timeout.toMillis());
+            if (connection.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
+                new Sql(connection)
+                        .execute("SELECT 1"); // A dead connection delivers no notifications either, so test it.
             }
         } catch (SQLException e) {
             LOG.debug("{}: LISTEN is unavailable, polling for reports instead", address, e);
             stopListening();
-            TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+            TimeUnit.NANOSECONDS.sleep(deadlineNs - System.nanoTime());
         }
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -177,14 +178,14 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     private Connection listen() throws SQLException {
         Connection opened = address.connect();
-        news = opened;
+        listenConnection = opened;
         new Sql(opened).execute("LISTEN " + address.quotedSchema());
         return opened;
     }
 
     private void stopListening() {
-        SafeClose.close(news);
-        news = null;
+        SafeClose.close(listenConnection);
+        listenConnection = null;
     }
 
     @Override

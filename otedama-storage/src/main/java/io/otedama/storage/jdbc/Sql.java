@@ -56,7 +56,7 @@ final class Sql {
 
     void update(String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            set(statement, values).executeUpdate();
+            bind(statement, values).executeUpdate();
         }
     }
 
@@ -64,7 +64,7 @@ final class Sql {
     <T> void batch(String sql, Collection<T> rows, RowWriter<T> writer) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (T row : rows) {
-                writer.write(row, values -> set(statement, values).addBatch());
+                writer.write(row, values -> bind(statement, values).addBatch());
             }
             statement.executeBatch();
         }
@@ -72,7 +72,7 @@ final class Sql {
 
     <T> List<T> list(String sql, RowMapper<T> mapper, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql);
-                ResultSet rows = set(statement, values).executeQuery()) {
+                ResultSet rows = bind(statement, values).executeQuery()) {
             List<T> all = new ArrayList<>();
             while (rows.next()) {
                 all.add(mapper.map(rows));
@@ -86,25 +86,26 @@ final class Sql {
     }
 
     /** Runs a query that always returns one row with one integer. */
-    int number(String sql) throws SQLException {
+    int queryInt(String sql) throws SQLException {
         return list(sql, row -> row.getInt(1)).get(0);
     }
 
     /**
      * Fetches the rows for many keys in few queries, since the database may be on another host.
      *
-     * @param question the SQL up to the key list, ending with {@code IN}
-     * @param before the parameters that precede the keys
+     * @param query the SQL up to the key list, ending with {@code IN}
+     * @param leadingValues the parameters that precede the keys
      */
-    <T> List<T> listByKeys(String question, Collection<?> keys, RowMapper<T> mapper, Object... before)
+    <T> List<T> listByKeys(String query, Collection<?> keys, RowMapper<T> mapper, Object... leadingValues)
             throws SQLException {
         List<?> all = List.copyOf(keys);
         List<T> found = new ArrayList<>();
         for (int from = 0; from < all.size(); from += MAX_KEYS) {
-            List<?> some = all.subList(from, Math.min(all.size(), from + MAX_KEYS));
-            String places = String.join(", ", Collections.nCopies(some.size(), "?"));
-            Object[] values = Stream.concat(Stream.of(before), some.stream()).toArray();
-            found.addAll(list(question + " (" + places + ")", mapper, values));
+            List<?> chunk = all.subList(from, Math.min(all.size(), from + MAX_KEYS));
+            String placeholders = String.join(", ", Collections.nCopies(chunk.size(), "?"));
+            Object[] values =
+                    Stream.concat(Stream.of(leadingValues), chunk.stream()).toArray();
+            found.addAll(list(query + " (" + placeholders + ")", mapper, values));
         }
         return found;
     }
@@ -113,7 +114,7 @@ final class Sql {
      * Runs a migration script from this package's resources, which have a folder for each database. Scripts are split
      * at semicolons, so none may have one inside a string.
      */
-    void script(String name) throws SQLException {
+    void runScript(String name) throws SQLException {
         try (InputStream in = Sql.class.getResourceAsStream(name);
                 Statement statement = connection.createStatement()) {
             if (in == null) {
@@ -129,7 +130,7 @@ final class Sql {
         }
     }
 
-    private static PreparedStatement set(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+    private static PreparedStatement bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             statement.setObject(i + 1, values[i]);
         }

@@ -19,31 +19,31 @@ final class SqliteConnection implements AutoCloseable {
     private static final String NO_TRANSACTION = "";
 
     /** The size to which the write-ahead log is truncated once no reader needs its content. */
-    private static final int LOG_BYTES = 64 << 20;
+    private static final int WAL_SIZE_LIMIT_BYTES = 64 << 20;
 
     private final Path file;
     private final Sql sql;
-    private final String begin;
+    private final String beginStatement;
     private volatile boolean failed;
 
-    private SqliteConnection(Path file, Duration busyTimeout, String begin) {
+    private SqliteConnection(Path file, Duration busyTimeout, String beginStatement) {
         this.file = file;
-        this.begin = begin;
+        this.beginStatement = beginStatement;
         SqliteStore.requireLibrary();
         SQLiteConfig config = new SQLiteConfig();
         config.setGetGeneratedKeys(false); // Otherwise the driver queries the row ID after every insert.
         config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));
-        if (begin.equals(NO_TRANSACTION)) {
+        if (beginStatement.equals(NO_TRANSACTION)) {
             config.setReadOnly(true);
         } else {
             config.setJournalMode(SQLiteConfig.JournalMode.WAL);
             config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
-            config.setJournalSizeLimit(LOG_BYTES);
+            config.setJournalSizeLimit(WAL_SIZE_LIMIT_BYTES);
         }
         try {
             this.sql = new Sql(config.createConnection("jdbc:sqlite:" + file));
         } catch (SQLException e) {
-            throw explain(file, e);
+            throw translate(file, e);
         }
     }
 
@@ -65,13 +65,13 @@ final class SqliteConnection implements AutoCloseable {
     /** Runs a transaction and commits it, or rolls it back if it fails. */
     synchronized <T> T run(Database.Transaction<T> transaction) {
         try {
-            if (begin.equals(NO_TRANSACTION)) {
-                return transaction.in(sql);
+            if (beginStatement.equals(NO_TRANSACTION)) {
+                return transaction.execute(sql);
             }
-            sql.execute(begin);
+            sql.execute(beginStatement);
             boolean committed = false;
             try {
-                T result = transaction.in(sql);
+                T result = transaction.execute(sql);
                 // The driver's commit() would immediately begin the next transaction, and so hold the lock forever.
                 sql.execute("COMMIT");
                 committed = true;
@@ -82,8 +82,8 @@ final class SqliteConnection implements AutoCloseable {
                 }
             }
         } catch (SQLException e) {
-            failed = failed || !isPassing(code(e));
-            throw explain(file, e);
+            failed = failed || !isTransient(code(e));
+            throw translate(file, e);
         }
     }
 
@@ -99,7 +99,7 @@ final class SqliteConnection implements AutoCloseable {
         try {
             sql.execute("PRAGMA wal_checkpoint");
         } catch (SQLException e) {
-            throw explain(file, e);
+            throw translate(file, e);
         }
     }
 
@@ -111,7 +111,7 @@ final class SqliteConnection implements AutoCloseable {
         return failed;
     }
 
-    private static boolean isPassing(SQLiteErrorCode code) {
+    private static boolean isTransient(SQLiteErrorCode code) {
         return switch (code) {
             case SQLITE_BUSY, SQLITE_LOCKED, SQLITE_FULL -> true;
             default -> false;
@@ -131,17 +131,17 @@ final class SqliteConnection implements AutoCloseable {
         }
     }
 
-    private static StoreException explain(Path file, SQLException e) {
+    private static StoreException translate(Path file, SQLException e) {
         Throwable cause = e.getCause(); // The cause explains why the driver's native library could not be loaded.
         String detail = e.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
         BiFunction<String, String, StoreException> failure =
                 (problem, remedy) -> new StoreFailure(file, problem, remedy, detail, e);
-        String refill = "delete it to have it rebuilt from the journal";
+        String rebuildRemedy = "delete it to have it rebuilt from the journal";
         return switch (code(e)) {
             case SQLITE_BUSY, SQLITE_LOCKED ->
                 failure.apply("is locked by another program", "end that program's transaction");
-            case SQLITE_NOTADB -> failure.apply("is not a SQLite database", refill);
-            case SQLITE_CORRUPT -> failure.apply("is damaged", refill);
+            case SQLITE_NOTADB -> failure.apply("is not a SQLite database", rebuildRemedy);
+            case SQLITE_CORRUPT -> failure.apply("is damaged", rebuildRemedy);
             case SQLITE_FULL -> failure.apply("does not fit on the disk", "free some space");
             case SQLITE_CANTOPEN ->
                 failure.apply(

@@ -26,14 +26,14 @@ final class SqliteFile implements Database {
     /**
      * The open connections and the identity of their files.
      *
-     * @param main file key of the database; null if it disappeared right after opening
-     * @param wal file key of its write-ahead log
+     * @param databaseKey file key of the database; null if it disappeared right after opening
+     * @param walKey file key of its write-ahead log
      */
     private record Connections(
-            SqliteConnection writing,
-            SqliteConnection reading,
-            @Nullable Object main,
-            @Nullable Object wal) {}
+            SqliteConnection writer,
+            SqliteConnection reader,
+            @Nullable Object databaseKey,
+            @Nullable Object walKey) {}
 
     private final Path file;
     private final Duration busyTimeout;
@@ -62,18 +62,18 @@ final class SqliteFile implements Database {
 
     @Override
     public <T> T read(Transaction<T> transaction) {
-        return current().reading.run(transaction);
+        return current().reader.run(transaction);
     }
 
     @Override
     public void write(Change change) {
-        current().writing.change(change);
+        current().writer.change(change);
     }
 
     /** See {@link SqliteConnection#force}. */
     @Override
     public void force() {
-        current().writing.force();
+        current().writer.force();
     }
 
     /**
@@ -85,53 +85,53 @@ final class SqliteFile implements Database {
         if (closed) {
             throw new StoreException(file + " was closed");
         }
-        Connections open = connections;
-        if (open != null && (snapshot || !isStale(open))) {
-            return open;
+        Connections existing = connections;
+        if (existing != null && (snapshot || !isStale(existing))) {
+            return existing;
         }
-        if (open != null) {
+        if (existing != null) {
             LOG.warn("{} was removed or replaced, or has failed; reopening it", file);
             connections = null;
-            close(open);
-            removeRemains(open);
+            close(existing);
+            removeLeftoverWal(existing);
         }
         Connections opened = snapshot ? openSnapshot() : open();
         connections = opened;
         return opened;
     }
 
-    private boolean isStale(Connections open) {
-        return open.main == null
-                || !open.main.equals(identity(file))
-                || !Objects.equals(open.wal, identity(wal()))
-                || open.reading.hasFailed()
-                || open.writing.hasFailed();
+    private boolean isStale(Connections existing) {
+        return existing.databaseKey == null
+                || !existing.databaseKey.equals(fileKey(file))
+                || !Objects.equals(existing.walKey, fileKey(wal()))
+                || existing.reader.hasFailed()
+                || existing.writer.hasFailed();
     }
 
     private Connections open() {
-        SqliteConnection writing = SqliteConnection.writer(file, busyTimeout);
-        SqliteConnection reading = null;
+        SqliteConnection writer = SqliteConnection.writer(file, busyTimeout);
+        SqliteConnection reader = null;
         try {
-            reading = SqliteConnection.reader(file, busyTimeout);
-            if (reading.run(sql -> schema.isBehind(sql, file.toString()))) {
-                writing.change(schema::migrate);
+            reader = SqliteConnection.reader(file, busyTimeout);
+            if (reader.run(sql -> schema.needsMigration(sql, file.toString()))) {
+                writer.change(schema::migrate);
             }
-            return new Connections(writing, reading, identity(file), identity(wal()));
+            return new Connections(writer, reader, fileKey(file), fileKey(wal()));
         } catch (StoreException e) {
-            SafeClose.close(reading);
-            writing.close();
+            SafeClose.close(reader);
+            writer.close();
             throw e;
         }
     }
 
-    private void removeRemains(Connections closed) {
-        if (closed.main == null || closed.main.equals(identity(file))) {
+    private void removeLeftoverWal(Connections previous) {
+        if (previous.databaseKey == null || previous.databaseKey.equals(fileKey(file))) {
             return;
         }
         try {
-            if (closed.wal != null && closed.wal.equals(identity(wal()))) {
+            if (previous.walKey != null && previous.walKey.equals(fileKey(wal()))) {
                 Files.deleteIfExists(wal());
-                Files.deleteIfExists(beside("-shm"));
+                Files.deleteIfExists(sibling("-shm"));
             }
         } catch (IOException e) {
             throw new StoreException(
@@ -140,22 +140,22 @@ final class SqliteFile implements Database {
     }
 
     private Path wal() {
-        return beside("-wal");
+        return sibling("-wal");
     }
 
-    private Path beside(String suffix) {
+    private Path sibling(String suffix) {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 
     private Connections openSnapshot() {
-        SqliteConnection reading = SqliteConnection.readOnly(file, busyTimeout);
+        SqliteConnection reader = SqliteConnection.readOnly(file, busyTimeout);
         try {
-            reading.change(sql -> sql.execute("BEGIN")); // One transaction spans the life of the connection.
+            reader.change(sql -> sql.execute("BEGIN")); // One transaction spans the life of the connection.
 
-            reading.change(sql -> schema.makeReadable(sql, file.toString()));
-            return new Connections(reading, reading, null, null);
+            reader.change(sql -> schema.makeReadable(sql, file.toString()));
+            return new Connections(reader, reader, null, null);
         } catch (StoreException e) {
-            reading.close();
+            reader.close();
             throw e;
         }
     }
@@ -164,7 +164,7 @@ final class SqliteFile implements Database {
      * Returns the file key, or null if the file does not exist. Falls back to the path on file systems without keys,
      * where an open file cannot be deleted.
      */
-    private static @Nullable Object identity(Path file) {
+    private static @Nullable Object fileKey(Path file) {
         try {
             Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             return key == null ? file : key;
@@ -175,9 +175,9 @@ final class SqliteFile implements Database {
         }
     }
 
-    private static void close(Connections open) {
-        open.reading.close();
-        open.writing.close();
+    private static void close(Connections existing) {
+        existing.reader.close();
+        existing.writer.close();
     }
 
     @Override

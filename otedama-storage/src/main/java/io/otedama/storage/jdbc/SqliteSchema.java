@@ -36,7 +36,7 @@ enum SqliteSchema {
      * Temporary views and tables that present an older schema as the newest to read-only clients, each mapped to the
      * schema version that made it unnecessary.
      */
-    private static final Map<String, Integer> AS_NOW = Map.of(
+    private static final Map<String, Integer> COMPATIBILITY_VIEWS = Map.of(
             "CREATE TEMP VIEW credit AS SELECT b.sequence AS block_sequence, c.account_id, c.owed, c.direct"
                     + " FROM main.block b CROSS JOIN main.credit c ON c.block_hash = b.hash",
             5,
@@ -59,16 +59,16 @@ enum SqliteSchema {
      *
      * @throws StoreException if the database belongs to a newer version or another program
      */
-    boolean isBehind(Sql sql, String file) throws SQLException {
-        int version = sql.number("PRAGMA user_version");
-        int application = sql.number("PRAGMA application_id");
-        boolean used = sql.number("SELECT count(*) FROM sqlite_master") > 0;
-        if (version > SCRIPTS.size() && (application == APPLICATION_ID || !used)) {
+    boolean needsMigration(Sql sql, String file) throws SQLException {
+        int version = sql.queryInt("PRAGMA user_version");
+        int application = sql.queryInt("PRAGMA application_id");
+        boolean hasTables = sql.queryInt("SELECT count(*) FROM sqlite_master") > 0;
+        if (version > SCRIPTS.size() && (application == APPLICATION_ID || !hasTables)) {
             throw new StoreException(
                     file + " has schema " + version + " of a newer Otedama, this version supports up to "
                             + SCRIPTS.size() + ": upgrade Otedama, or delete the file to have it rebuilt");
         }
-        if (application != APPLICATION_ID && (used || version != 0 || application != 0)) {
+        if (application != APPLICATION_ID && (hasTables || version != 0 || application != 0)) {
             throw new StoreFailure(file, "is the database of another program", "give the store a file of its own");
         }
         return version < SCRIPTS.size();
@@ -80,13 +80,13 @@ enum SqliteSchema {
      * @throws StoreException if the database has no readable tables or belongs to another program
      */
     void makeReadable(Sql sql, String file) throws SQLException {
-        boolean isBehind = isBehind(sql, file);
-        int version = sql.number("PRAGMA user_version");
-        if (isBehind && version == 0) {
+        boolean needsMigration = needsMigration(sql, file);
+        int version = sql.queryInt("PRAGMA user_version");
+        if (needsMigration && version == 0) {
             throw new StoreException(file + " has no tables yet: start the pool, or use `store rebuild`");
         }
 
-        for (Map.Entry<String, Integer> view : AS_NOW.entrySet()) {
+        for (Map.Entry<String, Integer> view : COMPATIBILITY_VIEWS.entrySet()) {
             if (version < view.getValue()) {
                 sql.execute(view.getKey());
             }
@@ -99,15 +99,15 @@ enum SqliteSchema {
     }
 
     /** Migrates only up to the given schema version, as an older release would. */
-    void migrate(Sql sql, int newest) throws SQLException {
-        int version = sql.number("PRAGMA user_version");
+    void migrate(Sql sql, int targetVersion) throws SQLException {
+        int version = sql.queryInt("PRAGMA user_version");
 
-        for (String name : SCRIPTS.subList(Math.min(version, newest), newest)) {
+        for (String name : SCRIPTS.subList(Math.min(version, targetVersion), targetVersion)) {
             if (this == MERGED || !name.equals(MERGED_ONLY)) {
-                sql.script("sqlite/" + name);
+                sql.runScript("sqlite/" + name);
             }
         }
         sql.execute("PRAGMA application_id = " + APPLICATION_ID);
-        sql.execute("PRAGMA user_version = " + newest);
+        sql.execute("PRAGMA user_version = " + targetVersion);
     }
 }

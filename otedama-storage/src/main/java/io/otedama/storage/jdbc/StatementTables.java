@@ -88,7 +88,7 @@ final class StatementTables {
 
     /** Returns whether the store applied journal records before it started keeping statements. */
     boolean lacksEarlierLines() throws SQLException {
-        return sql.number("SELECT count(*) FROM statement_start") > 0;
+        return sql.queryInt("SELECT count(*) FROM statement_start") > 0;
     }
 
     private boolean isComplete(long fromMillis) throws SQLException {

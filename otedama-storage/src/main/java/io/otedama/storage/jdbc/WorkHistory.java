@@ -26,17 +26,17 @@ final class WorkHistory {
     /** The pseudo account ID for the sum of all accounts. No real account has it. */
     static final long WHOLE_POOL = 0;
 
-    private static final String CELLS = "SELECT account_id, bucket, work_hi, work_lo, shares FROM work";
+    private static final String SELECT_CELLS = "SELECT account_id, bucket, work_hi, work_lo, shares FROM work";
 
     private final Sql sql;
-    private final ToLongFunction<String> accounts;
+    private final ToLongFunction<String> accountIds;
 
     /**
-     * @param accounts maps an account name to its row ID
+     * @param accountIds maps an account name to its row ID
      */
-    WorkHistory(Sql sql, ToLongFunction<String> accounts) {
+    WorkHistory(Sql sql, ToLongFunction<String> accountIds) {
         this.sql = sql;
-        this.accounts = accounts;
+        this.accountIds = accountIds;
     }
 
     /** Work to add to one row of the hashrate history. */
@@ -44,28 +44,28 @@ final class WorkHistory {
 
     void add(List<StoredWork> rows) throws SQLException {
         Optional<Long> stored = sql.first("SELECT newest_millis FROM history", row -> row.getLong(1));
-        long before = stored.orElse(0L);
-        long newest = newestCorroborated(before, rows);
+        long previousNewest = stored.orElse(0L);
+        long newest = newestCorroborated(previousNewest, rows);
         // PostgreSQL's view joins the history row, so it must exist.
-        if (newest > before || (stored.isEmpty() && !rows.isEmpty())) {
-            age(before, newest);
+        if (newest > previousNewest || (stored.isEmpty() && !rows.isEmpty())) {
+            applyRetention(previousNewest, newest);
         }
         List<Cell> cells = new ArrayList<>();
-        Map<Long, StoredWork> whole = new LinkedHashMap<>();
+        Map<Long, StoredWork> poolTotals = new LinkedHashMap<>();
         for (StoredWork row : rows) {
             if (row.bucketMillis() >= StoredWork.keptFrom(newest)) {
-                boolean old = row.bucketMillis() < StoredWork.hourlyBefore(newest);
-                StoredWork kept = old ? row.inItsHour() : row;
-                cells.add(new Cell(accounts.applyAsLong(row.account()), kept));
-                whole.merge(kept.bucketMillis(), kept, WorkHistory::together);
+                boolean isHourly = row.bucketMillis() < StoredWork.hourlyBefore(newest);
+                StoredWork retained = isHourly ? row.inItsHour() : row;
+                cells.add(new Cell(accountIds.applyAsLong(row.account()), retained));
+                poolTotals.merge(retained.bucketMillis(), retained, WorkHistory::sum);
             }
         }
-        whole.values().forEach(row -> cells.add(new Cell(WHOLE_POOL, row)));
+        poolTotals.values().forEach(row -> cells.add(new Cell(WHOLE_POOL, row)));
         write(cells);
     }
 
-    private long newestCorroborated(long before, List<StoredWork> rows) throws SQLException {
-        long newest = before;
+    private long newestCorroborated(long previousNewest, List<StoredWork> rows) throws SQLException {
+        long newest = previousNewest;
         NavigableSet<Long> added = new TreeSet<>();
         for (StoredWork row : rows) {
             long millis = row.bucketMillis();
@@ -107,19 +107,19 @@ final class WorkHistory {
         return new StoredWork(account, millis(bucket), length, work, shares);
     }
 
-    private static StoredWork together(StoredWork a, StoredWork b) {
+    private static StoredWork sum(StoredWork a, StoredWork b) {
         long shares = Math.addExact(a.shares(), b.shares());
         return new StoredWork("", a.bucketMillis(), a.lengthMillis(), a.work().plus(b.work()), shares);
     }
 
-    private void age(long before, long newest) throws SQLException {
+    private void applyRetention(long previousNewest, long newest) throws SQLException {
         sql.update(
                 "INSERT INTO history (only_row, newest_millis) VALUES (1, ?)"
                         + " ON CONFLICT (only_row) DO UPDATE SET newest_millis = excluded.newest_millis",
                 newest);
         sql.update("DELETE FROM work WHERE bucket < ?", bucket(StoredWork.keptFrom(newest)));
         long end = StoredWork.hourlyBefore(newest);
-        Optional<Long> next = firstBucket(StoredWork.hourlyBefore(before), end);
+        Optional<Long> next = firstBucket(StoredWork.hourlyBefore(previousNewest), end);
         while (next.isPresent()) {
             long hour = StoredWork.hourOf(next.get());
             mergeHour(hour);
@@ -138,7 +138,7 @@ final class WorkHistory {
     private void mergeHour(long hour) throws SQLException {
         long from = bucket(hour);
         long end = bucket(hour + StoredWork.HOUR_MILLIS);
-        List<Cell> cells = sql.list(CELLS + " WHERE bucket >= ? AND bucket < ?", WorkHistory::cell, from, end);
+        List<Cell> cells = sql.list(SELECT_CELLS + " WHERE bucket >= ? AND bucket < ?", WorkHistory::cell, from, end);
         sql.update("DELETE FROM work WHERE bucket >= ? AND bucket < ?", from, end);
         write(cells.stream()
                 .map(cell -> new Cell(cell.account, cell.work.inItsHour()))
@@ -158,7 +158,7 @@ final class WorkHistory {
         Map<Long, Map<Long, StoredWork>> buckets = new TreeMap<>();
         for (Cell cell : cells) {
             buckets.computeIfAbsent(cell.work.bucketMillis(), millis -> new TreeMap<>())
-                    .merge(cell.account, cell.work, WorkHistory::together);
+                    .merge(cell.account, cell.work, WorkHistory::sum);
         }
         sql.batch(
                 "INSERT INTO work (bucket, account_id, work_hi, work_lo, shares) VALUES (?, ?, ?, ?, ?)"
@@ -169,13 +169,13 @@ final class WorkHistory {
     }
 
     private void writeSums(long bucket, Map<Long, StoredWork> byAccount, Sql.Batch insert) throws SQLException {
-        String question = CELLS + " WHERE bucket = ? AND account_id IN";
-        for (Cell there : sql.listByKeys(question, byAccount.keySet(), WorkHistory::cell, bucket)) {
-            byAccount.merge(there.account, there.work, WorkHistory::together);
+        String query = SELECT_CELLS + " WHERE bucket = ? AND account_id IN";
+        for (Cell existing : sql.listByKeys(query, byAccount.keySet(), WorkHistory::cell, bucket)) {
+            byAccount.merge(existing.account, existing.work, WorkHistory::sum);
         }
         for (Map.Entry<Long, StoredWork> sum : byAccount.entrySet()) {
-            StoredWork all = sum.getValue();
-            insert.add(bucket, sum.getKey(), all.work().hi(), all.work().lo(), all.shares());
+            StoredWork total = sum.getValue();
+            insert.add(bucket, sum.getKey(), total.work().hi(), total.work().lo(), total.shares());
         }
     }
 }

@@ -51,20 +51,20 @@ final class ArchiveColumns {
     private static final int FLAGS = 4;
     private static final int TARGET = 8;
 
-    private static final int TIME_AT = 16;
-    private static final int JOB_AT = 24;
-    private static final int WORKER_AT = 32;
-    private static final int FLAGS_AT = 36;
-    private static final int HASH_AT = 40;
+    private static final int TIME_OFFSET = 16;
+    private static final int JOB_OFFSET = 24;
+    private static final int WORKER_OFFSET = 32;
+    private static final int FLAGS_OFFSET = 36;
+    private static final int HASH_OFFSET = 40;
     private static final int HASH_BYTES = 32;
-    private static final int TARGET_AT = 72;
+    private static final int TARGET_OFFSET = 72;
     private static final int TARGET_BYTES = 28;
-    private static final int BITS_AT = 100;
+    private static final int BITS_OFFSET = 100;
 
     /** The length, type and format fields of a share record, read as one {@code long}. */
-    private static final long SHARE = ShareRecord.BYTES | (long) RecordType.SHARE.code() << 32 | 1L << 40;
+    private static final long SHARE_PREFIX = ShareRecord.BYTES | (long) RecordType.SHARE.code() << 32 | 1L << 40;
 
-    private static final int WORKERS = 1 << 16;
+    private static final int WORKER_SLOTS = 1 << 16;
 
     private final Column[] columns = new Column[COUNT];
 
@@ -72,11 +72,11 @@ final class ArchiveColumns {
      * The index of each worker's last target, or 0 if it has none. Workers whose IDs have the same low 16 bits share a
      * slot.
      */
-    private final int[] lastTargets = new int[WORKERS];
+    private final int[] lastTargets = new int[WORKER_SLOTS];
 
     private final Map<ByteBuffer, Integer> targets = new HashMap<>();
     private final RecordView other = new RecordView();
-    private long run;
+    private long shareRunLength;
     private long lastMillis;
     private long lastJob;
     private int lastBits;
@@ -85,80 +85,81 @@ final class ArchiveColumns {
         Arrays.setAll(columns, i -> new Column());
     }
 
-    private static int placeOf(int worker) {
-        return worker & WORKERS - 1;
+    private static int slotOf(int worker) {
+        return worker & WORKER_SLOTS - 1;
     }
 
     /** Returns the offset in a block at which the share columns start. */
-    static int sharesAt(byte[] block) {
+    static int sharesOffset(byte[] block) {
         ByteBuffer lengths = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
         return LENGTHS_BYTES + lengths.getInt(Integer.BYTES * RUNS) + lengths.getInt(Integer.BYTES * RECORDS);
     }
 
     /** Adds a record and returns whether it was a share. */
-    boolean add(ByteBuffer bytes, int at) {
-        if (bytes.getLong(at) == SHARE) {
-            addShare(bytes, at);
-            run++;
+    boolean add(ByteBuffer bytes, int offset) {
+        if (bytes.getLong(offset) == SHARE_PREFIX) {
+            addShare(bytes, offset);
+            shareRunLength++;
             return true;
         }
-        columns[RUNS].putNumber(run);
-        run = 0;
-        columns[RECORDS].put(bytes, at, other.wrap(bytes, at).length());
+        columns[RUNS].putVarint(shareRunLength);
+        shareRunLength = 0;
+        columns[RECORDS].put(bytes, offset, other.wrap(bytes, offset).length());
         return false;
     }
 
-    private void addShare(ByteBuffer bytes, int at) {
-        long millis = bytes.getLong(at + TIME_AT);
-        columns[TIME].putDifference(millis - lastMillis);
+    private void addShare(ByteBuffer bytes, int offset) {
+        long millis = bytes.getLong(offset + TIME_OFFSET);
+        columns[TIME].putSignedVarint(millis - lastMillis);
         lastMillis = millis;
-        int worker = bytes.getInt(at + WORKER_AT);
+        int worker = bytes.getInt(offset + WORKER_OFFSET);
         columns[WORKER].put(worker);
-        columns[WORKER_HIGH].putNumber(worker >>> Byte.SIZE);
+        columns[WORKER_HIGH].putVarint(worker >>> Byte.SIZE);
         int length = HASH_BYTES;
-        while (length > 0 && bytes.get(at + HASH_AT + length - 1) == 0) {
+        while (length > 0 && bytes.get(offset + HASH_OFFSET + length - 1) == 0) {
             length--;
         }
         columns[HASH_LENGTH].put(length);
-        columns[HASH].put(bytes, at + HASH_AT, length);
-        columns[CHANGES].put(changes(bytes, at) | changedTarget(bytes, at + TARGET_AT, placeOf(worker)));
+        columns[HASH].put(bytes, offset + HASH_OFFSET, length);
+        columns[CHANGES].put(
+                encodeChanges(bytes, offset) | encodeTarget(bytes, offset + TARGET_OFFSET, slotOf(worker)));
     }
 
-    private int changes(ByteBuffer bytes, int at) {
+    private int encodeChanges(ByteBuffer bytes, int offset) {
         int changes = 0;
-        long job = bytes.getLong(at + JOB_AT);
+        long job = bytes.getLong(offset + JOB_OFFSET);
         if (job != lastJob) {
             changes |= JOB;
-            columns[CHANGED].putDifference(job - lastJob);
+            columns[CHANGED].putSignedVarint(job - lastJob);
             lastJob = job;
         }
-        int bits = bytes.getInt(at + BITS_AT);
+        int bits = bytes.getInt(offset + BITS_OFFSET);
         if (bits != lastBits) {
             changes |= BITS;
-            columns[CHANGED].putNumber(Integer.toUnsignedLong(bits));
+            columns[CHANGED].putVarint(Integer.toUnsignedLong(bits));
             lastBits = bits;
         }
-        int flags = bytes.getInt(at + FLAGS_AT);
+        int flags = bytes.getInt(offset + FLAGS_OFFSET);
         if (flags != 0) {
             changes |= FLAGS;
-            columns[CHANGED].putNumber(Integer.toUnsignedLong(flags));
+            columns[CHANGED].putVarint(Integer.toUnsignedLong(flags));
         }
         return changes;
     }
 
-    private int changedTarget(ByteBuffer bytes, int at, int place) {
-        ByteBuffer seen = bytes.slice(at, TARGET_BYTES);
-        Integer known = targets.get(seen);
-        if (known == null) {
-            known = targets.size() + 1;
-            targets.put(ByteBuffer.allocate(TARGET_BYTES).put(0, seen, 0, TARGET_BYTES), known);
-            columns[TARGETS].put(bytes, at, TARGET_BYTES);
+    private int encodeTarget(ByteBuffer bytes, int offset, int slot) {
+        ByteBuffer target = bytes.slice(offset, TARGET_BYTES);
+        Integer targetIndex = targets.get(target);
+        if (targetIndex == null) {
+            targetIndex = targets.size() + 1;
+            targets.put(ByteBuffer.allocate(TARGET_BYTES).put(0, target, 0, TARGET_BYTES), targetIndex);
+            columns[TARGETS].put(bytes, offset, TARGET_BYTES);
         }
-        if (known == lastTargets[place]) {
+        if (targetIndex == lastTargets[slot]) {
             return 0;
         }
-        lastTargets[place] = known;
-        columns[CHANGED].putNumber(known);
+        lastTargets[slot] = targetIndex;
+        columns[CHANGED].putVarint(targetIndex);
         return TARGET;
     }
 
@@ -175,22 +176,22 @@ final class ArchiveColumns {
      * Returns the block of all records added since the last call (the length of each column, then the columns) and
      * resets the columns.
      */
-    byte[] take() {
-        columns[RUNS].putNumber(run);
-        ByteBuffer all = ByteBuffer.allocate(size()).order(ByteOrder.LITTLE_ENDIAN);
+    byte[] drainBlock() {
+        columns[RUNS].putVarint(shareRunLength);
+        ByteBuffer buffer = ByteBuffer.allocate(size()).order(ByteOrder.LITTLE_ENDIAN);
         for (Column column : columns) {
-            all.putInt(column.length());
+            buffer.putInt(column.length());
         }
         for (Column column : columns) {
-            column.moveTo(all);
+            column.moveTo(buffer);
         }
         Arrays.fill(lastTargets, 0);
         targets.clear();
-        run = 0;
+        shareRunLength = 0;
         lastMillis = 0;
         lastJob = 0;
         lastBits = 0;
-        return all.array();
+        return buffer.array();
     }
 
     /**
@@ -198,44 +199,44 @@ final class ArchiveColumns {
      * exception.
      */
     static final class Reader {
-        private final ByteBuffer all;
+        private final ByteBuffer buffer;
         private final ByteBuffer[] columns = new ByteBuffer[COUNT];
-        private final int[] lastTargets = new int[WORKERS];
+        private final int[] lastTargets = new int[WORKER_SLOTS];
         private final ByteBuffer share = ByteBuffer.allocate(ShareRecord.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(0, SHARE);
-        private final int recordsAt;
-        private long run;
+                .putLong(0, SHARE_PREFIX);
+        private final int recordsOffset;
+        private long shareRunLength;
         private long sequence;
 
         /**
-         * @param block a block returned by {@link ArchiveColumns#take}
+         * @param block a block returned by {@link ArchiveColumns#drainBlock}
          * @param first the sequence of the block's first record
          */
         Reader(byte[] block, long first) {
-            all = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
-            int at = LENGTHS_BYTES;
+            buffer = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
+            int offset = LENGTHS_BYTES;
             for (int i = 0; i < columns.length; i++) {
-                int length = all.getInt(Integer.BYTES * i);
-                columns[i] = all.slice(at, length).order(ByteOrder.LITTLE_ENDIAN);
-                at += length;
+                int length = buffer.getInt(Integer.BYTES * i);
+                columns[i] = buffer.slice(offset, length).order(ByteOrder.LITTLE_ENDIAN);
+                offset += length;
             }
-            recordsAt = LENGTHS_BYTES + columns[RUNS].capacity();
+            recordsOffset = LENGTHS_BYTES + columns[RUNS].capacity();
             sequence = first - 1;
-            run = Column.number(columns[RUNS]);
+            shareRunLength = Column.readVarint(columns[RUNS]);
         }
 
         /** Points {@code record} at the next record. The caller must not read more records than the block contains. */
         void next(RecordView record) {
             sequence++;
-            if (run > 0) {
-                run--;
+            if (shareRunLength > 0) {
+                shareRunLength--;
                 nextShare();
                 record.wrap(share, 0);
             } else {
-                run = Column.number(columns[RUNS]);
+                shareRunLength = Column.readVarint(columns[RUNS]);
                 ByteBuffer records = columns[RECORDS];
-                record.wrap(all, recordsAt + records.position());
+                record.wrap(buffer, recordsOffset + records.position());
                 records.position(records.position() + record.length());
             }
         }
@@ -243,47 +244,47 @@ final class ArchiveColumns {
         /**
          * Skips the shares up to the next non-share record. Later shares of this block can then no longer be decoded.
          *
-         * @param most the number of records left in the block
+         * @param max the number of records left in the block
          * @return the number of shares skipped
          */
-        int passShares(int most) {
-            int passed = (int) Math.min(run, most);
-            run -= passed;
-            sequence += passed;
-            return passed;
+        int skipShares(int max) {
+            int skipped = (int) Math.min(shareRunLength, max);
+            shareRunLength -= skipped;
+            sequence += skipped;
+            return skipped;
         }
 
         private void nextShare() {
             share.putLong(Long.BYTES, sequence);
-            share.putLong(TIME_AT, share.getLong(TIME_AT) + Column.difference(columns[TIME]));
-            int worker = (columns[WORKER].get() & 0xff) | ((int) Column.number(columns[WORKER_HIGH]) << Byte.SIZE);
-            share.putInt(WORKER_AT, worker);
-            for (int at = HASH_AT; at < HASH_AT + HASH_BYTES; at += Long.BYTES) {
-                share.putLong(at, 0);
+            share.putLong(TIME_OFFSET, share.getLong(TIME_OFFSET) + Column.readSignedVarint(columns[TIME]));
+            int worker = (columns[WORKER].get() & 0xff) | ((int) Column.readVarint(columns[WORKER_HIGH]) << Byte.SIZE);
+            share.putInt(WORKER_OFFSET, worker);
+            for (int offset = HASH_OFFSET; offset < HASH_OFFSET + HASH_BYTES; offset += Long.BYTES) {
+                share.putLong(offset, 0);
             }
             ByteBuffer hash = columns[HASH];
             int length = columns[HASH_LENGTH].get();
-            share.put(HASH_AT, hash, hash.position(), length);
+            share.put(HASH_OFFSET, hash, hash.position(), length);
             hash.position(hash.position() + length);
             int changes = columns[CHANGES].get();
-            change(changes);
-            int target = lastTargets[placeOf(worker)];
+            applyChanges(changes);
+            int target = lastTargets[slotOf(worker)];
             if ((changes & TARGET) != 0) {
-                target = (int) Column.number(columns[CHANGED]);
-                lastTargets[placeOf(worker)] = target;
+                target = (int) Column.readVarint(columns[CHANGED]);
+                lastTargets[slotOf(worker)] = target;
             }
-            share.put(TARGET_AT, columns[TARGETS], TARGET_BYTES * (target - 1), TARGET_BYTES);
+            share.put(TARGET_OFFSET, columns[TARGETS], TARGET_BYTES * (target - 1), TARGET_BYTES);
         }
 
-        private void change(int changes) {
+        private void applyChanges(int changes) {
             ByteBuffer changed = columns[CHANGED];
             if ((changes & JOB) != 0) {
-                share.putLong(JOB_AT, share.getLong(JOB_AT) + Column.difference(changed));
+                share.putLong(JOB_OFFSET, share.getLong(JOB_OFFSET) + Column.readSignedVarint(changed));
             }
             if ((changes & BITS) != 0) {
-                share.putInt(BITS_AT, (int) Column.number(changed));
+                share.putInt(BITS_OFFSET, (int) Column.readVarint(changed));
             }
-            share.putInt(FLAGS_AT, (changes & FLAGS) != 0 ? (int) Column.number(changed) : 0);
+            share.putInt(FLAGS_OFFSET, (changes & FLAGS) != 0 ? (int) Column.readVarint(changed) : 0);
         }
     }
 
@@ -293,39 +294,39 @@ final class ArchiveColumns {
      */
     static final class Column {
         private static final int INITIAL_BYTES = 1 << 12;
-        private static final int MAX_NUMBER_BYTES = 10;
+        private static final int MAX_VARINT_BYTES = 10;
 
         private byte[] bytes = new byte[INITIAL_BYTES];
         private int length;
 
         void put(int value) {
-            makeRoom(1);
+            ensureCapacity(1);
             bytes[length++] = (byte) value;
         }
 
-        void put(ByteBuffer from, int at, int count) {
-            makeRoom(count);
-            from.get(at, bytes, length, count);
+        void put(ByteBuffer from, int offset, int count) {
+            ensureCapacity(count);
+            from.get(offset, bytes, length, count);
             length += count;
         }
 
         /** Writes a varint. Small values take the fewest bytes; a negative value takes 10. */
-        void putNumber(long value) {
-            makeRoom(MAX_NUMBER_BYTES);
-            long left = value;
-            while ((left & ~0x7fL) != 0) {
-                bytes[length++] = (byte) (left | 0x80);
-                left >>>= 7;
+        void putVarint(long value) {
+            ensureCapacity(MAX_VARINT_BYTES);
+            long remaining = value;
+            while ((remaining & ~0x7fL) != 0) {
+                bytes[length++] = (byte) (remaining | 0x80);
+                remaining >>>= 7;
             }
-            bytes[length++] = (byte) left;
+            bytes[length++] = (byte) remaining;
         }
 
         /** Writes a zigzag-encoded varint, which is short for values near zero of either sign. */
-        void putDifference(long value) {
-            putNumber(value << 1 ^ value >> 63);
+        void putSignedVarint(long value) {
+            putVarint(value << 1 ^ value >> 63);
         }
 
-        static long number(ByteBuffer column) {
+        static long readVarint(ByteBuffer column) {
             long value = 0;
             for (int shift = 0; ; shift += 7) {
                 byte next = column.get();
@@ -336,14 +337,14 @@ final class ArchiveColumns {
             }
         }
 
-        static long difference(ByteBuffer column) {
-            long value = number(column);
+        static long readSignedVarint(ByteBuffer column) {
+            long value = readVarint(column);
             return value >>> 1 ^ -(value & 1);
         }
 
-        private void makeRoom(int more) {
-            if (length + more > bytes.length) {
-                bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * bytes.length));
+        private void ensureCapacity(int additional) {
+            if (length + additional > bytes.length) {
+                bytes = Arrays.copyOf(bytes, Math.max(length + additional, 2 * bytes.length));
             }
         }
 

@@ -23,15 +23,16 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
     /** "OTEDARCH" in ASCII, little-endian. */
     private static final long MAGIC = 0x484352414445544fL;
 
-    private static final int CRC = 92;
+    private static final int CRC_OFFSET = 92;
 
     ByteBuffer encode() {
         ByteBuffer bytes = LittleEndian.bytes(BYTES);
-        bytes.putLong(MAGIC).putInt(FORMAT).putInt(segment.cutsHashes() ? 1 : 0);
+        bytes.putLong(MAGIC).putInt(FORMAT).putInt(segment.truncatesHashes() ? 1 : 0);
         bytes.putLong(segment.first()).putLong(last);
         bytes.putLong(segment.voidFrom()).putLong(segment.createdMillis());
         bytes.putLong(firstMillis).putLong(lastMillis).putLong(shares).putLong(others);
-        return bytes.putInt(CRC, CheckedFile.crc(bytes.slice(0, CRC))).rewind();
+        return bytes.putInt(CRC_OFFSET, CheckedFile.crc(bytes.slice(0, CRC_OFFSET)))
+                .rewind();
     }
 
     /**
@@ -46,7 +47,7 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
         ByteBuffer bytes = LittleEndian.bytes(BYTES);
         if (file.read(bytes, 0) < BYTES
                 || bytes.rewind().getLong() != MAGIC
-                || bytes.getInt(CRC) != CheckedFile.crc(bytes.slice(0, CRC))) {
+                || bytes.getInt(CRC_OFFSET) != CheckedFile.crc(bytes.slice(0, CRC_OFFSET))) {
             throw new JournalDamagedException(name, 0, "the archive header is corrupt");
         }
         int version = bytes.getInt();
@@ -54,10 +55,10 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
             throw new JournalException(name + " has archive format " + version + ", but this version of Otedama reads "
                     + FORMAT + "; use the version that wrote it");
         }
-        boolean cutsHashes = bytes.getInt() != 0;
+        boolean truncatesHashes = bytes.getInt() != 0;
         long first = bytes.getLong();
         long last = bytes.getLong();
-        Segment segment = Segment.archive(first, bytes.getLong(), bytes.getLong(), cutsHashes);
+        Segment segment = Segment.archive(first, bytes.getLong(), bytes.getLong(), truncatesHashes);
         return new ArchiveHeader(segment, last, bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
 }

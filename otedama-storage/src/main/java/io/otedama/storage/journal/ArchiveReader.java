@@ -15,13 +15,13 @@ final class ArchiveReader implements RecordFile {
     private final String name;
     private final ArchiveHeader header;
     private final RecordView record = new RecordView();
-    private final ByteBuffer block =
+    private final ByteBuffer blockHeader =
             ByteBuffer.allocate(ArchiveWriter.BLOCK_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private ArchiveColumns.@Nullable Reader records;
     private long position = ArchiveHeader.BYTES;
     private long blockOffset = position;
     private long next;
-    private int left;
+    private int remainingInBlock;
 
     /** @param name the file name to use in messages */
     ArchiveReader(JournalFile file, String name) throws IOException {
@@ -33,25 +33,25 @@ final class ArchiveReader implements RecordFile {
 
     @Override
     public long skipTowards(long sequence) throws IOException {
-        while (left == 0 && next <= header.last()) {
+        while (remainingInBlock == 0 && next <= header.last()) {
             readBlockHeader();
-            if (next + records() > sequence) {
+            if (next + recordCount() > sequence) {
                 break;
             }
-            next += records();
-            position += ArchiveWriter.BLOCK_HEADER_BYTES + packedBytes();
+            next += recordCount();
+            position += ArchiveWriter.BLOCK_HEADER_BYTES + compressedBytes();
         }
         return next;
     }
 
     @Override
-    public long passShares() throws IOException {
+    public long skipShares() throws IOException {
         long before = next;
         while (next <= header.last()) {
-            int passed = current(false).passShares(left);
-            left -= passed;
-            next += passed;
-            if (left > 0) {
+            int skipped = currentBlock(false).skipShares(remainingInBlock);
+            remainingInBlock -= skipped;
+            next += skipped;
+            if (remainingInBlock > 0) {
                 break;
             }
         }
@@ -63,48 +63,48 @@ final class ArchiveReader implements RecordFile {
         if (next > header.last()) {
             return false;
         }
-        ArchiveColumns.Reader now = current(true);
+        ArchiveColumns.Reader blockReader = currentBlock(true);
         try {
-            now.next(record);
+            blockReader.next(record);
         } catch (RuntimeException e) { // Malformed input can cause any unchecked exception in the decoder.
             throw damaged("record " + next + " cannot be decoded: " + e);
         }
-        left--;
+        remainingInBlock--;
         next++;
         return true;
     }
 
     /** Returns the reader of the block that contains the next record, loading the block if necessary. */
-    private ArchiveColumns.Reader current(boolean withShares) throws IOException {
-        return left == 0 || records == null ? readBlock(withShares) : records;
+    private ArchiveColumns.Reader currentBlock(boolean withShares) throws IOException {
+        return remainingInBlock == 0 || records == null ? readBlock(withShares) : records;
     }
 
-    private int packedBytes() {
-        return block.getInt(4);
+    private int compressedBytes() {
+        return blockHeader.getInt(4);
     }
 
     private int blockBytes() {
-        return block.getInt(8);
+        return blockHeader.getInt(8);
     }
 
-    private int records() {
-        return block.getInt(12);
+    private int recordCount() {
+        return blockHeader.getInt(12);
     }
 
     private void readBlockHeader() throws IOException {
         blockOffset = position;
-        boolean whole = file.read(block.clear(), position) == ArchiveWriter.BLOCK_HEADER_BYTES;
-        if (!whole
-                || block.getLong(16) != next
-                || records() < 1
-                || records() > header.last() - next + 1
-                || isNoLength(packedBytes())
-                || isNoLength(blockBytes())) {
+        boolean complete = file.read(blockHeader.clear(), position) == ArchiveWriter.BLOCK_HEADER_BYTES;
+        if (!complete
+                || blockHeader.getLong(16) != next
+                || recordCount() < 1
+                || recordCount() > header.last() - next + 1
+                || isInvalidLength(compressedBytes())
+                || isInvalidLength(blockBytes())) {
             throw damaged("no block of the archive begins with record " + next);
         }
     }
 
-    private static boolean isNoLength(int bytes) {
+    private static boolean isInvalidLength(int bytes) {
         return bytes < 1 || bytes > ArchiveWriter.MAX_BLOCK_BYTES;
     }
 
@@ -115,33 +115,37 @@ final class ArchiveReader implements RecordFile {
      */
     private ArchiveColumns.Reader readBlock(boolean withShares) throws IOException {
         readBlockHeader();
-        ByteBuffer packed = ByteBuffer.allocate(packedBytes());
-        int read = file.read(packed, position + ArchiveWriter.BLOCK_HEADER_BYTES);
+        ByteBuffer compressed = ByteBuffer.allocate(compressedBytes());
+        int read = file.read(compressed, position + ArchiveWriter.BLOCK_HEADER_BYTES);
         CRC32C crc = new CRC32C();
-        crc.update(block.array(), Integer.BYTES, ArchiveWriter.BLOCK_HEADER_BYTES - Integer.BYTES);
-        crc.update(packed.array());
-        if (read < packedBytes() || block.getInt(0) != (int) crc.getValue()) {
+        crc.update(blockHeader.array(), Integer.BYTES, ArchiveWriter.BLOCK_HEADER_BYTES - Integer.BYTES);
+        crc.update(compressed.array());
+        if (read < compressedBytes() || blockHeader.getInt(0) != (int) crc.getValue()) {
             throw damaged("the checksum of the block does not match");
         }
-        records = new ArchiveColumns.Reader(unpack(packed.array(), withShares), next);
-        position += ArchiveWriter.BLOCK_HEADER_BYTES + packedBytes();
-        left = records();
+        records = new ArchiveColumns.Reader(decompress(compressed.array(), withShares), next);
+        position += ArchiveWriter.BLOCK_HEADER_BYTES + compressedBytes();
+        remainingInBlock = recordCount();
         return records;
     }
 
-    private byte[] unpack(byte[] packed, boolean withShares) {
-        byte[] all = new byte[blockBytes()];
+    private byte[] decompress(byte[] compressed, boolean withShares) {
+        byte[] uncompressed = new byte[blockBytes()];
         Inflater inflater = new Inflater(true);
         try {
-            inflater.setInput(packed);
+            inflater.setInput(compressed);
             if (withShares) {
-                unpack(inflater, all, 0, all.length);
+                decompress(inflater, uncompressed, 0, uncompressed.length);
             } else {
-                int lengths = Math.min(ArchiveColumns.LENGTHS_BYTES, all.length);
-                unpack(inflater, all, 0, lengths);
-                unpack(inflater, all, lengths, Math.min(ArchiveColumns.sharesAt(all), all.length));
+                int lengths = Math.min(ArchiveColumns.LENGTHS_BYTES, uncompressed.length);
+                decompress(inflater, uncompressed, 0, lengths);
+                decompress(
+                        inflater,
+                        uncompressed,
+                        lengths,
+                        Math.min(ArchiveColumns.sharesOffset(uncompressed), uncompressed.length));
             }
-            return all;
+            return uncompressed;
         } catch (DataFormatException e) {
             throw damaged("the block cannot be decompressed: " + e.getMessage());
         } finally {
@@ -149,18 +153,18 @@ final class ArchiveReader implements RecordFile {
         }
     }
 
-    private void unpack(Inflater inflater, byte[] all, int from, int to) throws DataFormatException {
+    private void decompress(Inflater inflater, byte[] uncompressed, int from, int to) throws DataFormatException {
         int length = from;
         while (length < to && !inflater.finished() && !inflater.needsInput()) {
-            length += inflater.inflate(all, length, to - length);
+            length += inflater.inflate(uncompressed, length, to - length);
         }
         if (length < to) {
-            throw damaged("the block ends after " + length + " of " + all.length + " bytes");
+            throw damaged("the block ends after " + length + " of " + uncompressed.length + " bytes");
         }
     }
 
-    private JournalDamagedException damaged(String what) {
-        return new JournalDamagedException(name, blockOffset, what);
+    private JournalDamagedException damaged(String problem) {
+        return new JournalDamagedException(name, blockOffset, problem);
     }
 
     @Override

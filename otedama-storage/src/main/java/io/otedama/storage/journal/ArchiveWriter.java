@@ -21,8 +21,8 @@ final class ArchiveWriter implements AutoCloseable {
     /** The maximum block size. A header that claims more is invalid. */
     static final int MAX_BLOCK_BYTES = 8 << 20;
 
-    private static final int FIRST_BYTES = 1 << 16;
-    private static final int FULL_BYTES = MAX_BLOCK_BYTES / 2;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 16;
+    private static final int FULL_BLOCK_BYTES = MAX_BLOCK_BYTES / 2;
 
     private final JournalFile file;
     private final Segment segment;
@@ -30,10 +30,10 @@ final class ArchiveWriter implements AutoCloseable {
     private final RecordView record = new RecordView();
     private final Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
 
-    private byte[] packed = new byte[FIRST_BYTES];
+    private byte[] compressed = new byte[INITIAL_BUFFER_BYTES];
     private long position = ArchiveHeader.BYTES;
-    private long next;
-    private int inBlock;
+    private long nextSequence;
+    private int recordsInBlock;
     private long firstMillis;
     private long lastMillis;
     private long shares;
@@ -41,55 +41,55 @@ final class ArchiveWriter implements AutoCloseable {
     ArchiveWriter(JournalFile file, Segment segment) {
         this.file = file;
         this.segment = segment;
-        this.next = segment.first();
+        this.nextSequence = segment.first();
     }
 
     /** Appends the next record. */
-    void add(ByteBuffer bytes, int at) throws IOException {
-        lastMillis = record.wrap(bytes, at).epochMillis();
-        firstMillis = next == segment.first() ? lastMillis : firstMillis;
-        shares += columns.add(bytes, at) ? 1 : 0;
-        next++;
-        inBlock++;
-        if (inBlock == MAX_BLOCK_RECORDS || columns.size() >= FULL_BYTES) {
-            endBlock();
+    void add(ByteBuffer bytes, int offset) throws IOException {
+        lastMillis = record.wrap(bytes, offset).epochMillis();
+        firstMillis = nextSequence == segment.first() ? lastMillis : firstMillis;
+        shares += columns.add(bytes, offset) ? 1 : 0;
+        nextSequence++;
+        recordsInBlock++;
+        if (recordsInBlock == MAX_BLOCK_RECORDS || columns.size() >= FULL_BLOCK_BYTES) {
+            flushBlock();
         }
     }
 
-    private void endBlock() throws IOException {
-        byte[] block = columns.take();
-        int length = BLOCK_HEADER_BYTES + pack(block);
-        ByteBuffer bytes = ByteBuffer.wrap(packed, 0, length).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.putInt(4, length - BLOCK_HEADER_BYTES).putInt(8, block.length).putInt(12, inBlock);
-        bytes.putLong(16, next - inBlock);
+    private void flushBlock() throws IOException {
+        byte[] block = columns.drainBlock();
+        int length = BLOCK_HEADER_BYTES + compress(block);
+        ByteBuffer bytes = ByteBuffer.wrap(compressed, 0, length).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.putInt(4, length - BLOCK_HEADER_BYTES).putInt(8, block.length).putInt(12, recordsInBlock);
+        bytes.putLong(16, nextSequence - recordsInBlock);
         bytes.putInt(0, CheckedFile.crc(bytes.slice(Integer.BYTES, length - Integer.BYTES)));
         file.write(bytes, position);
         position += length;
-        inBlock = 0;
+        recordsInBlock = 0;
     }
 
-    private int pack(byte[] block) {
+    private int compress(byte[] block) {
         deflater.reset();
         deflater.setInput(block);
         deflater.finish();
         int length = 0;
         while (!deflater.finished()) {
-            int at = BLOCK_HEADER_BYTES + length;
-            if (at == packed.length) {
-                packed = Arrays.copyOf(packed, 2 * at);
+            int offset = BLOCK_HEADER_BYTES + length;
+            if (offset == compressed.length) {
+                compressed = Arrays.copyOf(compressed, 2 * offset);
             }
-            length += deflater.deflate(packed, at, packed.length - at);
+            length += deflater.deflate(compressed, offset, compressed.length - offset);
         }
         return length;
     }
 
     /** Writes the last block and the header, and fsyncs the file. */
     void finish() throws IOException {
-        if (inBlock > 0) {
-            endBlock();
+        if (recordsInBlock > 0) {
+            flushBlock();
         }
-        long others = next - segment.first() - shares;
-        file.write(new ArchiveHeader(segment, next - 1, firstMillis, lastMillis, shares, others).encode(), 0);
+        long others = nextSequence - segment.first() - shares;
+        file.write(new ArchiveHeader(segment, nextSequence - 1, firstMillis, lastMillis, shares, others).encode(), 0);
         file.force();
     }
 

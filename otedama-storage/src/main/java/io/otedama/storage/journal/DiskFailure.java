@@ -19,8 +19,8 @@ final class DiskFailure {
 
     private final JournalDisk disk;
     private final PoolClock clock;
-    private long retryAt;
-    private volatile @Nullable String sentence;
+    private long retryAtNanos;
+    private volatile @Nullable String message;
 
     DiskFailure(JournalDisk disk, PoolClock clock) {
         this.disk = disk;
@@ -29,27 +29,27 @@ final class DiskFailure {
 
     /** Returns a description of the current failure, or null if there is none. Thread-safe. */
     @Nullable
-    String sentence() {
-        return sentence;
+    String message() {
+        return message;
     }
 
-    boolean mayTry() {
-        return sentence == null || clock.nanoTime() - retryAt >= 0;
+    boolean canRetry() {
+        return message == null || clock.nanoTime() - retryAtNanos >= 0;
     }
 
     /** Records that a segment could not be created, and schedules the next attempt. */
-    void begins(IOException cause) {
-        String found = describe(cause);
-        if (sentence == null) {
-            LOG.error("{}", found);
+    void recordFailure(IOException cause) {
+        String description = describe(cause);
+        if (message == null) {
+            LOG.error("{}", description);
         }
-        sentence = found;
-        retryAt = clock.nanoTime() + RETRY_NANOS;
+        message = description;
+        retryAtNanos = clock.nanoTime() + RETRY_NANOS;
     }
 
-    void ends() {
-        if (sentence != null) {
-            sentence = null;
+    void clear() {
+        if (message != null) {
+            message = null;
             LOG.info("Journal {} is writable again", disk.describe(""));
         }
     }
@@ -61,14 +61,14 @@ final class DiskFailure {
         }
         String lower = reason.toLowerCase(Locale.ROOT);
         if (lower.contains("no space left") || lower.contains("quota exceeded") || lower.contains("not enough space")) {
-            return "journal disk full: " + free() + " free space in " + disk.describe("")
+            return "journal disk full: " + describeFreeSpace() + " free space in " + disk.describe("")
                     + "; the pool resumes automatically once space is freed";
         }
         return "journal disk failed: " + reason + " in " + disk.describe("")
                 + "; the pool resumes automatically once the disk is writable";
     }
 
-    private String free() {
+    private String describeFreeSpace() {
         try {
             return (disk.freeBytes() >> 20) + " MiB";
         } catch (IOException e) {

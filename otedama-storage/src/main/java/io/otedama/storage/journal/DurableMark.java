@@ -29,13 +29,13 @@ final class DurableMark implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DurableMark.class);
     private static final int BYTES = 24;
-    private static final int CRC = 20;
+    private static final int CRC_OFFSET = 20;
 
     private final JournalFile file;
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private final ByteBuffer view = bytes.duplicate();
     private final CRC32C crc = new CRC32C();
-    private boolean failed;
+    private boolean failureLogged;
 
     DurableMark(JournalFile file) {
         this.file = file;
@@ -54,7 +54,7 @@ final class DurableMark implements Closeable {
             return null;
         }
 
-        return length == BYTES && bytes.getInt(CRC) == CheckedFile.crc(bytes.slice(0, CRC))
+        return length == BYTES && bytes.getInt(CRC_OFFSET) == CheckedFile.crc(bytes.slice(0, CRC_OFFSET))
                 ? new Position(bytes.getLong(0), bytes.getLong(8), bytes.getInt(16))
                 : null;
     }
@@ -63,13 +63,13 @@ final class DurableMark implements Closeable {
     void write(long acknowledged, long forced, int salt) {
         bytes.putLong(0, acknowledged).putLong(8, forced).putInt(16, salt);
         crc.reset();
-        crc.update(view.limit(CRC).position(0));
-        bytes.putInt(CRC, (int) crc.getValue());
+        crc.update(view.limit(CRC_OFFSET).position(0));
+        bytes.putInt(CRC_OFFSET, (int) crc.getValue());
         try {
             file.write(view.limit(BYTES).position(0), 0);
         } catch (IOException e) {
-            if (!failed) {
-                failed = true;
+            if (!failureLogged) {
+                failureLogged = true;
                 LOG.warn("Cannot write {}; journal readers in other processes will lag: {}", FILE, e.getMessage());
             }
         }

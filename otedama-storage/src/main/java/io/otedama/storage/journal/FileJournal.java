@@ -45,15 +45,15 @@ public final class FileJournal implements ShareJournal {
     private final AutoCloseable lock;
     private final SegmentChain chain;
     private final DurableMark mark;
-    private final DiskFailure trouble;
-    private final FreeSpace space;
+    private final DiskFailure diskFailure;
+    private final FreeSpace freeSpace;
     private final GroupCommit commit;
     private final SegmentArchiver archiver;
     private final boolean dropsOldRecords;
     private final long restoredSequence;
-    private final @Nullable ScheduledExecutorService background;
+    private final @Nullable ScheduledExecutorService forceScheduler;
     private boolean closed;
-    private volatile long retained = 1;
+    private volatile long retainedSequence = 1;
 
     /**
      * Opens the journal, creating its directory and running crash recovery if necessary.
@@ -80,7 +80,7 @@ public final class FileJournal implements ShareJournal {
      */
     public static Optional<ProcessHandle> user(Path directory) {
         try {
-            return new NioDisk(directory).holder();
+            return new NioDisk(directory).lockHolder();
         } catch (IOException e) {
             throw new JournalException("cannot access journal " + directory + ": " + e, e);
         }
@@ -107,16 +107,16 @@ public final class FileJournal implements ShareJournal {
         this.lock = lock;
         durability = config.durability();
         dropsOldRecords = !config.retention().equals(Retention.KEEP_ALL);
-        trouble = new DiskFailure(disk, clock);
-        space = new FreeSpace(disk::freeBytes, clock);
+        diskFailure = new DiskFailure(disk, clock);
+        freeSpace = new FreeSpace(disk::freeBytes, clock);
         JournalRecovery.Recovered recovered = new JournalRecovery(disk, config).recover(clock);
         chain = recovered.chain();
         mark = recovered.mark();
-        commit = new GroupCommit(disk, durability, recovered, trouble);
+        commit = new GroupCommit(disk, durability, recovered, diskFailure);
         restoredSequence = RestoreMarker.pin(disk, recovered.lastSequence());
         archiver = new SegmentArchiver(disk, chain, this);
-        background = durability instanceof Durability.EveryInterval interval
-                ? repeat(interval.window(), this::forceKept)
+        forceScheduler = durability instanceof Durability.EveryInterval interval
+                ? schedulePeriodicForce(interval.window(), this::forceAcknowledged)
                 : null;
     }
 
@@ -141,19 +141,19 @@ public final class FileJournal implements ShareJournal {
 
     @Override
     public synchronized void flush() {
-        commit.flush(retained);
+        commit.flush(retainedSequence);
     }
 
     /** Fsyncs the acknowledged records. In interval mode, the background thread calls this periodically. */
-    synchronized void forceKept() {
+    synchronized void forceAcknowledged() {
         if (!closed) {
-            commit.forceKept();
+            commit.forceAcknowledged();
         }
     }
 
     @Override
     public synchronized void force() {
-        forceKept();
+        forceAcknowledged();
         if (!commit.isForced()) {
             throw new JournalException("journal " + disk.describe("") + " could not be synced to disk (fsync failed)");
         }
@@ -176,13 +176,13 @@ public final class FileJournal implements ShareJournal {
 
     @Override
     public void retain(long sequence) {
-        retained = sequence;
+        retainedSequence = sequence;
     }
 
     /** Compresses the closed segments before this sequence into archives of about a twentieth of their size. */
     @Override
     public void archiveBefore(long sequence) {
-        archiver.upTo(sequence);
+        archiver.archiveBefore(sequence);
     }
 
     /** Like {@link #archiveBefore}, but runs synchronously on the calling thread. */
@@ -196,7 +196,7 @@ public final class FileJournal implements ShareJournal {
      */
     public synchronized void deleteBefore(long sequence) {
         try {
-            chain.deleteBefore(Math.min(sequence, retained));
+            chain.deleteBefore(Math.min(sequence, retainedSequence));
         } catch (IOException e) {
             throw new JournalException("cannot delete old segments of journal " + disk.describe("") + ": " + e, e);
         }
@@ -218,22 +218,22 @@ public final class FileJournal implements ShareJournal {
      */
     @Override
     public ComponentHealth health() {
-        String sentence = trouble.sentence();
+        String failure = diskFailure.message();
         String detail = durableSequence() + " records in " + disk.describe("") + ", " + durability;
         ComponentHealth health;
-        if (sentence != null) {
-            health = ComponentHealth.down("journal", sentence)
+        if (failure != null) {
+            health = ComponentHealth.down("journal", failure)
                     .because(
                             "the journal cannot write shares to disk",
                             "Free disk space or repair the disk; the pool resumes automatically.");
-        } else if (space.isLow()) {
+        } else if (freeSpace.isLow()) {
             health = FreeSpace.nearlyFull("journal", detail + "; the disk is nearly full");
         } else {
             health = ComponentHealth.up("journal", detail);
         }
         return health.with("firstSequence", firstSequence())
                 .with("durableSequence", durableSequence())
-                .with("freeBytes", space.bytes());
+                .with("freeBytes", freeSpace.bytes());
     }
 
     /**
@@ -253,7 +253,7 @@ public final class FileJournal implements ShareJournal {
             try {
                 commit.finish();
             } finally {
-                chain.end();
+                chain.closeSegment();
                 SafeClose.close(mark);
                 SafeClose.close(lock);
             }
@@ -263,14 +263,14 @@ public final class FileJournal implements ShareJournal {
     /** Stops the journal's background threads and nothing else, leaving the files as a kill would. */
     void abandon() {
         archiver.close();
-        if (background != null) {
+        if (forceScheduler != null) {
             // Waits instead of interrupting, because an interrupt would close the file channel.
-            Threads.shutdownAndWait(background, Long.MAX_VALUE);
+            Threads.shutdownAndWait(forceScheduler, Long.MAX_VALUE);
         }
     }
 
     /** Runs {@code force} periodically on a dedicated thread, which keeps running even if the task throws. */
-    static ScheduledExecutorService repeat(Duration window, Runnable force) {
+    static ScheduledExecutorService schedulePeriodicForce(Duration window, Runnable force) {
         RepeatLog log = new RepeatLog(LoggerFactory.getLogger(FileJournal.class));
         Runnable guarded = () -> {
             try {
@@ -281,8 +281,9 @@ public final class FileJournal implements ShareJournal {
                 log.error("force", "Journal fsync failed and will be retried shortly: " + e.getMessage(), e);
             }
         };
-        ScheduledExecutorService thread = Threads.scheduler("otedama-journal-force");
-        var unused = thread.scheduleWithFixedDelay(guarded, window.toNanos(), window.toNanos(), TimeUnit.NANOSECONDS);
-        return thread;
+        ScheduledExecutorService scheduler = Threads.scheduler("otedama-journal-force");
+        var unused =
+                scheduler.scheduleWithFixedDelay(guarded, window.toNanos(), window.toNanos(), TimeUnit.NANOSECONDS);
+        return scheduler;
     }
 }

@@ -17,7 +17,7 @@ final class FrameBatch {
     private static final int INITIAL_BYTES = 64 << 10;
 
     /** A buffer that a large batch has grown beyond this size is shrunk again once it is nearly empty. */
-    private static final int IDLE_BYTES = 4 << 20;
+    private static final int MAX_IDLE_BYTES = 4 << 20;
 
     private ByteBuffer bytes = allocate(INITIAL_BYTES);
     private ByteBuffer view = bytes.duplicate();
@@ -31,24 +31,24 @@ final class FrameBatch {
     /** Appends a record. Returns false and adds nothing if the batch has no room for it. */
     boolean add(RecordView record, long sequence) {
         int length = record.length();
-        int frame = FrameFormat.bytes(length);
-        if (end > MAX_BYTES - frame) {
+        int frameBytes = FrameFormat.frameBytes(length);
+        if (end > MAX_BYTES - frameBytes) {
             return false;
         }
-        if (end + frame > bytes.capacity()) {
-            resize(Math.min(MAX_BYTES, Math.max(2 * bytes.capacity(), end + frame)));
+        if (end + frameBytes > bytes.capacity()) {
+            resize(Math.min(MAX_BYTES, Math.max(2 * bytes.capacity(), end + frameBytes)));
         }
-        bytes.putLong(end + frame - FrameFormat.ALIGNMENT, 0); // Zeroes the padding.
+        bytes.putLong(end + frameBytes - FrameFormat.ALIGNMENT, 0); // Zeroes the padding.
         record.copyTo(bytes, end + FrameFormat.PREFIX_BYTES, sequence);
-        end += frame;
+        end += frameBytes;
         return true;
     }
 
     private void resize(int capacity) {
-        ByteBuffer larger = allocate(capacity);
-        larger.put(0, bytes, 0, end);
-        bytes = larger;
-        view = larger.duplicate();
+        ByteBuffer resized = allocate(capacity);
+        resized.put(0, bytes, 0, end);
+        bytes = resized;
+        view = resized.duplicate();
     }
 
     boolean hasPending() {
@@ -104,7 +104,7 @@ final class FrameBatch {
         bytes.put(0, bytes, kept, end - kept);
         end -= kept;
         kept = 0;
-        if (bytes.capacity() > IDLE_BYTES && end < INITIAL_BYTES) {
+        if (bytes.capacity() > MAX_IDLE_BYTES && end < INITIAL_BYTES) {
             resize(INITIAL_BYTES);
         }
     }

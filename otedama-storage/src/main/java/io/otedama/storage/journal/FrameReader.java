@@ -13,20 +13,20 @@ import java.nio.ByteOrder;
  * bytes after it, up to the index {@code filled}, have been read ahead.
  */
 final class FrameReader implements RecordFile {
-    private static final int FIRST_BLOCK_BYTES = 16 << 10;
+    private static final int INITIAL_BLOCK_BYTES = 16 << 10;
     private static final int MAX_BLOCK_BYTES = 1 << 20;
 
     private final JournalFile file;
     private final FrameFormat format;
     private final long first;
     private final RecordView record = new RecordView();
-    private ByteBuffer block = allocate(FIRST_BLOCK_BYTES);
+    private ByteBuffer block = allocate(INITIAL_BLOCK_BYTES);
     private ByteBuffer view = block.duplicate();
     private long blockOffset = Segment.HEADER_BYTES;
     private int filled;
     private int at;
-    private int frame;
-    private int readAhead = FIRST_BLOCK_BYTES;
+    private int frameLength;
+    private int readAhead = INITIAL_BLOCK_BYTES;
 
     FrameReader(JournalFile file, Segment segment) {
         this.file = file;
@@ -50,7 +50,7 @@ final class FrameReader implements RecordFile {
             if (!nextFrame()) {
                 return false;
             }
-        } while (isClose());
+        } while (isCloseMarker());
         return true;
     }
 
@@ -59,21 +59,21 @@ final class FrameReader implements RecordFile {
      * position.
      */
     boolean nextFrame() throws IOException {
-        at += frame;
-        frame = 0;
-        int found = format.check(block, view, at, filled);
-        while (found < 0) {
-            if (!read(-found)) {
+        at += frameLength;
+        frameLength = 0;
+        int result = format.check(block, view, at, filled);
+        while (result < 0) {
+            if (!fill(-result)) {
                 return false;
             }
-            found = format.check(block, view, at, filled);
+            result = format.check(block, view, at, filled);
         }
-        frame = found;
-        return found > 0;
+        frameLength = result;
+        return result > 0;
     }
 
     /** Buffers at least this many bytes from the current offset. Returns false if the file ends first. */
-    private boolean read(int needed) throws IOException {
+    private boolean fill(int needed) throws IOException {
         blockOffset += at;
         at = 0;
         int wanted = Math.max(needed, readAhead);
@@ -89,18 +89,18 @@ final class FrameReader implements RecordFile {
 
     /** Discards the read-ahead data, so that the next frame is read from the file again. */
     @Override
-    public void forgetAhead() {
-        blockOffset += at + frame;
+    public void discardReadAhead() {
+        blockOffset += at + frameLength;
         at = 0;
-        frame = 0;
+        frameLength = 0;
         filled = 0;
-        readAhead = FIRST_BLOCK_BYTES;
+        readAhead = INITIAL_BLOCK_BYTES;
     }
 
     /** Moves to a file offset, so that {@link #nextFrame()} reads the frame that starts there. */
     void seek(long offset) {
         long inBlock = offset - blockOffset;
-        frame = 0;
+        frameLength = 0;
         if (inBlock >= 0 && inBlock <= filled) {
             at = (int) inBlock;
         } else {
@@ -112,7 +112,7 @@ final class FrameReader implements RecordFile {
 
     /** Returns the 8 bytes at the current offset, or 0 beyond the end of the file. */
     long peek() throws IOException {
-        if (filled - at < Long.BYTES && !read(Long.BYTES)) {
+        if (filled - at < Long.BYTES && !fill(Long.BYTES)) {
             return 0;
         }
         return block.getLong(at);
@@ -125,7 +125,7 @@ final class FrameReader implements RecordFile {
 
     /** Returns the file offset at which the current frame ends. */
     long endOffset() {
-        return blockOffset + at + frame;
+        return blockOffset + at + frameLength;
     }
 
     @Override
@@ -138,12 +138,12 @@ final class FrameReader implements RecordFile {
         return format.sequence(block, at);
     }
 
-    long forced() {
-        return format.forced(block, at);
+    long forcedSequence() {
+        return format.forcedSequence(block, at);
     }
 
-    boolean isClose() {
-        return format.isClose(block, at);
+    boolean isCloseMarker() {
+        return format.isCloseMarker(block, at);
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * <em>kept</em> frames. Later records, up to {@code lastAppended}, are <em>pending</em>: they exist only in memory
  * until the next flush.
  *
- * <p>A batch with a record that affects money (see {@link #isMoney}) is fsynced in every durability mode, together with
+ * <p>A batch with a record that affects money (see {@link #affectsMoney}) is fsynced in every durability mode, together with
  * everything before it.
  */
 final class GroupCommit {
@@ -32,18 +32,18 @@ final class GroupCommit {
     private final Durability durability;
     private final SegmentChain chain;
     private final DurableMark mark;
-    private final DiskFailure trouble;
+    private final DiskFailure diskFailure;
     private final FrameBatch batch = new FrameBatch();
     private final ShareRecord share = new ShareRecord();
-    private boolean pendingIsMoney;
+    private boolean pendingAffectsMoney;
     private long lastAppended;
     private long forced;
     private volatile long acknowledged;
 
-    GroupCommit(JournalDisk disk, Durability durability, JournalRecovery.Recovered recovered, DiskFailure trouble) {
+    GroupCommit(JournalDisk disk, Durability durability, JournalRecovery.Recovered recovered, DiskFailure diskFailure) {
         this.disk = disk;
         this.durability = durability;
-        this.trouble = trouble;
+        this.diskFailure = diskFailure;
         chain = recovered.chain();
         mark = recovered.mark();
         lastAppended = recovered.lastSequence();
@@ -64,7 +64,7 @@ final class GroupCommit {
         if (!batch.add(record, lastAppended + 1)) {
             throw new JournalException("a batch holds at most " + FrameBatch.MAX_BYTES + " bytes; flush first");
         }
-        pendingIsMoney |= isMoney(record);
+        pendingAffectsMoney |= affectsMoney(record);
         return ++lastAppended;
     }
 
@@ -78,50 +78,50 @@ final class GroupCommit {
             return;
         }
         try {
-            SegmentWriter writer = writerWithRoom(retained);
+            SegmentWriter writer = writableSegment(retained);
             writer.write(batch.pending(writer.format(), forced));
             if (mustForce()) {
                 writer.force();
                 forced = lastAppended;
             }
         } catch (IOException e) {
-            throw takenBack(e);
+            throw rollBack(e);
         }
         if (forced < lastAppended) {
             batch.keepPending();
         } else {
             batch.clear();
         }
-        pendingIsMoney = false;
+        pendingAffectsMoney = false;
         acknowledge();
     }
 
     private boolean mustForce() {
-        return pendingIsMoney || durability instanceof Durability.EveryBatch || batch.keptBytes() > MAX_KEPT_BYTES;
+        return pendingAffectsMoney || durability instanceof Durability.EveryBatch || batch.keptBytes() > MAX_KEPT_BYTES;
     }
 
-    private SegmentWriter writerWithRoom(long retained) throws IOException {
-        if (chain.writer() == null && trouble.mayTry()) {
-            beginVoiding();
+    private SegmentWriter writableSegment(long retained) throws IOException {
+        if (chain.writer() == null && diskFailure.canRetry()) {
+            startVoidingSegment();
         }
         SegmentWriter writer = chain.writer();
         if (writer == null) {
             throw new IOException("there is no segment to write to");
         }
-        boolean isOlder = writer.segment().version() != FrameFormat.NEWEST;
-        return isOlder || writer.isFullFor(batch.pendingBytes()) ? roll(writer, retained) : writer;
+        boolean isOlderVersion = writer.segment().version() != FrameFormat.CURRENT_VERSION;
+        return isOlderVersion || writer.isFullFor(batch.pendingBytes()) ? rollSegment(writer, retained) : writer;
     }
 
-    private SegmentWriter roll(SegmentWriter full, long retained) throws IOException {
+    private SegmentWriter rollSegment(SegmentWriter full, long retained) throws IOException {
         if (forced < acknowledged) {
             full.force();
             forced = acknowledged;
             batch.releaseKept();
         }
-        chain.end();
+        chain.closeSegment();
         boolean isEmpty = full.segment().first() == acknowledged + 1; // The new segment replaces an empty one.
         SegmentWriter next =
-                chain.begin(acknowledged + 1, isEmpty ? full.segment().voidFrom() : 0, batch, forced);
+                chain.startSegment(acknowledged + 1, isEmpty ? full.segment().voidFrom() : 0, batch, forced);
         chain.applyRetention(retained);
         return next;
     }
@@ -135,37 +135,38 @@ final class GroupCommit {
      * Rolls back the pending batch, records the rollback on disk for later readers if possible, and returns the
      * exception to throw.
      */
-    private JournalException takenBack(IOException cause) {
+    private JournalException rollBack(IOException cause) {
         long count = lastAppended - acknowledged;
         batch.dropPending();
-        pendingIsMoney = false;
+        pendingAffectsMoney = false;
         lastAppended = acknowledged;
         if (chain.writer() != null) {
-            endByFailure(cause);
-        } else if (trouble.sentence() == null) {
-            trouble.begins(cause);
+            closeFailedSegment(cause);
+        } else if (diskFailure.message() == null) {
+            diskFailure.recordFailure(cause);
         }
-        String now = trouble.sentence();
+        String failure = diskFailure.message();
         return new JournalException(
-                count + " records were not written: " + cause.getMessage() + (now == null ? "" : "; " + now), cause);
+                count + " records were not written: " + cause.getMessage() + (failure == null ? "" : "; " + failure),
+                cause);
     }
 
-    private void endByFailure(IOException cause) {
+    private void closeFailedSegment(IOException cause) {
         LOG.error(
                 "Journal segment {} was closed after a failed write or fsync: {}",
                 disk.describe(chain.catalog().last().name()),
                 cause.getMessage());
-        chain.end();
-        beginVoiding();
+        chain.closeSegment();
+        startVoidingSegment();
     }
 
     private void resume() {
-        if (trouble.mayTry()) {
-            beginVoiding();
+        if (diskFailure.canRetry()) {
+            startVoidingSegment();
         }
-        String still = trouble.sentence();
-        if (still != null) {
-            throw new JournalException(still);
+        String failure = diskFailure.message();
+        if (failure != null) {
+            throw new JournalException(failure);
         }
     }
 
@@ -173,32 +174,32 @@ final class GroupCommit {
      * Starts the segment that follows a failure. It rewrites the acknowledged records that were not yet fsynced and
      * voids all later ones.
      */
-    private void beginVoiding() {
+    private void startVoidingSegment() {
         long first = forced + 1;
         try {
-            chain.begin(first, first, batch, forced);
+            chain.startSegment(first, first, batch, forced);
         } catch (IOException e) {
-            trouble.begins(e);
+            diskFailure.recordFailure(e);
             return;
         }
         forced = acknowledged;
         batch.releaseKept();
-        trouble.ends();
+        diskFailure.clear();
         mark.write(acknowledged, forced, chain.catalog().last().salt());
     }
 
     /** Fsyncs the acknowledged records that are not yet durable or, after a failure, retries starting a new segment. */
-    void forceKept() {
+    void forceAcknowledged() {
         SegmentWriter writer = chain.writer();
         if (writer == null) {
-            if (trouble.mayTry()) {
-                beginVoiding();
+            if (diskFailure.canRetry()) {
+                startVoidingSegment();
             }
         } else if (forced < acknowledged) {
             try {
                 writer.force();
             } catch (IOException e) {
-                endByFailure(e);
+                closeFailedSegment(e);
                 return;
             }
             forced = acknowledged;
@@ -222,13 +223,13 @@ final class GroupCommit {
         lastAppended = acknowledged;
         SegmentWriter writer = chain.writer();
         if (writer == null) {
-            beginVoiding();
+            startVoidingSegment();
         } else if (forced < acknowledged) {
             try {
                 writer.force();
                 forced = acknowledged;
             } catch (IOException e) {
-                endByFailure(e);
+                closeFailedSegment(e);
             }
         }
         if (forced < acknowledged) {
@@ -237,13 +238,13 @@ final class GroupCommit {
         }
         SegmentWriter last = chain.writer();
         if (last != null) {
-            markClose(last);
+            markCleanShutdown(last);
         }
     }
 
-    private void markClose(SegmentWriter writer) {
+    private void markCleanShutdown(SegmentWriter writer) {
         try {
-            writer.write(writer.format().close(acknowledged));
+            writer.write(writer.format().closeMarker(acknowledged));
             writer.force();
         } catch (IOException e) {
             LOG.warn("Could not mark the journal's clean shutdown; no records are lost: {}", e.getMessage());
@@ -256,7 +257,7 @@ final class GroupCommit {
      * coinbase, so it must not be lost. The most recent records of other types may be lost in a power loss if the
      * operator chose a weaker durability mode.
      */
-    private boolean isMoney(RecordView record) {
+    private boolean affectsMoney(RecordView record) {
         return switch (record.type()) {
             case SHARE -> ((ShareRecord) share.wrap(record)).isBlock();
             case WORKER, JOB, BEST_SHARE -> false;

@@ -24,8 +24,8 @@ public record JournalConfig(
      */
     public JournalConfig {
         ConfigChecks checks = new ConfigChecks("journal ");
-        check(checks, "segment size", segmentBytes, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
-        check(checks, "preallocation", preallocationBytes, MIN_PREALLOCATION_BYTES, MAX_PREALLOCATION_BYTES);
+        checkRange(checks, "segment size", segmentBytes, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
+        checkRange(checks, "preallocation", preallocationBytes, MIN_PREALLOCATION_BYTES, MAX_PREALLOCATION_BYTES);
         checks.throwIfAny();
     }
 
@@ -34,9 +34,9 @@ public record JournalConfig(
         this(segmentBytes, preallocationBytes, durability, retention, false);
     }
 
-    private static void check(ConfigChecks checks, String key, long found, long min, long max) {
+    private static void checkRange(ConfigChecks checks, String key, long value, long min, long max) {
         String remedy = "Use " + min + " to " + max + " bytes.";
-        checks.require(found >= min && found <= max, key, found + " bytes are out of range", remedy);
+        checks.require(value >= min && value <= max, key, value + " bytes are out of range", remedy);
     }
 
     /**
@@ -54,15 +54,15 @@ public record JournalConfig(
         return new JournalConfig(segmentBytes, bytes, durability, retention, wholeHashes);
     }
 
-    public JournalConfig withDurability(Durability mode) {
-        return new JournalConfig(segmentBytes, preallocationBytes, mode, retention, wholeHashes);
+    public JournalConfig withDurability(Durability durability) {
+        return new JournalConfig(segmentBytes, preallocationBytes, durability, retention, wholeHashes);
     }
 
-    public JournalConfig withRetention(Retention policy) {
-        return new JournalConfig(segmentBytes, preallocationBytes, durability, policy, wholeHashes);
+    public JournalConfig withRetention(Retention retention) {
+        return new JournalConfig(segmentBytes, preallocationBytes, durability, retention, wholeHashes);
     }
 
-    public JournalConfig withWholeHashes(boolean whole) {
-        return new JournalConfig(segmentBytes, preallocationBytes, durability, retention, whole);
+    public JournalConfig withWholeHashes(boolean wholeHashes) {
+        return new JournalConfig(segmentBytes, preallocationBytes, durability, retention, wholeHashes);
     }
 }

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * are not copied again. Not thread-safe.
  */
 public final class JournalCopy {
-    private static final int ATTEMPTS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     private final JournalDisk journal;
     private final NioDisk copy;
-    private final @Nullable NioDisk earlier;
-    private final Set<String> closed = new HashSet<>();
+    private final @Nullable NioDisk previousCopy;
+    private final Set<String> copiedClosedSegments = new HashSet<>();
     private long lastSequence;
     private int files;
     private long bytes;
@@ -38,13 +38,13 @@ public final class JournalCopy {
      * Prepares a copy.
      *
      * @param copy the target, created if missing; an interrupted copy in it is resumed
-     * @param earlier a previous copy stored in the same way, whose files are hard-linked instead of copied; null if
+     * @param previousCopy a previous copy stored in the same way, whose files are hard-linked instead of copied; null if
      *     there is none
      */
-    public JournalCopy(JournalDisk journal, NioDisk copy, @Nullable NioDisk earlier) {
+    public JournalCopy(JournalDisk journal, NioDisk copy, @Nullable NioDisk previousCopy) {
         this.journal = journal;
         this.copy = copy;
-        this.earlier = earlier;
+        this.previousCopy = previousCopy;
     }
 
     /**
@@ -76,18 +76,18 @@ public final class JournalCopy {
         copy(true, progress);
     }
 
-    private void copy(boolean last, LongConsumer progress) throws IOException {
+    private void copy(boolean includeOpenSegment, LongConsumer progress) throws IOException {
         copy.makeDirectory();
         for (int attempt = 1; ; attempt++) {
             try (JournalReader reader = JournalReader.open(journal)) {
                 var unused = reader.lastSequence(); // Throws if the end of the journal is damaged.
                 List<JournalSegment> segments = reader.segments();
-                List<JournalSegment> unchanging = segments.subList(0, segments.size() - 1);
-                copy(last ? segments : unchanging, progress);
-                unchanging.forEach(segment -> closed.add(nameOf(segment)));
+                List<JournalSegment> closedSegments = segments.subList(0, segments.size() - 1);
+                copy(includeOpenSegment ? segments : closedSegments, progress);
+                closedSegments.forEach(segment -> copiedClosedSegments.add(nameOf(segment)));
                 return;
             } catch (NoSuchFileException e) { // A segment was archived or deleted during the copy.
-                if (attempt == ATTEMPTS) {
+                if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -103,7 +103,7 @@ public final class JournalCopy {
         }
         for (JournalSegment segment : segments) {
             String name = nameOf(segment);
-            if (!closed.contains(name) && !isWholeIn(copy, name) && !isLinked(name)) {
+            if (!copiedClosedSegments.contains(name) && !isCompleteIn(copy, name) && !tryLink(name)) {
                 copyFile(name, segment.lastSequence());
             }
             lastSequence = segment.lastSequence();
@@ -117,10 +117,10 @@ public final class JournalCopy {
     }
 
     /** Returns whether the given copy already contains the complete file. */
-    private boolean isWholeIn(NioDisk other, String name) throws IOException {
-        ByteBuffer expected = head(journal, name);
+    private boolean isCompleteIn(NioDisk other, String name) throws IOException {
+        ByteBuffer expected = readHeader(journal, name);
         try {
-            if (!head(other, name).equals(expected)) {
+            if (!readHeader(other, name).equals(expected)) {
                 return false;
             }
         } catch (NoSuchFileException e) {
@@ -128,36 +128,37 @@ public final class JournalCopy {
         }
         return Segment.isArchiveName(
                         name) // An archive is always complete. There can be thousands, so this avoids listing the
-                              // directory for each.
+                // directory for each.
                 || other.list().stream()
-                        .filter(one -> Segment.isName(one) || Segment.isArchiveName(one))
-                        .anyMatch(one -> Segment.firstOf(one) > Segment.firstOf(name));
+                        .filter(fileName -> Segment.isSegmentName(fileName) || Segment.isArchiveName(fileName))
+                        .anyMatch(fileName -> Segment.firstSequenceOf(fileName) > Segment.firstSequenceOf(name));
     }
 
     /** Returns the file's header, which distinguishes it from any other file of the same name. */
-    private static ByteBuffer head(JournalDisk disk, String name) throws IOException {
-        ByteBuffer head = ByteBuffer.allocate(Segment.HEADER_BYTES);
+    private static ByteBuffer readHeader(JournalDisk disk, String name) throws IOException {
+        ByteBuffer header = ByteBuffer.allocate(Segment.HEADER_BYTES);
         try (JournalFile file = disk.open(name, false)) {
-            int unused = file.read(head, 0);
+            int unused = file.read(header, 0);
         }
-        return head.flip();
+        return header.flip();
     }
 
-    private boolean isLinked(String name) throws IOException {
-        return earlier != null && isWholeIn(earlier, name) && copy.linkFrom(earlier, name);
+    private boolean tryLink(String name) throws IOException {
+        return previousCopy != null && isCompleteIn(previousCopy, name) && copy.linkFrom(previousCopy, name);
     }
 
     private void copyFile(String name, long last) throws IOException {
-        String unfinished = name + Segment.UNFINISHED;
-        copy.copyFrom(journal, name, unfinished);
-        try (JournalFile whole = copy.open(unfinished, true)) {
-            long end = Segment.isArchiveName(name) ? endOfArchive(whole, name, last) : endOfSegment(whole, name, last);
-            whole.truncate(end);
-            whole.force();
+        String tempName = name + Segment.TEMP_SUFFIX;
+        copy.copyFrom(journal, name, tempName);
+        try (JournalFile copied = copy.open(tempName, true)) {
+            long end =
+                    Segment.isArchiveName(name) ? endOfArchive(copied, name, last) : endOfSegment(copied, name, last);
+            copied.truncate(end);
+            copied.force();
             files++;
             bytes += end;
         }
-        copy.rename(unfinished, name);
+        copy.rename(tempName, name);
     }
 
     private long endOfArchive(JournalFile copied, String name, long last) throws IOException {

@@ -34,15 +34,15 @@ public interface JournalDisk {
     /**
      * Replaces a file atomically and durably, creating the directory if necessary.
      *
-     * @param unfinished the temporary name used while writing
+     * @param tempName the temporary name used while writing
      */
-    default void replace(String name, String unfinished, ByteBuffer content) throws IOException {
+    default void replace(String name, String tempName, ByteBuffer content) throws IOException {
         makeDirectory();
-        try (JournalFile file = create(unfinished)) {
+        try (JournalFile file = create(tempName)) {
             file.write(content, 0);
             file.force();
         }
-        rename(unfinished, name);
+        rename(tempName, name);
         forceDirectory();
     }
 
@@ -51,11 +51,11 @@ public interface JournalDisk {
      *
      * @throws IllegalArgumentException if the file is larger than {@code maxBytes}
      */
-    default byte[] readAll(String name, long most) throws IOException {
+    default byte[] readAll(String name, long maxBytes) throws IOException {
         try (JournalFile file = open(name, false)) {
             long size = file.size();
-            if (size > most) {
-                throw new IllegalArgumentException("it has " + size + " bytes, more than " + most);
+            if (size > maxBytes) {
+                throw new IllegalArgumentException("it has " + size + " bytes, more than " + maxBytes);
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             int read = file.read(bytes, 0);

@@ -32,7 +32,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     /** The highest readable sequence that the durable mark has reported as acknowledged. A pool never rolls it back. */
     private long acknowledged;
 
-    private boolean hasGoneBack;
+    private boolean rewound;
 
     private SegmentCatalog catalog;
 
@@ -92,7 +92,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         }
         limit = catalog.last().first() - 1;
         TornTail torn = null;
-        JournalDamagedException found = null;
+        JournalDamagedException detectedDamage = null;
         if (live) {
             limit = markAtOpen == null ? limit : Math.max(limit, markAtOpen.acknowledged());
         } else {
@@ -103,19 +103,19 @@ public final class JournalReader implements JournalSource, AutoCloseable {
                 String file = disk.describe(catalog.last().name());
                 torn = tail.tornBytes() == 0 ? null : new TornTail(file, tail.endOffset(), tail.tornBytes());
             } catch (JournalDamagedException e) {
-                found = e;
+                detectedDamage = e;
                 limit = Long.MAX_VALUE - 1; // Lets a cursor read up to the damage and report it there.
             }
         }
         acknowledged = markAtOpen == null ? 0 : Math.min(limit, markAtOpen.acknowledged());
         tornTail = torn;
-        damage = found;
+        damage = detectedDamage;
     }
 
     @Override
     public long restoredSequence() {
         try {
-            return RestoreMarker.read(disk, follow());
+            return RestoreMarker.read(disk, refreshLimit());
         } catch (IOException e) {
             throw unreadable(disk, e);
         }
@@ -125,11 +125,11 @@ public final class JournalReader implements JournalSource, AutoCloseable {
      * Refreshes and returns the last readable sequence. A mark that is unchanged since this reader was opened is
      * ignored unless a pool is running.
      */
-    private synchronized long follow() {
+    private synchronized long refreshLimit() {
         try {
             DurableMark.Position mark = damage == null ? DurableMark.read(disk) : null;
-            hasGoneBack |= mark != null && mark.acknowledged() < acknowledged;
-            if (hasGoneBack) {
+            rewound |= mark != null && mark.acknowledged() < acknowledged;
+            if (rewound) {
                 throw new JournalException("journal " + disk.describe("") + " has gone back from record " + acknowledged
                         + ", for example because a backup was restored: reopen it");
             }
@@ -147,7 +147,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         }
     }
 
-    private synchronized SegmentCatalog current() {
+    private synchronized SegmentCatalog currentCatalog() {
         return catalog;
     }
 
@@ -159,13 +159,13 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     public synchronized long firstSequence() {
         try {
             try {
-                disk.open(present(catalog.segments().get(0)).name(), false).close();
+                disk.open(resolve(catalog.segments().get(0)).name(), false).close();
             } catch (NoSuchFileException e) {
-                SegmentCatalog left = SegmentCatalog.read(disk);
-                if (left.isEmpty()) {
+                SegmentCatalog remaining = SegmentCatalog.read(disk);
+                if (remaining.isEmpty()) {
                     throw e;
                 }
-                catalog = left;
+                catalog = remaining;
             }
             return catalog.firstSequence();
         } catch (IOException e) {
@@ -182,7 +182,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         if (damage != null) {
             throw damage;
         }
-        return follow();
+        return refreshLimit();
     }
 
     /**
@@ -193,12 +193,12 @@ public final class JournalReader implements JournalSource, AutoCloseable {
      */
     @Override
     public JournalCursor readFrom(long sequence) {
-        return new SegmentCursor(disk, this::follow, this::current, sequence, true);
+        return new SegmentCursor(disk, this::refreshLimit, this::currentCatalog, sequence, true);
     }
 
     @Override
     public JournalCursor readWithoutShares(long sequence) {
-        return new SegmentCursor(disk, this::follow, this::current, sequence, false);
+        return new SegmentCursor(disk, this::refreshLimit, this::currentCatalog, sequence, false);
     }
 
     /** Returns whether a pool is writing to the journal, as of this reader's last check. */
@@ -219,19 +219,23 @@ public final class JournalReader implements JournalSource, AutoCloseable {
      * one.
      */
     public List<JournalSegment> segments() {
-        long last = follow();
-        SegmentCatalog now = current();
+        long last = refreshLimit();
+        SegmentCatalog snapshot = currentCatalog();
         List<JournalSegment> all = new ArrayList<>();
-        for (Segment segment : now.segments()) {
-            long open = damage == null ? last : segment.first() - 1;
-            all.add(describe(segment, now.lastOf(segment) == Long.MAX_VALUE ? open : now.lastOf(segment)));
+        for (Segment segment : snapshot.segments()) {
+            long openSegmentLast = damage == null ? last : segment.first() - 1;
+            all.add(describe(
+                    segment,
+                    snapshot.lastSequenceOf(segment) == Long.MAX_VALUE
+                            ? openSegmentLast
+                            : snapshot.lastSequenceOf(segment)));
         }
         return all;
     }
 
     private JournalSegment describe(Segment segment, long last) {
         try {
-            Segment file = present(segment).withHeader(disk);
+            Segment file = resolve(segment).withHeader(disk);
             return new JournalSegment(
                     disk.describe(file.name()),
                     file.isArchive() ? ArchiveHeader.FORMAT : file.version(),
@@ -246,7 +250,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     }
 
     /** Returns the segment, or its archive if it has been archived since the catalog was read. */
-    private Segment present(Segment segment) throws IOException {
+    private Segment resolve(Segment segment) throws IOException {
         try {
             disk.open(segment.name(), false).close();
             return segment;
@@ -256,7 +260,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     }
 
     private long sizeOf(Segment segment) {
-        try (JournalFile file = disk.open(present(segment).name(), false)) {
+        try (JournalFile file = disk.open(resolve(segment).name(), false)) {
             return file.size();
         } catch (IOException e) {
             throw unreadable(disk, e);
@@ -274,27 +278,27 @@ public final class JournalReader implements JournalSource, AutoCloseable {
      * @return the first error in each damaged segment; empty if the journal is intact
      */
     public List<JournalDamagedException> verify(LongConsumer progress) {
-        long last = follow();
-        SegmentCatalog now = current();
-        List<JournalDamagedException> found = new ArrayList<>();
-        long done = 0;
-        for (Segment segment : now.segments()) {
-            boolean open = now.lastOf(segment) == Long.MAX_VALUE;
-            long end = open ? last : now.lastOf(segment);
+        long last = refreshLimit();
+        SegmentCatalog snapshot = currentCatalog();
+        List<JournalDamagedException> errors = new ArrayList<>();
+        long checkedBytes = 0;
+        for (Segment segment : snapshot.segments()) {
+            boolean isOpenSegment = snapshot.lastSequenceOf(segment) == Long.MAX_VALUE;
+            long end = isOpenSegment ? last : snapshot.lastSequenceOf(segment);
             try {
-                if (open && damage != null) {
+                if (isOpenSegment && damage != null) {
                     throw damage;
                 }
                 SegmentTail.scan(disk, segment, end, end);
             } catch (JournalDamagedException e) {
-                found.add(e);
+                errors.add(e);
             } catch (IOException e) {
                 throw unreadable(disk, e);
             }
-            done += sizeOf(segment);
-            progress.accept(done);
+            checkedBytes += sizeOf(segment);
+            progress.accept(checkedBytes);
         }
-        return found;
+        return errors;
     }
 
     /** Does nothing, because the reader holds no open files. Callers must close the cursors that they open. */

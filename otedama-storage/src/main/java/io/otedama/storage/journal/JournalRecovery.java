@@ -32,8 +32,8 @@ final class JournalRecovery {
     record Recovered(SegmentChain chain, long lastSequence, DurableMark mark) {}
 
     Recovered recover(PoolClock clock) throws IOException {
-        DurableMark.Position known = DurableMark.read(disk);
-        long forced = known == null ? 0 : known.forced();
+        DurableMark.Position previousMark = DurableMark.read(disk);
+        long forced = previousMark == null ? 0 : previousMark.forced();
         SegmentCatalog catalog = SegmentCatalog.read(disk);
         if (catalog.isEmpty() && forced > 0) {
             throw new JournalDamagedException(
@@ -54,7 +54,7 @@ final class JournalRecovery {
         }
         deleteLeftovers();
         if (catalog.isEmpty()) {
-            chain.begin(1, 0, new FrameBatch(), 0);
+            chain.startSegment(1, 0, new FrameBatch(), 0);
         }
         DurableMark mark = new DurableMark(
                 disk.list().contains(DurableMark.FILE)
@@ -96,11 +96,12 @@ final class JournalRecovery {
     private void deleteLeftovers() throws IOException {
         Set<String> names = new HashSet<>(disk.list());
         for (String name : names) {
-            boolean isArchived = Segment.isName(name)
-                    && names.contains(Segment.archive(Segment.firstOf(name)).name());
+            boolean isArchived = Segment.isSegmentName(name)
+                    && names.contains(
+                            Segment.archive(Segment.firstSequenceOf(name)).name());
             if (isArchived
-                    || name.endsWith(Segment.SUFFIX + Segment.UNFINISHED)
-                    || name.endsWith(Segment.ARCHIVE_SUFFIX + Segment.UNFINISHED)) {
+                    || name.endsWith(Segment.SUFFIX + Segment.TEMP_SUFFIX)
+                    || name.endsWith(Segment.ARCHIVE_SUFFIX + Segment.TEMP_SUFFIX)) {
                 disk.delete(name);
             }
         }

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 public class NioDisk implements JournalDisk {
     private static final String LOCK = "LOCK";
-    private static final int COPIED_AT_ONCE = 1 << 20;
+    private static final int COPY_BUFFER_BYTES = 1 << 20;
 
     private final Path directory;
 
     /** The file key of the locked directory. Null before locking, and on file systems without file keys. */
-    private volatile @Nullable Object locked;
+    private volatile @Nullable Object lockedFileKey;
 
     public NioDisk(Path directory) {
         this.directory = directory.toAbsolutePath().normalize();
@@ -52,43 +52,43 @@ public class NioDisk implements JournalDisk {
      * Copies a file from another disk, replacing any existing one, without an fsync. A copy from a local directory
      * preserves owner, permissions and modification time.
      *
-     * @param as the name of the copy
+     * @param copyName the name of the copy
      * @return its size
      * @throws java.nio.file.NoSuchFileException if the source does not exist; nothing is changed then
      */
-    public final long copyFrom(JournalDisk other, String name, String as) throws IOException {
-        Path copy = directory.resolve(as);
+    public final long copyFrom(JournalDisk other, String name, String copyName) throws IOException {
+        Path copy = directory.resolve(copyName);
         try (JournalFile from = other.open(name, false)) {
             Files.deleteIfExists(copy);
             Files.createFile(copy, WholeFile.ownerOnly(copy));
-            long at = 0;
-            try (JournalFile to = open(as, true)) {
-                ByteBuffer bytes = ByteBuffer.allocateDirect(COPIED_AT_ONCE);
-                while (from.read(bytes, at) > 0) {
+            long offset = 0;
+            try (JournalFile to = open(copyName, true)) {
+                ByteBuffer bytes = ByteBuffer.allocateDirect(COPY_BUFFER_BYTES);
+                while (from.read(bytes, offset) > 0) {
                     int count = bytes.flip().remaining();
-                    to.write(bytes, at);
-                    at += count;
+                    to.write(bytes, offset);
+                    offset += count;
                     bytes.clear();
                 }
             }
             if (other instanceof NioDisk disk) {
                 copyAttributes(disk.directory.resolve(name), copy);
             }
-            return at;
+            return offset;
         }
     }
 
     private static void copyAttributes(Path from, Path to) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
         if (view != null) {
-            PosixFileAttributes old = Files.readAttributes(from, PosixFileAttributes.class);
+            PosixFileAttributes attributes = Files.readAttributes(from, PosixFileAttributes.class);
             try {
-                view.setOwner(old.owner());
-                view.setGroup(old.group());
+                view.setOwner(attributes.owner());
+                view.setGroup(attributes.group());
             } catch (FileSystemException e) {
                 // Only root may change a file's owner.
             }
-            view.setPermissions(old.permissions());
+            view.setPermissions(attributes.permissions());
         }
         Files.setLastModifiedTime(to, Files.getLastModifiedTime(from));
     }
@@ -117,7 +117,7 @@ public class NioDisk implements JournalDisk {
         if (Files.isDirectory(directory)) {
             return; // Early Java 17 releases fail in createDirectories if the path is a symlink to a directory.
         }
-        List<Path> changed = changedBy(directory);
+        List<Path> changed = parentsToSync(directory);
         Files.createDirectories(directory);
         for (Path parent : changed) {
             WholeFile.fsyncDirectory(parent);
@@ -125,12 +125,12 @@ public class NioDisk implements JournalDisk {
     }
 
     /** Returns the parent directories that gain an entry when the missing directory is created. */
-    static List<Path> changedBy(Path missing) {
+    static List<Path> parentsToSync(Path missing) {
         List<Path> changed = new ArrayList<>();
-        Path made = missing;
-        for (Path parent = made.getParent(); parent != null && !Files.exists(made); parent = made.getParent()) {
+        Path child = missing;
+        for (Path parent = child.getParent(); parent != null && !Files.exists(child); parent = child.getParent()) {
             changed.add(parent);
-            made = parent;
+            child = parent;
         }
         return changed;
     }
@@ -144,7 +144,7 @@ public class NioDisk implements JournalDisk {
 
     @Override
     public JournalFile create(String name) throws IOException {
-        checkPlace();
+        requireSameDirectory();
         return new NioFile(FileChannel.open(
                 directory.resolve(name),
                 StandardOpenOption.CREATE,
@@ -164,7 +164,7 @@ public class NioDisk implements JournalDisk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        checkPlace();
+        requireSameDirectory();
         Files.move(
                 directory.resolve(from),
                 directory.resolve(to),
@@ -174,7 +174,7 @@ public class NioDisk implements JournalDisk {
 
     @Override
     public void delete(String name) throws IOException {
-        checkPlace();
+        requireSameDirectory();
         Files.deleteIfExists(directory.resolve(name));
     }
 
@@ -184,7 +184,7 @@ public class NioDisk implements JournalDisk {
         try {
             WholeFile.fsyncDirectory(directory);
         } finally {
-            restore(interrupted);
+            restoreInterrupt(interrupted);
         }
     }
 
@@ -192,7 +192,7 @@ public class NioDisk implements JournalDisk {
      * Restores the interrupt flag. An interrupt during an operation closes the channel, so a pending one is cleared
      * first and restored afterwards.
      */
-    private static void restore(boolean interrupted) {
+    private static void restoreInterrupt(boolean interrupted) {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -205,12 +205,12 @@ public class NioDisk implements JournalDisk {
 
     @Override
     public AutoCloseable lock() throws IOException {
-        Object here = identity();
+        Object fileKey = identity();
         AutoCloseable lock = HeldFile.acquire(
                 directory.resolve(LOCK),
-                who -> new JournalException("journal " + directory + " is in use: " + who
+                owner -> new JournalException("journal " + directory + " is in use: " + owner
                         + "; one pool per journal, stop the other one or give this one its own directory"));
-        locked = here;
+        lockedFileKey = fileKey;
         return lock;
     }
 
@@ -218,8 +218,8 @@ public class NioDisk implements JournalDisk {
         return Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
     }
 
-    private void checkPlace() throws IOException {
-        Object expected = locked;
+    private void requireSameDirectory() throws IOException {
+        Object expected = lockedFileKey;
         if (expected != null && !expected.equals(identity())) {
             throw new OtherDirectoryException(directory);
         }
@@ -245,7 +245,7 @@ public class NioDisk implements JournalDisk {
      * Returns the other process that holds the write lock; empty if there is none or the operating system does not
      * reveal it to this user.
      */
-    Optional<ProcessHandle> holder() throws IOException {
+    Optional<ProcessHandle> lockHolder() throws IOException {
         return HeldFile.holder(directory.resolve(LOCK));
     }
 
@@ -259,12 +259,12 @@ public class NioDisk implements JournalDisk {
         public void write(ByteBuffer bytes, long position) throws IOException {
             boolean interrupted = Thread.interrupted();
             try {
-                long at = position;
+                long offset = position;
                 while (bytes.hasRemaining()) {
-                    at += channel.write(bytes, at);
+                    offset += channel.write(bytes, offset);
                 }
             } finally {
-                restore(interrupted);
+                restoreInterrupt(interrupted);
             }
         }
 
@@ -282,7 +282,7 @@ public class NioDisk implements JournalDisk {
                 }
                 return count;
             } finally {
-                restore(interrupted);
+                restoreInterrupt(interrupted);
             }
         }
 
@@ -292,7 +292,7 @@ public class NioDisk implements JournalDisk {
             try {
                 channel.force(false);
             } finally {
-                restore(interrupted);
+                restoreInterrupt(interrupted);
             }
         }
 
@@ -307,7 +307,7 @@ public class NioDisk implements JournalDisk {
             try {
                 return channel.size();
             } finally {
-                restore(interrupted);
+                restoreInterrupt(interrupted);
             }
         }
 

@@ -38,7 +38,7 @@ interface RecordFile extends Closeable {
      *
      * @return the number of shares skipped
      */
-    default long passShares() throws IOException {
+    default long skipShares() throws IOException {
         return 0;
     }
 
@@ -54,5 +54,5 @@ interface RecordFile extends Closeable {
     long offset();
 
     /** Discards read-ahead data, which may have changed on disk. Archives are immutable and need not do anything. */
-    default void forgetAhead() {}
+    default void discardReadAhead() {}
 }

@@ -18,7 +18,7 @@ final class RestoreMarker {
 
     static void write(JournalDisk disk, long lastSequence) throws IOException {
         byte[] text = (lastSequence + "\n").getBytes(StandardCharsets.US_ASCII);
-        disk.replace(FILE, FILE + Segment.UNFINISHED, ByteBuffer.wrap(text));
+        disk.replace(FILE, FILE + Segment.TEMP_SUFFIX, ByteBuffer.wrap(text));
     }
 
     /**

@@ -15,30 +15,30 @@ import java.nio.ByteBuffer;
  * @param first sequence of the first record
  * @param voidFrom records of the previous segment from this sequence on were rolled back; 0 if none were
  * @param createdMillis creation time in epoch milliseconds
- * @param cutsHashes whether its archive truncates the hashes of shares that were not blocks
+ * @param truncatesHashes whether its archive truncates the hashes of shares that were not blocks
  */
-record Segment(int version, int salt, long first, long voidFrom, long createdMillis, boolean cutsHashes) {
+record Segment(int version, int salt, long first, long voidFrom, long createdMillis, boolean truncatesHashes) {
     static final String SUFFIX = ".seg";
     static final String ARCHIVE_SUFFIX = ".archive";
-    static final String UNFINISHED = ".new";
+    static final String TEMP_SUFFIX = ".new";
     static final int HEADER_BYTES = 64;
 
     /** "OTEDJRNL" in ASCII, little-endian. */
     private static final long MAGIC = 0x4c4e524a4445544fL;
 
-    private static final int VERSION_AT = 8;
-    private static final int FIRST_AT = 16;
-    private static final int CRC_AT = 60;
-    private static final int ARCHIVE = 0;
-    private static final int DIGITS = 20;
+    private static final int VERSION_OFFSET = 8;
+    private static final int FIRST_OFFSET = 16;
+    private static final int CRC_OFFSET = 60;
+    private static final int ARCHIVE_VERSION = 0;
+    private static final int NAME_DIGITS = 20;
 
     /** Returns a placeholder for an archive whose header has not been read, so that only its name is known. */
     static Segment archive(long first) {
         return archive(first, 0, 0, false);
     }
 
-    static Segment archive(long first, long voidFrom, long createdMillis, boolean cutsHashes) {
-        return new Segment(ARCHIVE, 0, first, voidFrom, createdMillis, cutsHashes);
+    static Segment archive(long first, long voidFrom, long createdMillis, boolean truncatesHashes) {
+        return new Segment(ARCHIVE_VERSION, 0, first, voidFrom, createdMillis, truncatesHashes);
     }
 
     /**
@@ -49,8 +49,9 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
         ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES);
         bytes.putLong(MAGIC).putInt(version).putInt(salt);
         bytes.putLong(first).putLong(voidFrom);
-        bytes.putLong(createdMillis).putInt(cutsHashes ? 1 : 0);
-        return bytes.putInt(CRC_AT, CheckedFile.crc(bytes.slice(0, CRC_AT))).rewind();
+        bytes.putLong(createdMillis).putInt(truncatesHashes ? 1 : 0);
+        return bytes.putInt(CRC_OFFSET, CheckedFile.crc(bytes.slice(0, CRC_OFFSET)))
+                .rewind();
     }
 
     /**
@@ -70,20 +71,21 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
         if (bytes.rewind().getLong() != MAGIC) {
             throw new JournalDamagedException(disk.describe(name), 0, "the header lacks the magic number of a segment");
         }
-        if (bytes.getInt(CRC_AT) != CheckedFile.crc(bytes.slice(0, CRC_AT))) {
-            throw new JournalDamagedException(disk.describe(name), VERSION_AT, "the header's checksum does not match");
+        if (bytes.getInt(CRC_OFFSET) != CheckedFile.crc(bytes.slice(0, CRC_OFFSET))) {
+            throw new JournalDamagedException(
+                    disk.describe(name), VERSION_OFFSET, "the header's checksum does not match");
         }
         Segment segment = new Segment(
                 bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getInt() != 0);
-        if (segment.version() < 1 || segment.version() > FrameFormat.NEWEST) {
+        if (segment.version() < 1 || segment.version() > FrameFormat.CURRENT_VERSION) {
             throw new JournalException(disk.describe(name) + " has journal format " + segment.version()
-                    + ", but this version of Otedama reads up to " + FrameFormat.NEWEST
+                    + ", but this version of Otedama reads up to " + FrameFormat.CURRENT_VERSION
                     + "; use the version that wrote it");
         }
         if (segment.first() < 1 || !segment.name().equals(name)) {
             throw new JournalDamagedException(
                     disk.describe(name),
-                    FIRST_AT,
+                    FIRST_OFFSET,
                     "the file name does not match the header, whose first sequence is " + segment.first());
         }
         return segment;
@@ -103,7 +105,7 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
     }
 
     boolean isArchive() {
-        return version == ARCHIVE;
+        return version == ARCHIVE_VERSION;
     }
 
     String name() {
@@ -116,25 +118,25 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
 
     private static String digits(long first) {
         String digits = Long.toString(first);
-        return "0".repeat(DIGITS - digits.length()) + digits;
+        return "0".repeat(NAME_DIGITS - digits.length()) + digits;
     }
 
-    static boolean isName(String name) {
-        return isName(name, SUFFIX);
+    static boolean isSegmentName(String name) {
+        return isSegmentName(name, SUFFIX);
     }
 
     static boolean isArchiveName(String name) {
-        return isName(name, ARCHIVE_SUFFIX);
+        return isSegmentName(name, ARCHIVE_SUFFIX);
     }
 
-    private static boolean isName(String name, String suffix) {
-        return name.length() == DIGITS + suffix.length()
+    private static boolean isSegmentName(String name, String suffix) {
+        return name.length() == NAME_DIGITS + suffix.length()
                 && name.endsWith(suffix)
-                && name.chars().limit(DIGITS).allMatch(c -> c >= '0' && c <= '9');
+                && name.chars().limit(NAME_DIGITS).allMatch(c -> c >= '0' && c <= '9');
     }
 
     /** Parses the first sequence from a file name. */
-    static long firstOf(String name) {
-        return Long.parseLong(name.substring(0, DIGITS));
+    static long firstSequenceOf(String name) {
+        return Long.parseLong(name.substring(0, NAME_DIGITS));
     }
 }

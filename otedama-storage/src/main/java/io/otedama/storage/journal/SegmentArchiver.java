@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compresses closed segments into archives, oldest first, on a background thread that the first call of {@link #upTo}
+ * Compresses closed segments into archives, oldest first, on a background thread that the first call of {@link #archiveBefore}
  * starts.
  *
  * <p>The records of {@code N.seg} are written to {@code N.archive.new}, which is fsynced, read back and compared with
@@ -29,19 +29,19 @@ import org.slf4j.LoggerFactory;
  */
 final class SegmentArchiver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentArchiver.class);
-    private static final long LOOK_S = 5;
-    private static final long WAIT_MS = 10_000;
+    private static final long POLL_INTERVAL_SECONDS = 5;
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
 
-    private final RepeatLog repeats = new RepeatLog(LOG);
+    private final RepeatLog repeatLog = new RepeatLog(LOG);
     private final JournalDisk disk;
     private final SegmentChain chain;
     private final Object lock;
     private final Set<Segment> unreadable = new HashSet<>();
     private ByteBuffer record = ByteBuffer.allocate(0);
     private final ShareRecord view = new ShareRecord();
-    private volatile long before;
+    private volatile long archiveBeforeSequence;
     private volatile boolean stopped;
-    private @Nullable ScheduledExecutorService thread;
+    private @Nullable ScheduledExecutorService scheduler;
 
     /**
      * @param lock guards {@code chain}
@@ -53,67 +53,69 @@ final class SegmentArchiver implements AutoCloseable {
     }
 
     /** Allows all segments before the sequence to be archived in the background. Thread-safe; returns immediately. */
-    synchronized void upTo(long sequence) {
-        before = sequence;
-        if (thread == null && !stopped) {
-            thread = Threads.scheduler("otedama-journal-archive");
-            var unused = thread.scheduleWithFixedDelay(() -> round(before), 0, LOOK_S, TimeUnit.SECONDS);
+    synchronized void archiveBefore(long sequence) {
+        archiveBeforeSequence = sequence;
+        if (scheduler == null && !stopped) {
+            scheduler = Threads.scheduler("otedama-journal-archive");
+            var unused = scheduler.scheduleWithFixedDelay(
+                    () -> tryArchive(archiveBeforeSequence), 0, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
     }
 
     /** Runs {@link #archive} and logs any failure, which is retried on the next run. */
-    void round(long sequence) {
+    void tryArchive(long sequence) {
         try {
             archive(sequence);
         } catch (IOException | RuntimeException | Error e) { // Any uncaught throwable would cancel the scheduled task.
-            repeats.warn("archive", "Failed to archive an old journal segment; will retry later: " + e.getMessage());
+            repeatLog.warn("archive", "Failed to archive an old journal segment; will retry later: " + e.getMessage());
         }
     }
 
     /** Archives every closed segment before a sequence. Call from one thread only. */
     void archive(long sequence) throws IOException {
-        for (Segment segment = next(sequence); segment != null; segment = next(sequence)) {
-            String unfinished = Segment.archive(segment.first()).name() + Segment.UNFINISHED;
+        for (Segment segment = nextSegment(sequence); segment != null; segment = nextSegment(sequence)) {
+            String tempName = Segment.archive(segment.first()).name() + Segment.TEMP_SUFFIX;
             try {
-                if (!archive(segment, unfinished)) {
-                    disk.delete(unfinished);
+                if (!archive(segment, tempName)) {
+                    disk.delete(tempName);
                 }
             } catch (JournalDamagedException e) {
                 LOG.error("A journal segment cannot be archived and is left unchanged: {}", e.getMessage());
                 unreadable.add(segment);
-                disk.delete(unfinished);
+                disk.delete(tempName);
             } catch (IOException e) {
-                disk.delete(unfinished); // The temporary file may be what filled the disk.
+                disk.delete(tempName); // The temporary file may be what filled the disk.
                 throw e;
             }
         }
     }
 
-    private @Nullable Segment next(long sequence) {
+    private @Nullable Segment nextSegment(long sequence) {
         synchronized (lock) {
-            return stopped ? null : chain.toArchive(sequence, unreadable);
+            return stopped ? null : chain.nextToArchive(sequence, unreadable);
         }
     }
 
     /** Archives one segment. Returns false if the archiver was stopped or the segment was deleted in the meantime. */
-    private boolean archive(Segment segment, String unfinished) throws IOException {
+    private boolean archive(Segment segment, String tempName) throws IOException {
         long last;
-        boolean cuts;
+        boolean truncateHashes;
         synchronized (lock) {
-            last = chain.catalog().lastOf(segment);
-            cuts = segment.cutsHashes() && chain.cutsHashes();
+            last = chain.catalog().lastSequenceOf(segment);
+            truncateHashes = segment.truncatesHashes() && chain.truncatesHashes();
         }
-        Segment kept = Segment.archive(segment.first(), segment.voidFrom(), segment.createdMillis(), cuts);
-        try (ArchiveWriter archive = new ArchiveWriter(disk.create(unfinished), kept)) {
-            forEach(segment, kept, last, next -> archive.add(record, 0));
+        Segment archived =
+                Segment.archive(segment.first(), segment.voidFrom(), segment.createdMillis(), truncateHashes);
+        try (ArchiveWriter archive = new ArchiveWriter(disk.create(tempName), archived)) {
+            forEachRecord(segment, archived, last, next -> archive.add(record, 0));
             archive.finish();
         }
-        try (RecordFile archive = new ArchiveReader(disk.open(unfinished, false), disk.describe(unfinished))) {
+        try (RecordFile archive = new ArchiveReader(disk.open(tempName, false), disk.describe(tempName))) {
             ByteBuffer readBack = LittleEndian.bytes(RecordView.MAX_BYTES);
-            forEach(segment, kept, last, next -> compare(archive, next, readBack));
+            forEachRecord(segment, archived, last, next -> compare(archive, next, readBack));
         }
         synchronized (lock) {
-            if (stopped || !chain.replace(segment, unfinished)) {
+            if (stopped || !chain.replaceWithArchive(segment, tempName)) {
                 return false;
             }
         }
@@ -122,7 +124,7 @@ final class SegmentArchiver implements AutoCloseable {
         return true;
     }
 
-    private interface Step {
+    private interface RecordStep {
         void accept(long sequence) throws IOException;
     }
 
@@ -130,8 +132,8 @@ final class SegmentArchiver implements AutoCloseable {
      * Copies each record into {@link #record} in the form that the archive stores, and calls the step. Returns early if
      * the archiver is stopped.
      */
-    private void forEach(Segment segment, Segment kept, long last, Step step) throws IOException {
-        BackgroundPause courtesy = new BackgroundPause();
+    private void forEachRecord(Segment segment, Segment archived, long last, RecordStep step) throws IOException {
+        BackgroundPause pause = new BackgroundPause();
         record = LittleEndian.bytes(RecordView.MAX_BYTES);
         try (RecordFile records = RecordFile.open(disk, segment)) {
             for (long next = segment.first(); next <= last && !stopped; next++) {
@@ -141,23 +143,23 @@ final class SegmentArchiver implements AutoCloseable {
                 }
                 records.record().copyTo(record, 0, next);
                 view.wrap(record, 0);
-                if (kept.cutsHashes() && view.type() == RecordType.SHARE) {
+                if (archived.truncatesHashes() && view.type() == RecordType.SHARE) {
                     view.cutHash();
                 }
                 step.accept(next);
-                courtesy.afterRecord();
+                pause.afterRecord();
             }
         }
     }
 
     private void compare(RecordFile archive, long next, ByteBuffer readBack) throws IOException {
         int length = view.length();
-        boolean isThere =
+        boolean found =
                 archive.next() && archive.sequence() == next && archive.record().length() == length;
-        if (isThere) {
+        if (found) {
             archive.record().copyTo(readBack, 0, archive.record().sequence());
         }
-        if (!isThere || !record.slice(0, length).equals(readBack.slice(0, length))) {
+        if (!found || !record.slice(0, length).equals(readBack.slice(0, length))) {
             throw new JournalDamagedException(
                     disk.describe(Segment.archive(next).name()),
                     archive.offset(),
@@ -171,9 +173,9 @@ final class SegmentArchiver implements AutoCloseable {
         ScheduledExecutorService running;
         synchronized (this) {
             stopped = true;
-            running = thread;
+            running = scheduler;
         }
-        if (running != null && !Threads.shutdownOrInterrupt(running, WAIT_MS)) {
+        if (running != null && !Threads.shutdownOrInterrupt(running, CLOSE_TIMEOUT_MS)) {
             LOG.warn("Journal archiving was interrupted");
         }
     }

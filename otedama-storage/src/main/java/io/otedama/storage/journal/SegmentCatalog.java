@@ -29,9 +29,9 @@ record SegmentCatalog(List<Segment> segments) {
     static SegmentCatalog read(JournalDisk disk) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                SegmentCatalog found = readOnce(disk);
-                if (attempt == READ_ATTEMPTS || found.hasAll(disk.list())) {
-                    return found;
+                SegmentCatalog catalog = readOnce(disk);
+                if (attempt == READ_ATTEMPTS || catalog.containsAll(disk.list())) {
+                    return catalog;
                 }
             } catch (NoSuchFileException e) {
                 if (attempt == READ_ATTEMPTS) {
@@ -41,11 +41,11 @@ record SegmentCatalog(List<Segment> segments) {
         }
     }
 
-    private boolean hasAll(List<String> names) {
-        Set<Long> known = segments.stream().map(Segment::first).collect(Collectors.toSet());
+    private boolean containsAll(List<String> names) {
+        Set<Long> firstSequences = segments.stream().map(Segment::first).collect(Collectors.toSet());
         return names.stream()
-                .filter(name -> Segment.isName(name) || Segment.isArchiveName(name))
-                .allMatch(name -> known.contains(Segment.firstOf(name)));
+                .filter(name -> Segment.isSegmentName(name) || Segment.isArchiveName(name))
+                .allMatch(name -> firstSequences.contains(Segment.firstSequenceOf(name)));
     }
 
     private static SegmentCatalog readOnce(JournalDisk disk) throws IOException {
@@ -53,12 +53,12 @@ record SegmentCatalog(List<Segment> segments) {
         List<String> names = disk.list();
         for (String name : names) {
             if (Segment.isArchiveName(name)) {
-                segments.put(Segment.firstOf(name), Segment.archive(Segment.firstOf(name)));
+                segments.put(Segment.firstSequenceOf(name), Segment.archive(Segment.firstSequenceOf(name)));
             }
         }
         for (String name : names) {
-            if (Segment.isName(name) && !segments.containsKey(Segment.firstOf(name))) {
-                segments.put(Segment.firstOf(name), Segment.read(disk, name));
+            if (Segment.isSegmentName(name) && !segments.containsKey(Segment.firstSequenceOf(name))) {
+                segments.put(Segment.firstSequenceOf(name), Segment.read(disk, name));
             }
         }
         return new SegmentCatalog(List.copyOf(segments.values()));
@@ -82,7 +82,7 @@ record SegmentCatalog(List<Segment> segments) {
      *
      * @throws JournalException if that segment has been deleted
      */
-    Segment holding(long sequence) {
+    Segment segmentContaining(long sequence) {
         for (int i = segments.size() - 1; i >= 0; i--) {
             if (segments.get(i).first() <= sequence) {
                 return segments.get(i);
@@ -93,7 +93,7 @@ record SegmentCatalog(List<Segment> segments) {
     }
 
     /** Returns the last sequence of a segment, or {@code Long.MAX_VALUE} for the newest segment. */
-    long lastOf(Segment segment) {
+    long lastSequenceOf(Segment segment) {
         int next = segments.indexOf(segment) + 1;
         return next == segments.size() ? Long.MAX_VALUE : segments.get(next).first() - 1;
     }

@@ -25,7 +25,7 @@ final class SegmentChain {
      * The maximum number of segments deleted per rollover. Appends wait during deletion, and a new retention limit may
      * expire thousands at once.
      */
-    static final int MOST_DELETED = 16;
+    static final int MAX_DELETES_PER_ROLLOVER = 16;
 
     private final JournalDisk disk;
     private final JournalConfig config;
@@ -63,30 +63,30 @@ final class SegmentChain {
      * @param voidFrom equal to {@code first} if the previous segment ended with a failure, otherwise 0
      * @param forced the last sequence that is already durable without this segment
      */
-    SegmentWriter begin(long first, long voidFrom, FrameBatch batch, long forced) throws IOException {
+    SegmentWriter startSegment(long first, long voidFrom, FrameBatch batch, long forced) throws IOException {
         Segment segment = new Segment(
-                FrameFormat.NEWEST,
+                FrameFormat.CURRENT_VERSION,
                 ThreadLocalRandom.current().nextInt(),
                 first,
                 voidFrom,
                 clock.epochMillis(),
-                cutsHashes());
-        String unfinished = segment.name() + Segment.UNFINISHED;
-        JournalFile file = disk.create(unfinished);
+                truncatesHashes());
+        String tempName = segment.name() + Segment.TEMP_SUFFIX;
+        JournalFile file = disk.create(tempName);
         SegmentWriter next;
         try {
             file.write(segment.header(), 0);
             next = new SegmentWriter(file, segment, config, Segment.HEADER_BYTES);
-            next.makeRoom(Segment.HEADER_BYTES + batch.keptBytes() + 1L);
+            next.preallocate(Segment.HEADER_BYTES + batch.keptBytes() + 1L);
             if (batch.keptBytes() > 0) {
                 next.write(batch.kept(next.format(), forced));
             }
             next.force();
-            disk.rename(unfinished, segment.name());
+            disk.rename(tempName, segment.name());
             disk.forceDirectory();
         } catch (IOException e) {
             SafeClose.close(file);
-            deleteQuietly(unfinished);
+            deleteQuietly(tempName);
             throw e;
         }
         writer = next;
@@ -98,12 +98,12 @@ final class SegmentChain {
      * Returns whether new archives truncate share hashes. A journal keeps its original mode, except that once whole
      * hashes are configured it keeps them from then on.
      */
-    boolean cutsHashes() {
-        return !config.wholeHashes() && (catalog.isEmpty() || catalog.last().cutsHashes());
+    boolean truncatesHashes() {
+        return !config.wholeHashes() && (catalog.isEmpty() || catalog.last().truncatesHashes());
     }
 
     /** Closes the active segment, which is never written again. */
-    void end() {
+    void closeSegment() {
         SafeClose.close(writer);
         writer = null;
     }
@@ -120,7 +120,7 @@ final class SegmentChain {
      * Deletes the oldest segments that contain only records before {@code sequence}. The newest segment is always kept.
      */
     void deleteBefore(long sequence) throws IOException {
-        while (oldestMayGo(sequence)) {
+        while (canDeleteOldest(sequence)) {
             deleteOldest();
         }
     }
@@ -131,13 +131,13 @@ final class SegmentChain {
      */
     void applyRetention(long sequence) {
         Retention policy = config.retention();
-        long youngest = clock.epochMillis() - policy.age().toMillis();
+        long cutoffMillis = clock.epochMillis() - policy.age().toMillis();
         try {
             for (int deleted = 0;
-                    deleted < MOST_DELETED
+                    deleted < MAX_DELETES_PER_ROLLOVER
                             && catalog.segments().size() - 1 > policy.newerSegments()
-                            && oldestMayGo(sequence)
-                            && catalog.segments().get(1).withHeader(disk).createdMillis() <= youngest;
+                            && canDeleteOldest(sequence)
+                            && catalog.segments().get(1).withHeader(disk).createdMillis() <= cutoffMillis;
                     deleted++) {
                 deleteOldest();
             }
@@ -151,16 +151,16 @@ final class SegmentChain {
      * none.
      */
     @Nullable
-    Segment toArchive(long before, Set<Segment> except) {
-        SegmentCatalog now = catalog;
-        if (now.last().version() != FrameFormat.NEWEST) {
+    Segment nextToArchive(long before, Set<Segment> excluded) {
+        SegmentCatalog snapshot = catalog;
+        if (snapshot.last().version() != FrameFormat.CURRENT_VERSION) {
             return null; // An older version of Otedama would treat archived segments as deleted.
         }
-        for (Segment segment : now.segments()) {
-            if (now.lastOf(segment) >= before) {
+        for (Segment segment : snapshot.segments()) {
+            if (snapshot.lastSequenceOf(segment) >= before) {
                 return null;
             }
-            if (!segment.isArchive() && !except.contains(segment)) {
+            if (!segment.isArchive() && !excluded.contains(segment)) {
                 return segment;
             }
         }
@@ -172,16 +172,16 @@ final class SegmentChain {
      *
      * @return false if the segment was deleted in the meantime
      */
-    boolean replace(Segment archived, String unfinished) throws IOException {
+    boolean replaceWithArchive(Segment archived, String tempName) throws IOException {
         if (!catalog.segments().contains(archived)) {
             return false;
         }
-        disk.rename(unfinished, Segment.archive(archived.first()).name());
+        disk.rename(tempName, Segment.archive(archived.first()).name());
         catalog = catalog.withArchive(archived);
         return true;
     }
 
-    private boolean oldestMayGo(long sequence) {
+    private boolean canDeleteOldest(long sequence) {
         return catalog.segments().size() > 1 && catalog.segments().get(1).first() <= sequence;
     }
 

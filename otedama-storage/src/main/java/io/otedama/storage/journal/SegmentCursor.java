@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads records in order across segments, up to the last readable one, and follows the writer. Not thread-safe. */
 final class SegmentCursor implements JournalCursor {
     private final JournalDisk disk;
-    private final LongSupplier readable;
+    private final LongSupplier readLimit;
     private final Supplier<SegmentCatalog> catalogs;
     private final boolean withShares;
     private final RecordView record = new RecordView();
@@ -24,21 +24,25 @@ final class SegmentCursor implements JournalCursor {
     private @Nullable RecordFile reader;
 
     /**
-     * @param readable supplies the last readable sequence, which never decreases
+     * @param readLimit supplies the last readable sequence, which never decreases
      * @param catalogs supplies the catalog, which covers every sequence that {@code readLimit} has returned so far
      * @param withShares if false, shares are skipped, which is fast in archives
      * @throws JournalException if {@code from} is neither in the journal nor the next sequence to be written
      */
     SegmentCursor(
-            JournalDisk disk, LongSupplier readable, Supplier<SegmentCatalog> catalogs, long from, boolean withShares) {
-        long last = readable.getAsLong();
+            JournalDisk disk,
+            LongSupplier readLimit,
+            Supplier<SegmentCatalog> catalogs,
+            long from,
+            boolean withShares) {
+        long last = readLimit.getAsLong();
         long first = catalogs.get().firstSequence();
         if (from < first || from > last + 1) {
             throw new JournalException("sequence " + from + " is not in journal " + disk.describe("") + ": it holds "
                     + first + " to " + last);
         }
         this.disk = disk;
-        this.readable = readable;
+        this.readLimit = readLimit;
         this.catalogs = catalogs;
         this.withShares = withShares;
         this.next = from;
@@ -49,7 +53,7 @@ final class SegmentCursor implements JournalCursor {
         try {
             boolean found;
             do {
-                found = step();
+                found = nextRecord();
             } while (found && !withShares && record.type() == RecordType.SHARE);
             return found;
         } catch (IOException e) {
@@ -58,7 +62,7 @@ final class SegmentCursor implements JournalCursor {
         }
     }
 
-    private boolean step() throws IOException {
+    private boolean nextRecord() throws IOException {
         RecordFile records;
         do {
             if (next > limit && !refresh()) {
@@ -68,10 +72,10 @@ final class SegmentCursor implements JournalCursor {
             if (records == null || next > segmentEnd) {
                 records = open(catalogs.get());
             }
-            next += withShares ? 0 : records.passShares();
+            next += withShares ? 0 : records.skipShares();
         } while (next > segmentEnd);
         if (!advance(records, next)) {
-            records = openMoved(records);
+            records = openRewritten(records);
         }
         record.wrap(records.record());
         next++;
@@ -80,15 +84,15 @@ final class SegmentCursor implements JournalCursor {
 
     /** Refreshes the read limit. Returns false if there are no new records. */
     private boolean refresh() throws IOException {
-        long last = readable.getAsLong();
+        long last = readLimit.getAsLong();
         if (last < next) {
             return false;
         }
         limit = last;
         SegmentCatalog catalog = catalogs.get();
-        if (reader != null && catalog.holding(next).equals(segment)) {
-            reader.forgetAhead();
-            segmentEnd = catalog.lastOf(catalog.holding(next));
+        if (reader != null && catalog.segmentContaining(next).equals(segment)) {
+            reader.discardReadAhead();
+            segmentEnd = catalog.lastSequenceOf(catalog.segmentContaining(next));
         } else {
             open(catalog);
         }
@@ -97,15 +101,15 @@ final class SegmentCursor implements JournalCursor {
 
     private RecordFile open(SegmentCatalog catalog) throws IOException {
         close();
-        Segment found = catalog.holding(next);
+        Segment containing = catalog.segmentContaining(next);
         RecordFile records;
         try {
-            records = RecordFile.open(disk, found);
+            records = RecordFile.open(disk, containing);
         } catch (NoSuchFileException e) {
             throw new JournalException("sequence " + next + " was deleted before it could be read", e);
         }
-        segment = found;
-        segmentEnd = catalog.lastOf(found);
+        segment = containing;
+        segmentEnd = catalog.lastSequenceOf(containing);
         reader = records;
         for (long skipped = records.skipTowards(next); skipped < next; skipped++) {
             if (!advance(records, skipped)) {
@@ -119,10 +123,12 @@ final class SegmentCursor implements JournalCursor {
      * Finds the next record in the following segment. A segment whose fsync failed may lose data, but all its
      * acknowledged, unsynced records were rewritten to the next one.
      */
-    private RecordFile openMoved(RecordFile broken) throws IOException {
-        limit = readable.getAsLong(); // The catalog is only guaranteed to be as recent as the last limit that was read.
+    private RecordFile openRewritten(RecordFile broken) throws IOException {
+        limit =
+                readLimit
+                        .getAsLong(); // The catalog is only guaranteed to be as recent as the last limit that was read.
         SegmentCatalog catalog = catalogs.get();
-        if (catalog.holding(next).equals(segment)) {
+        if (catalog.segmentContaining(next).equals(segment)) {
             throw damaged(broken, next);
         }
         RecordFile records = open(catalog);
@@ -154,12 +160,12 @@ final class SegmentCursor implements JournalCursor {
 
     @Override
     public void close() {
-        RecordFile open = reader;
+        RecordFile current = reader;
         reader = null;
         segment = null;
-        if (open != null) {
+        if (current != null) {
             try {
-                open.close();
+                current.close();
             } catch (IOException e) {
                 throw new JournalException("cannot close a journal segment: " + e.getMessage(), e);
             }

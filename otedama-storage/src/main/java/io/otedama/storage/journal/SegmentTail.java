@@ -23,25 +23,25 @@ record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
     static SegmentTail scan(JournalDisk disk, Segment segment, long forced, long lastExpected) throws IOException {
         String name = disk.describe(segment.name());
         if (segment.isArchive()) {
-            return ofArchive(disk, segment, lastExpected);
+            return scanArchive(disk, segment, lastExpected);
         }
         try (JournalFile file = disk.open(segment.name(), false);
                 FrameReader reader = new FrameReader(file, segment)) {
             long last = segment.first() - 1;
             long end = Segment.HEADER_BYTES;
             while (last < lastExpected && reader.nextFrame()) {
-                if (reader.sequence() != (reader.isClose() ? last : last + 1)) {
+                if (reader.sequence() != (reader.isCloseMarker() ? last : last + 1)) {
                     throw new JournalDamagedException(
                             name, reader.offset(), "sequence " + (last + 1) + " expected, found " + reader.sequence());
                 }
                 last = reader.sequence();
                 end = reader.endOffset();
             }
-            SegmentTail whole = new SegmentTail(last, end, 0);
-            return last == lastExpected ? whole : whole.withTorn(reader, file.size(), forced, name);
+            SegmentTail tail = new SegmentTail(last, end, 0);
+            return last == lastExpected ? tail : tail.withTornBytes(reader, file.size(), forced, name);
         } catch (NoSuchFileException e) {
             // The segment was archived in the meantime.
-            return ofArchive(disk, Segment.archive(segment.first()), lastExpected);
+            return scanArchive(disk, Segment.archive(segment.first()), lastExpected);
         }
     }
 
@@ -49,29 +49,29 @@ record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
      * Examines the data after the last valid frame, and either measures the torn write or throws if it proves that
      * durable records are damaged.
      */
-    private SegmentTail withTorn(FrameReader reader, long size, long forced, String name) throws IOException {
-        long proof = forced;
+    private SegmentTail withTornBytes(FrameReader reader, long size, long forced, String name) throws IOException {
+        long provenDurable = forced;
         long torn = size % ALIGNMENT == 0 ? 0 : size - endOffset;
-        for (long at = endOffset; at < size; at += ALIGNMENT) {
-            reader.seek(at);
+        for (long offset = endOffset; offset < size; offset += ALIGNMENT) {
+            reader.seek(offset);
             if (reader.peek() != 0) {
-                torn = Math.min(size, at + ALIGNMENT) - endOffset;
-                if (at > endOffset && reader.nextFrame() && reader.sequence() > lastSequence) {
-                    proof = Math.max(proof, reader.forced());
+                torn = Math.min(size, offset + ALIGNMENT) - endOffset;
+                if (offset > endOffset && reader.nextFrame() && reader.sequence() > lastSequence) {
+                    provenDurable = Math.max(provenDurable, reader.forcedSequence());
                 }
             }
         }
-        if (proof > lastSequence) {
+        if (provenDurable > lastSequence) {
             throw new JournalDamagedException(
                     name,
                     endOffset,
-                    "record " + (lastSequence + 1) + " cannot be read, although everything up to " + proof
+                    "record " + (lastSequence + 1) + " cannot be read, although everything up to " + provenDurable
                             + " was durable");
         }
         return new SegmentTail(lastSequence, endOffset, torn);
     }
 
-    private static SegmentTail ofArchive(JournalDisk disk, Segment segment, long lastExpected) throws IOException {
+    private static SegmentTail scanArchive(JournalDisk disk, Segment segment, long lastExpected) throws IOException {
         try (RecordFile records = RecordFile.open(disk, segment)) {
             long last = segment.first() - 1;
             while (records.next()) {

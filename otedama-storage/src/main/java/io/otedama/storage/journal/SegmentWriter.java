@@ -43,18 +43,18 @@ final class SegmentWriter implements Closeable {
 
     void write(ByteBuffer bytes) throws IOException {
         int length = bytes.remaining();
-        makeRoom(position + length);
+        preallocate(position + length);
         file.write(bytes, position);
         position += length;
     }
 
     /** Extends the file with zeros to at least the given size. The new space is not durable until the next fsync. */
-    void makeRoom(long needed) throws IOException {
-        if (needed <= allocated) {
+    void preallocate(long minSize) throws IOException {
+        if (minSize <= allocated) {
             return;
         }
-        long step = Math.max(needed, allocated + config.preallocationBytes());
-        long target = Math.max(needed, Math.min(step, config.segmentBytes()));
+        long step = Math.max(minSize, allocated + config.preallocationBytes());
+        long target = Math.max(minSize, Math.min(step, config.segmentBytes()));
         while (allocated < target) {
             ByteBuffer zeros = ZEROS.duplicate();
             zeros.limit((int) Math.min(zeros.capacity(), target - allocated));

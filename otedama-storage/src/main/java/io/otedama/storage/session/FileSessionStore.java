@@ -75,7 +75,8 @@ public final class FileSessionStore implements SessionStore {
      * @throws IllegalArgumentException if {@code maxWorkers} is not positive
      */
     public static FileSessionStore open(Path file, int maxWorkers) {
-        return SessionFile.open(file, ".lock", maxWorkers, held -> new FileSessionStore(file, maxWorkers, held));
+        return SessionFile.open(
+                file, ".lock", maxWorkers, lockedFile -> new FileSessionStore(file, maxWorkers, lockedFile));
     }
 
     /** Returns the new path of the damaged file that was found on opening, if any. */

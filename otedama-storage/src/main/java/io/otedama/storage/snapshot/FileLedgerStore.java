@@ -37,7 +37,7 @@ public final class FileLedgerStore implements LedgerStore {
     /** The maximum file size that is read or written, enough for the ledger of about four million miners. */
     static final long MAX_BYTES = 1L << 30;
 
-    static final String UNFINISHED = "snapshot.new";
+    static final String TEMP_FILE = "snapshot.new";
 
     /** Matches digits of any script, because earlier versions formatted the name in the system locale. */
     private static final Pattern NAME = Pattern.compile("(\\p{Nd}{20})\\.snap");
@@ -73,7 +73,7 @@ public final class FileLedgerStore implements LedgerStore {
         return names;
     }
 
-    private String existing(long sequence) throws IOException {
+    private String existingName(long sequence) throws IOException {
         return names().getOrDefault(sequence, name(sequence));
     }
 
@@ -87,7 +87,7 @@ public final class FileLedgerStore implements LedgerStore {
                     + " bytes, more than " + MAX_BYTES);
         }
         try {
-            disk.replace(name, UNFINISHED, bytes);
+            disk.replace(name, TEMP_FILE, bytes);
         } catch (IOException e) {
             throw new LedgerStoreException(
                     "snapshot " + disk.describe(name) + " cannot be written: " + e
@@ -112,7 +112,7 @@ public final class FileLedgerStore implements LedgerStore {
         requireOpen();
         String name = disk.describe(name(sequence));
         try {
-            return SnapshotFileFormat.decode(disk.readAll(existing(sequence), MAX_BYTES), sequence);
+            return SnapshotFileFormat.decode(disk.readAll(existingName(sequence), MAX_BYTES), sequence);
         } catch (IOException e) {
             throw new LedgerStoreException("snapshot " + name + " cannot be read: " + e, e);
         } catch (IllegalArgumentException e) {
@@ -124,7 +124,7 @@ public final class FileLedgerStore implements LedgerStore {
     public synchronized void delete(long sequence) {
         requireOpen();
         try {
-            disk.delete(existing(sequence));
+            disk.delete(existingName(sequence));
         } catch (IOException e) {
             throw new LedgerStoreException(
                     "snapshot " + disk.describe(name(sequence)) + " cannot be deleted: " + e
@@ -215,7 +215,7 @@ public final class FileLedgerStore implements LedgerStore {
         static LedgerSnapshot decode(byte[] file, long sequence) {
             ByteBuffer bytes = FILE.open(file);
             int format = bytes.getInt();
-            long ofRecord = bytes.getLong();
+            long storedSequence = bytes.getLong();
             long replayFrom = bytes.getLong();
             long retainFrom = bytes.getLong();
             Hash256 genesis = Hash256.ofInternal(ByteArrays.take(bytes, Hash256.BYTES));
@@ -223,13 +223,14 @@ public final class FileLedgerStore implements LedgerStore {
             int nameLength = bytes.getInt();
             int stateLength = bytes.getInt();
             long coinsLength = (long) bytes.remaining() - nameLength - stateLength;
-            boolean coinsFit = CheckedFile.format(bytes) == VERSION ? coinsLength == 0 : coinsLength > 0;
+            boolean coinsLengthValid = CheckedFile.format(bytes) == VERSION ? coinsLength == 0 : coinsLength > 0;
             require(
-                    nameLength >= 0 && stateLength >= 0 && coinsFit,
+                    nameLength >= 0 && stateLength >= 0 && coinsLengthValid,
                     "its lengths do not add up: the section lengths in its header do not match the file size");
             require(
-                    ofRecord == sequence,
-                    "it was taken at record " + ofRecord + " of the journal, but its file name gives another record");
+                    storedSequence == sequence,
+                    "it was taken at record " + storedSequence
+                            + " of the journal, but its file name gives another record");
             String name = new String(ByteArrays.take(bytes, nameLength), StandardCharsets.US_ASCII);
             byte[] state = ByteArrays.take(bytes, stateLength);
             List<CoinState> coins = coins(ByteArrays.take(bytes, coinsLength));

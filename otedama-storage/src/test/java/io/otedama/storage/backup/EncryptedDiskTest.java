@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EncryptedDiskTest {
-    private static final int BLOCK = EncryptedFile.BLOCK;
+    private static final int BLOCK = EncryptedFile.BLOCK_BYTES;
     private static final String NAME = "file";
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
@@ -109,16 +109,16 @@ class EncryptedDiskTest {
     void whatSomebodyHasChangedIsRefused() throws IOException {
         write(3 * BLOCK);
         byte[] good = Files.readAllBytes(stored());
-        int onDisk = (good.length - EncryptedFile.HEADER) / 3;
+        int onDisk = (good.length - EncryptedFile.HEADER_BYTES) / 3;
         for (int i = 0; i < 20; i++) {
             byte[] changed = good.clone();
             changed[random.nextInt(good.length)] ^= (byte) (1 << random.nextInt(8));
             assertRefused(changed);
             assertRefused(Arrays.copyOf(good, 1 + random.nextInt(good.length - 1)));
         }
-        assertRefused(Arrays.copyOf(good, EncryptedFile.HEADER + 2 * onDisk));
+        assertRefused(Arrays.copyOf(good, EncryptedFile.HEADER_BYTES + 2 * onDisk));
         byte[] moved = good.clone();
-        System.arraycopy(good, EncryptedFile.HEADER, moved, EncryptedFile.HEADER + onDisk, onDisk);
+        System.arraycopy(good, EncryptedFile.HEADER_BYTES, moved, EncryptedFile.HEADER_BYTES + onDisk, onDisk);
         assertRefused(moved);
     }
 

@@ -58,11 +58,11 @@ class FileGuardStoreTest extends GuardStoreContract {
     @Test
     void whatAKilledProcessLeftUnfinishedDoesNotCount() throws IOException {
         store.replace(List.of(sample(1)));
-        Files.write(directory.resolve(FileGuardStore.UNFINISHED), new byte[5]);
+        Files.write(directory.resolve(FileGuardStore.TEMP_FILE), new byte[5]);
         assertThat(store.load()).containsExactly(sample(1));
         store.replace(List.of(sample(2)));
         assertThat(store.load()).containsExactly(sample(2));
-        assertThat(directory.resolve(FileGuardStore.UNFINISHED)).doesNotExist();
+        assertThat(directory.resolve(FileGuardStore.TEMP_FILE)).doesNotExist();
     }
 
     @Test

@@ -40,7 +40,7 @@ class PostgresAddressTest {
     void aPasswordReachesTheDriverWholeAndIsNotShown(String written, String user, String password) {
         PostgresAddress address = PostgresAddress.parse(written);
         assertThat(address).hasToString("schema otedama of jdbc:postgresql://db:5433/pool");
-        assertThat(Driver.parseURL(address.url(), address.session()))
+        assertThat(Driver.parseURL(address.url(), address.connectionProperties()))
                 .containsEntry("user", user)
                 .containsEntry("password", password);
     }
@@ -76,7 +76,7 @@ class PostgresAddressTest {
     /** PgBouncer rejects a search path as a startup parameter, and may run each transaction in a different session. */
     @Test
     void nothingIsKeptInTheServersSession() {
-        assertThat(PostgresAddress.parse("postgres://db/pool").session())
+        assertThat(PostgresAddress.parse("postgres://db/pool").connectionProperties())
                 .doesNotContainKey("currentSchema")
                 .containsEntry("prepareThreshold", "0");
     }
@@ -84,7 +84,8 @@ class PostgresAddressTest {
     @Test
     void theAddressMayAskForStatementsThatTheServerKeeps() {
         PostgresAddress address = PostgresAddress.parse("postgres://db/pool?prepareThreshold=5");
-        assertThat(Driver.parseURL(address.url(), address.session())).containsEntry("prepareThreshold", "5");
+        assertThat(Driver.parseURL(address.url(), address.connectionProperties()))
+                .containsEntry("prepareThreshold", "5");
     }
 
     @Test

@@ -253,7 +253,7 @@ class SqliteStoreTest extends QueryStoreContract {
     @Test
     void theLogOfChangesShrinksAgain() {
         try (SqliteConnection writer = SqliteConnection.writer(file(), Duration.ZERO)) {
-            long limit = writer.run(sql -> sql.number("PRAGMA journal_size_limit"));
+            long limit = writer.run(sql -> sql.queryInt("PRAGMA journal_size_limit"));
             assertThat(limit).isEqualTo(64 << 20);
         }
     }

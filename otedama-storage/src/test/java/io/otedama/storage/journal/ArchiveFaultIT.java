@@ -61,9 +61,9 @@ class ArchiveFaultIT {
             work.check(next);
         }
         List<String> names = disk.list();
-        assertThat(names).noneMatch(name -> name.endsWith(Segment.UNFINISHED));
+        assertThat(names).noneMatch(name -> name.endsWith(Segment.TEMP_SUFFIX));
         assertThat(names.stream().filter(Segment::isArchiveName)).hasSizeGreaterThan(3);
-        assertThat(names.stream().filter(Segment::isName)).hasSizeLessThan(4);
+        assertThat(names.stream().filter(Segment::isSegmentName)).hasSizeLessThan(4);
         return fired;
     }
 }

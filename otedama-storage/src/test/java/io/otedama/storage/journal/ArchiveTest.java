@@ -231,7 +231,7 @@ class ArchiveTest {
     void recordsDoNotWaitUntilYearsOfOldOnesAreDeleted() throws IOException {
         JournalConfig day = SMALL.withRetention(Retention.younger(Duration.ofDays(1)));
         try (FileJournal journal = disk.openJournal(day, clock)) {
-            while (disk.list().size() < 3 * SegmentChain.MOST_DELETED) {
+            while (disk.list().size() < 3 * SegmentChain.MAX_DELETES_PER_ROLLOVER) {
                 write(journal, new Random(10));
             }
             journal.retain(Long.MAX_VALUE);
@@ -246,8 +246,8 @@ class ArchiveTest {
                 before = now;
             }
             // Minus one, because a new segment is also created.
-            assertThat(most).isEqualTo(SegmentChain.MOST_DELETED - 1);
-            assertThat(disk.list()).hasSizeLessThan(2 * SegmentChain.MOST_DELETED);
+            assertThat(most).isEqualTo(SegmentChain.MAX_DELETES_PER_ROLLOVER - 1);
+            assertThat(disk.list()).hasSizeLessThan(2 * SegmentChain.MAX_DELETES_PER_ROLLOVER);
         }
     }
 
@@ -281,8 +281,8 @@ class ArchiveTest {
         logger.addAppender(lines);
         try (SegmentArchiver archiver = new SegmentArchiver(disk, chain, chain)) {
             disk.failAt(1, FaultyDisk.Fault.FULL);
-            archiver.round(Long.MAX_VALUE);
-            archiver.round(Long.MAX_VALUE);
+            archiver.tryArchive(Long.MAX_VALUE);
+            archiver.tryArchive(Long.MAX_VALUE);
         } finally {
             logger.detachAppender(lines);
         }

@@ -12,7 +12,7 @@ class BackgroundForceTest {
     @Test
     void itGoesOnAfterAnError() throws InterruptedException {
         CountDownLatch calls = new CountDownLatch(2);
-        ScheduledExecutorService force = FileJournal.repeat(Duration.ofMillis(1), () -> {
+        ScheduledExecutorService force = FileJournal.schedulePeriodicForce(Duration.ofMillis(1), () -> {
             calls.countDown();
             throw new AssertionError("for a moment");
         });

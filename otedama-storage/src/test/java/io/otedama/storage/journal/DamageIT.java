@@ -49,7 +49,7 @@ class DamageIT {
 
     private List<String> segments() throws Exception {
         List<String> names = new ArrayList<>(disk.list());
-        names.removeIf(name -> !Segment.isName(name));
+        names.removeIf(name -> !Segment.isSegmentName(name));
         return names;
     }
 
@@ -158,11 +158,11 @@ class DamageIT {
     void aHalfMadeSegmentIsNoObstacle() throws Exception {
         written();
         disk.kill();
-        try (JournalFile half = disk.create(Segment.name(RECORDS + 1) + Segment.UNFINISHED)) {
+        try (JournalFile half = disk.create(Segment.name(RECORDS + 1) + Segment.TEMP_SUFFIX)) {
             half.write(ByteBuffer.wrap(new byte[30]), 0);
         }
         assertThat(reopened()).isEqualTo(ids(RECORDS));
-        assertThat(disk.list()).noneMatch(name -> name.endsWith(Segment.UNFINISHED));
+        assertThat(disk.list()).noneMatch(name -> name.endsWith(Segment.TEMP_SUFFIX));
     }
 
     @Test

@@ -60,7 +60,7 @@ final class DayBlock {
                 others += columns.add(bytes, 0) ? 0 : 1;
             }
         }
-        ByteBuffer all = ByteBuffer.wrap(columns.take()).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer all = ByteBuffer.wrap(columns.drainBlock()).order(ByteOrder.LITTLE_ENDIAN);
         lengths = new int[ArchiveColumns.COUNT];
         int[] starts = new int[ArchiveColumns.COUNT + 1];
         starts[0] = Integer.BYTES * ArchiveColumns.COUNT;
@@ -83,7 +83,7 @@ final class DayBlock {
 
     private static int numberBytes(ByteBuffer all, int at) {
         ByteBuffer column = all.slice(at, all.capacity() - at);
-        var unused = Column.number(column);
+        var unused = Column.readVarint(column);
         return column.position();
     }
 
@@ -112,9 +112,9 @@ final class DayBlock {
             });
         }
         Column time = new Column();
-        time.putDifference(journal.millisOf(day, slot) + journal.firstDelay(slot));
+        time.putSignedVarint(journal.millisOf(day, slot) + journal.firstDelay(slot));
         Column job = new Column();
-        job.putDifference(SteadyJournal.job(day, slot));
+        job.putSignedVarint(SteadyJournal.job(day, slot));
         int[] now = lengths.clone();
         now[ArchiveColumns.RECORDS] = records.length();
         now[ArchiveColumns.TIME] += time.length();

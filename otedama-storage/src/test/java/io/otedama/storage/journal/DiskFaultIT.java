@@ -237,12 +237,12 @@ class DiskFaultIT {
             try (FileJournal journal = reopened(disk, work, config)) {
                 for (int i = 0; i < 10; i++) {
                     work.run(journal, 3);
-                    journal.forceKept();
+                    journal.forceAcknowledged();
                 }
                 work.check(journal);
                 disk.makeRoom();
                 work.clock.advance(Duration.ofSeconds(1));
-                journal.forceKept();
+                journal.forceAcknowledged();
                 fired = disk.fired();
             } catch (AssertionError e) {
                 fail(fault + " at operation " + n, e);

@@ -196,7 +196,7 @@ class JournalReaderTest {
         Path file = directory.resolve(Segment.name(1));
         long end;
         try (JournalReader reader = JournalReader.open(directory)) {
-            end = Segment.HEADER_BYTES + 5L * FrameFormat.bytes(100) + FrameFormat.CLOSE_BYTES;
+            end = Segment.HEADER_BYTES + 5L * FrameFormat.frameBytes(100) + FrameFormat.CLOSE_BYTES;
             assertThat(reader.tornTail()).isEmpty();
         }
         byte[] content = Files.readAllBytes(file);
@@ -223,7 +223,7 @@ class JournalReaderTest {
         }
         Path file = directory.resolve(Segment.name(1));
         byte[] content = Files.readAllBytes(file);
-        int third = Segment.HEADER_BYTES + 2 * FrameFormat.bytes(100);
+        int third = Segment.HEADER_BYTES + 2 * FrameFormat.frameBytes(100);
         content[third + 50] ^= 4;
         Files.write(file, content, StandardOpenOption.WRITE);
         try (JournalReader reader = JournalReader.open(directory);

@@ -166,7 +166,7 @@ class JournalUpkeepTest {
     void aBatchWithoutEndIsRefusedAndTheRestOfItIsTaken() {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             TestRecord large = TestRecord.of(1, TestRecord.HEADER_BYTES + 500_000);
-            int fits = FrameBatch.MAX_BYTES / FrameFormat.bytes(large.length());
+            int fits = FrameBatch.MAX_BYTES / FrameFormat.frameBytes(large.length());
             for (int i = 0; i < fits; i++) {
                 journal.append(large);
             }
@@ -269,7 +269,7 @@ class JournalUpkeepTest {
             } finally {
                 assertThat(Thread.interrupted()).as("still says so").isTrue();
             }
-            assertThat(journal.disk().list()).filteredOn(Segment::isName).hasSizeGreaterThan(1);
+            assertThat(journal.disk().list()).filteredOn(Segment::isSegmentName).hasSizeGreaterThan(1);
             assertThat(JournalWorkload.read(journal)).hasSize((int) journal.durableSequence());
         }
     }

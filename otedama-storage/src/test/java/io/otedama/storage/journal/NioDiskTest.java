@@ -15,8 +15,8 @@ class NioDiskTest {
     @Test
     void aNewDirectoryIsANameInItsParent(@TempDir Path there) {
         Path data = there.resolve("data");
-        assertThat(NioDisk.changedBy(data.resolve("journal"))).containsExactly(data, there);
-        assertThat(NioDisk.changedBy(there)).isEmpty();
+        assertThat(NioDisk.parentsToSync(data.resolve("journal"))).containsExactly(data, there);
+        assertThat(NioDisk.parentsToSync(there)).isEmpty();
     }
 
     /** This happens when the data disk is mounted while the pool is running. */

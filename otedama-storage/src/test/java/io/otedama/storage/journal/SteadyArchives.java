@@ -103,7 +103,8 @@ public final class SteadyArchives {
 
     private void writeSegments(int day, int slot) throws IOException {
         long first = journal.firstOf(day, slot);
-        Segment segment = new Segment(FrameFormat.NEWEST, (int) first, first, 0, journal.millisOf(day, slot), true);
+        Segment segment =
+                new Segment(FrameFormat.CURRENT_VERSION, (int) first, first, 0, journal.millisOf(day, slot), true);
         try (JournalFile file = disk.create(segment.name())) {
             file.write(segment.header(), 0);
         }

@@ -92,7 +92,7 @@ class FileLedgerStoreTest extends LedgerStoreContract {
     @Test
     void otherFilesAreLeftAlone() throws IOException {
         store.save(snapshot(5, 40));
-        for (String name : new String[] {FileLedgerStore.UNFINISHED, "note.txt", "99999999999999999999.snap"}) {
+        for (String name : new String[] {FileLedgerStore.TEMP_FILE, "note.txt", "99999999999999999999.snap"}) {
             Files.writeString(file().resolveSibling(name), "x");
         }
         assertThat(store.sequences()).containsExactly(5L);
