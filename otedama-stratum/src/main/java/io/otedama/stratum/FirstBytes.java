@@ -58,25 +58,25 @@ enum FirstBytes {
         int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
         String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1);
         for (String header : PROXY_HEADERS) {
-            if (begins(head, header)) {
+            if (matchesPrefix(head, header)) {
                 return length < header.length() ? UNDECIDED : PROXY_HEADER;
             }
         }
-        if (tls && isHello(head)) {
+        if (tls && mayBeClientHello(head)) {
             return length < HELLO_BYTES ? UNDECIDED : TLS;
         }
         if (!v2) {
             return V1;
         }
         for (String method : HTTP_METHODS) {
-            if (begins(head, method)) {
+            if (matchesPrefix(head, method)) {
                 return length < method.length() ? UNDECIDED : V1;
             }
         }
-        if (begins(head, PLAIN_HEADER)) {
+        if (matchesPrefix(head, PLAIN_HEADER)) {
             return length < PLAIN_HEADER.length() ? UNDECIDED : V2_PLAIN;
         }
-        return head.charAt(0) == '{' ? json(head) : V2_NOISE;
+        return head.charAt(0) == '{' ? classifyJson(head) : V2_NOISE;
     }
 
     /** Returns whether the bytes can be the start of a JSON object, and so of a Stratum V1 request. */
@@ -84,7 +84,7 @@ enum FirstBytes {
         int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
         String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1)
                 .stripLeading();
-        return head.isEmpty() || (head.charAt(0) == '{' && json(head) != V2_NOISE);
+        return head.isEmpty() || (head.charAt(0) == '{' && classifyJson(head) != V2_NOISE);
     }
 
     /** Returns whether the bytes start with an HTTP request line. */
@@ -100,12 +100,12 @@ enum FirstBytes {
     }
 
     /** Returns whether the received bytes start with the header or are a prefix of it. */
-    private static boolean begins(String head, String header) {
+    private static boolean matchesPrefix(String head, String header) {
         return head.startsWith(header) || header.startsWith(head);
     }
 
     /** Returns whether the received bytes match the start of a TLS ClientHello so far. */
-    private static boolean isHello(String head) {
+    private static boolean mayBeClientHello(String head) {
         return head.charAt(0) == HANDSHAKE_RECORD
                 && (head.length() < 2 || head.charAt(1) == TLS_MAJOR)
                 && (head.length() < 3 || head.charAt(2) <= TLS_MAX_MINOR)
@@ -113,15 +113,15 @@ enum FirstBytes {
                 && (head.length() < HELLO_BYTES || head.charAt(5) == CLIENT_HELLO);
     }
 
-    private static FirstBytes json(String head) {
-        boolean named = false;
+    private static FirstBytes classifyJson(String head) {
+        boolean sawFirstToken = false;
         for (int i = 1; i < Math.min(head.length(), TEXT_BYTES); i++) {
             char b = head.charAt(i);
             boolean space = b == ' ' || b == '\t' || b == '\r' || b == '\n';
-            if (!space && (b < ' ' || b > '~' || (!named && b != '"' && b != '}'))) {
+            if (!space && (b < ' ' || b > '~' || (!sawFirstToken && b != '"' && b != '}'))) {
                 return V2_NOISE;
             }
-            named |= !space;
+            sawFirstToken |= !space;
         }
         return head.length() < TEXT_BYTES ? UNDECIDED : V1;
     }

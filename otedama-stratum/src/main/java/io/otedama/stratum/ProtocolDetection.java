@@ -47,13 +47,13 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private final StratumPort port;
     private final Channel channel;
     private final InetAddress address;
-    private final ServerContext terms;
+    private final ServerContext serverContext;
 
     /** Null if the server or this port does not serve Stratum V2. */
     private final ProtocolStack.@Nullable V2 v2;
 
     private boolean encrypted;
-    private @Nullable ByteBuf first;
+    private @Nullable ByteBuf buffered;
 
     private @Nullable ScheduledFuture<?> timeout;
 
@@ -63,31 +63,31 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      */
     private boolean handedOver;
 
-    private boolean shaking;
-    private boolean refused;
+    private boolean noiseStarted;
+    private boolean rejected;
 
     ProtocolDetection(ProtocolStack stack, StratumPort port, Channel channel, InetAddress address) {
         this.stack = stack;
         this.port = port;
-        this.terms = stack.terms();
-        this.v2 = port.speaks(Protocol.V2) ? stack.v2() : null;
+        this.serverContext = stack.serverContext();
+        this.v2 = port.serves(Protocol.V2) ? stack.v2() : null;
         this.channel = channel;
         this.address = address;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        int millis = terms.limits().handshakeMillis();
-        timeout = channel.eventLoop().schedule(this::timedOut, millis, TimeUnit.MILLISECONDS);
+        int millis = serverContext.limits().handshakeMillis();
+        timeout = channel.eventLoop().schedule(this::onTimeout, millis, TimeUnit.MILLISECONDS);
     }
 
     /**
      * Closes the connection on timeout. A peer that sent nothing is not logged, since it is a port scan or a health
      * check.
      */
-    private void timedOut() {
-        String reason = encrypted || first != null ? "timed out during the handshake" : null;
-        refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE, reason);
+    private void onTimeout() {
+        String reason = encrypted || buffered != null ? "timed out during the handshake" : null;
+        reject(serverContext.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE, reason);
     }
 
     /**
@@ -96,14 +96,14 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (encrypted && first == null && !refused && !channel.eventLoop().isShuttingDown()) {
+        if (encrypted && buffered == null && !rejected && !channel.eventLoop().isShuttingDown()) {
             log("the peer left after the TLS handshake without a request; " + CHECK_CERTIFICATE);
         }
         ctx.fireChannelInactive();
     }
 
     private void log(String reason) {
-        Rejections.log(terms.log(), "a connection", address, reason);
+        Rejections.log(serverContext.log(), "a connection", address, reason);
     }
 
     @Override
@@ -111,12 +111,12 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
         if (timeout != null) {
             timeout.cancel(false);
         }
-        if (first != null) {
-            first.release();
-            first = null;
+        if (buffered != null) {
+            buffered.release();
+            buffered = null;
         }
         if (!handedOver) {
-            terms.gate().leave(address);
+            serverContext.gate().leave(address);
         }
     }
 
@@ -126,15 +126,15 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      * @param kind the misbehaviour to report to the guard, or null
      * @param reason the reason to log, or null
      */
-    private void refuse(Counter counter, @Nullable Misbehaviour kind, @Nullable String reason) {
-        if (!refused) {
-            refused = true;
+    private void reject(Counter counter, @Nullable Misbehaviour kind, @Nullable String reason) {
+        if (!rejected) {
+            rejected = true;
             if (reason != null) {
                 log(reason);
             }
             counter.increment();
             if (kind != null) {
-                terms.guard().onMisbehaviour(address, null, kind);
+                serverContext.guard().onMisbehaviour(address, null, kind);
             }
         }
         close();
@@ -144,11 +144,11 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      * Reports a peer that abandoned a handshake after the server had spent CPU time on it. Connections that the server
      * itself closes are not reported.
      */
-    private void abandoned(String reason) {
-        if (!refused && !handedOver && !channel.eventLoop().isShuttingDown()) {
-            refused = true;
+    private void onHandshakeAbandoned(String reason) {
+        if (!rejected && !handedOver && !channel.eventLoop().isShuttingDown()) {
+            rejected = true;
             log(reason);
-            terms.guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
+            serverContext.guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         close();
     }
@@ -168,67 +168,70 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (refused) {
+        if (rejected) {
             bytes.release();
             return;
         }
-        ByteBuf all = first == null ? bytes : gather(first, bytes);
-        first = all;
-        FirstBytes kind = FirstBytes.of(all, !encrypted, v2 != null);
+        ByteBuf received = buffered == null ? bytes : append(buffered, bytes);
+        buffered = received;
+        FirstBytes kind = FirstBytes.of(received, !encrypted, v2 != null);
         if (kind == FirstBytes.TLS) {
-            encrypt(ctx, all);
+            startTls(ctx, received);
             return;
         }
         if (kind != FirstBytes.UNDECIDED && port.tls() == TlsUse.REQUIRED && !encrypted) {
-            mismatch("this port requires TLS, but the peer sent plain text; use stratum+ssl:// in the miner");
+            rejectWrongProtocol(
+                    "this port requires TLS, but the peer sent plain text; use stratum+ssl:// in the miner");
             return;
         }
         switch (kind) {
-            case V1 -> serveV1(all);
-            case V2_PLAIN -> plain();
-            case V2_NOISE -> noise(ctx, all);
+            case V1 -> serveV1(received);
+            case V2_PLAIN -> servePlainV2();
+            case V2_NOISE -> startNoise(ctx, received);
             case PROXY_HEADER -> {
                 String from = address.getHostAddress();
-                terms.log()
+                serverContext
+                        .log()
                         .warn(
                                 "PROXY " + from,
                                 "rejected a connection from " + from + ": it sent a PROXY header but is not a trusted"
                                         + " proxy. If it is your load balancer, add proxies: [" + from + "]");
-                failed(null);
+                rejectFailedHandshake(null);
             }
             default -> {} // Waits for more bytes or the timeout.
         }
-        deliver(ctx);
+        completeHandover(ctx);
     }
 
     /** Starts the TLS handshake, after which all input is decrypted before detection. */
-    private void encrypt(ChannelHandlerContext ctx, ByteBuf hello) {
+    private void startTls(ChannelHandlerContext ctx, ByteBuf hello) {
         TlsHandshakes tls = stack.tls();
         if (tls == null || port.tls() == TlsUse.OFF) {
             // bfgminer tries TLS on every connect, and then falls back to plain text
-            mismatch("the peer started TLS, which is off on this port; use stratum+tcp:// in the miner, or a TLS port");
+            rejectWrongProtocol(
+                    "the peer started TLS, which is off on this port; use stratum+tcp:// in the miner, or a TLS port");
             return;
         }
-        SslHandler handler = terms.guard().admitHandshake(address) ? tls.handler(channel.alloc()) : null;
+        SslHandler handler = serverContext.guard().admitHandshake(address) ? tls.handler(channel.alloc()) : null;
         if (handler == null) {
-            refuse(terms.metrics().refused, null, TOO_MANY_HANDSHAKES);
+            reject(serverContext.metrics().rejected, null, TOO_MANY_HANDSHAKES);
             return;
         }
         encrypted = true;
-        first = null;
-        handler.handshakeFuture().addListener(end -> {
-            if (end.cause() instanceof IOException cause) { // Any other failure is the server's fault.
+        buffered = null;
+        handler.handshakeFuture().addListener(handshake -> {
+            if (handshake.cause() instanceof IOException cause) { // Any other failure is the server's fault.
                 String detail = cause instanceof SSLException ? cause.getMessage() : "the peer closed the connection";
-                abandoned("TLS handshake failed (" + detail + "); " + CHECK_CERTIFICATE);
+                onHandshakeAbandoned("TLS handshake failed (" + detail + "); " + CHECK_CERTIFICATE);
             }
         });
         ctx.pipeline().addBefore(ctx.name(), "tls", handler);
         ctx.pipeline().fireChannelRead(hello);
     }
 
-    private static ByteBuf gather(ByteBuf before, ByteBuf more) {
+    private static ByteBuf append(ByteBuf buffer, ByteBuf more) {
         try {
-            return before.writeBytes(more); // Bounded by the few undecided bytes plus one read.
+            return buffer.writeBytes(more); // Bounded by the few undecided bytes plus one read.
         } finally {
             more.release();
         }
@@ -240,8 +243,9 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      */
     private void serveV1(ByteBuf bytes) {
         String foreign = foreignProtocol(bytes);
-        if (!port.speaks(Protocol.V1)) {
-            mismatch(foreign == null ? "the peer sent Stratum V1, but this port serves only Stratum V2" : foreign);
+        if (!port.serves(Protocol.V1)) {
+            rejectWrongProtocol(
+                    foreign == null ? "the peer sent Stratum V1, but this port serves only Stratum V2" : foreign);
             return;
         }
         if (foreign != null) {
@@ -260,28 +264,31 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
                 : "the peer sent no Stratum V1 request; if it speaks Stratum V2, point it at a port with sv2";
     }
 
-    private void plain() {
+    private void servePlainV2() {
         if (v2 != null
                 && (encrypted || ProtocolStack.allowsPlaintext(v2.settings().plaintextAnywhere(), address))) {
-            FrameCipher none = new PlainCipher();
-            v2.service().serve(channel, address, port.difficulty(), none, none);
+            FrameCipher noCipher = new PlainCipher();
+            v2.service().serve(channel, address, port.difficulty(), noCipher, noCipher);
             handedOver = true;
         } else {
-            mismatch("unencrypted Stratum V2 is allowed only from localhost; give the miner the authority key");
+            rejectWrongProtocol(
+                    "unencrypted Stratum V2 is allowed only from localhost; give the miner the authority key");
         }
     }
 
-    private void noise(ChannelHandlerContext ctx, ByteBuf all) {
-        if (shaking || all.readableBytes() > NoiseResponder.ACT1_BYTES) {
+    private void startNoise(ChannelHandlerContext ctx, ByteBuf received) {
+        if (noiseStarted || received.readableBytes() > NoiseResponder.ACT1_BYTES) {
             // A client must wait for the second handshake message before it sends more.
-            failed("the peer sent neither a Stratum V1 request nor a Stratum V2 handshake");
-        } else if (all.readableBytes() == NoiseResponder.ACT1_BYTES) {
-            shaking = true;
-            byte[] act = new byte[NoiseResponder.ACT1_BYTES];
-            all.readBytes(act);
-            boolean inTime = terms.guard().admitHandshake(address);
-            if (v2 == null || !inTime || !v2.noise().submit(act, channel, answer -> agreed(ctx, answer))) {
-                refuse(terms.metrics().refused, null, TOO_MANY_HANDSHAKES);
+            rejectFailedHandshake("the peer sent neither a Stratum V1 request nor a Stratum V2 handshake");
+        } else if (received.readableBytes() == NoiseResponder.ACT1_BYTES) {
+            noiseStarted = true;
+            byte[] act1 = new byte[NoiseResponder.ACT1_BYTES];
+            received.readBytes(act1);
+            boolean admitted = serverContext.guard().admitHandshake(address);
+            if (v2 == null
+                    || !admitted
+                    || !v2.noise().submit(act1, channel, response -> onNoiseComplete(ctx, response))) {
+                reject(serverContext.metrics().rejected, null, TOO_MANY_HANDSHAKES);
             }
         }
     }
@@ -289,16 +296,16 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     // ---- Noise handshake
 
     @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
-    private void agreed(ChannelHandlerContext ctx, NoiseResponder.Answer answer) {
-        if (v2 == null || refused) {
+    private void onNoiseComplete(ChannelHandlerContext ctx, NoiseResponder.Response response) {
+        if (v2 == null || rejected) {
             return;
         }
         if (ctx.isRemoved() || !channel.isActive()) {
-            abandoned("the peer left during the Noise handshake");
+            onHandshakeAbandoned("the peer left during the Noise handshake");
             return;
         }
-        channel.writeAndFlush(Unpooled.wrappedBuffer(answer.act2()));
-        NoiseKeys keys = answer.keys();
+        channel.writeAndFlush(Unpooled.wrappedBuffer(response.act2()));
+        NoiseKeys keys = response.keys();
         try {
             v2.service().serve(channel, address, port.difficulty(), keys.receiving(), keys.sending());
         } catch (
@@ -308,19 +315,19 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
             return;
         }
         handedOver = true;
-        deliver(ctx);
+        completeHandover(ctx);
     }
 
-    private void failed(@Nullable String reason) {
-        refuse(terms.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE, reason);
+    private void rejectFailedHandshake(@Nullable String reason) {
+        reject(serverContext.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE, reason);
     }
 
     /**
      * Rejects a protocol that this port does not serve. That is usually a misconfiguration, so the guard does not count
      * it.
      */
-    private void mismatch(String reason) {
-        refuse(terms.metrics().malformed, null, reason);
+    private void rejectWrongProtocol(String reason) {
+        reject(serverContext.metrics().malformed, null, reason);
     }
 
     // ---- handover
@@ -329,13 +336,13 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
      * Passes any buffered bytes to the protocol's handlers and removes this handler, if the connection has been handed
      * over.
      */
-    private void deliver(ChannelHandlerContext ctx) {
+    private void completeHandover(ChannelHandlerContext ctx) {
         if (!handedOver) {
             return;
         }
-        ByteBuf bytes = first;
+        ByteBuf bytes = buffered;
         if (bytes != null && bytes.isReadable()) {
-            first = null;
+            buffered = null;
             ctx.fireChannelRead(bytes);
             ctx.fireChannelReadComplete();
         }

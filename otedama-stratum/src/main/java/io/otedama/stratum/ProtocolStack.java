@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class ProtocolStack implements AutoCloseable {
-    private final ServerContext terms;
+    private final ServerContext serverContext;
     private final ProxyGate proxies;
-    private final NewConnectionLimit newcomers;
+    private final NewConnectionLimit newConnectionLimit;
     private final LineService<?, ?> v1;
     private final @Nullable V2 v2;
     private final @Nullable TlsHandshakes tls;
@@ -44,15 +44,15 @@ final class ProtocolStack implements AutoCloseable {
     record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
 
     private ProtocolStack(
-            ServerContext terms,
+            ServerContext serverContext,
             ProxyGate proxies,
-            NewConnectionLimit newcomers,
+            NewConnectionLimit newConnectionLimit,
             LineService<?, ?> v1,
             @Nullable V2 v2,
             @Nullable TlsHandshakes tls) {
-        this.terms = terms;
+        this.serverContext = serverContext;
         this.proxies = proxies;
-        this.newcomers = newcomers;
+        this.newConnectionLimit = newConnectionLimit;
         this.v1 = v1;
         this.v2 = v2;
         this.tls = tls;
@@ -62,27 +62,29 @@ final class ProtocolStack implements AutoCloseable {
     static ProtocolStack open(
             StratumConfig config, MinerIngress engine, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
         ConnectionGate gate = new ConnectionGate(config.limits(), networks(config.exemptNetworks()));
-        ServerContext terms = ServerContext.of(config.limits(), engine, gate);
+        ServerContext serverContext = ServerContext.of(config.limits(), engine, gate);
         int millis = config.limits().handshakeMillis();
         int headerMillis = Math.min(ProxyGate.HEADER_MILLIS, millis);
         ProxyGate proxies =
                 new ProxyGate(networks(config.proxies()), ProxyGate.MAX_WAITING, headerMillis, engine.metrics());
         TlsHandshakes tls = keys == null
                 ? null
-                : new TlsHandshakes(config.name(), keys, TlsHandshakes.MAX_UNDER_WAY, millis, engine.metrics());
+                : new TlsHandshakes(config.name(), keys, TlsHandshakes.MAX_IN_PROGRESS, millis, engine.metrics());
         LineProtocol family = engine.lineProtocol();
-        LineService<?, ?> v1 = family == null ? new V1Service(terms, loops) : new FamilyService(family, terms, loops);
+        LineService<?, ?> v1 =
+                family == null ? new V1Service(serverContext, loops) : new FamilyService(family, serverContext, loops);
         v1.start();
-        V2 v2 = config.sv2() == null ? null : openV2(config.name(), config.sv2(), terms, loops);
-        return new ProtocolStack(terms, proxies, new NewConnectionLimit(loops), v1, v2, tls);
+        V2 v2 = config.sv2() == null ? null : openV2(config.name(), config.sv2(), serverContext, loops);
+        return new ProtocolStack(serverContext, proxies, new NewConnectionLimit(loops), v1, v2, tls);
     }
 
-    private static V2 openV2(String name, Sv2Config sv2, ServerContext terms, List<EventLoop> loops) {
-        V2Service service = new V2Service(terms, sv2.settings(), loops);
+    private static V2 openV2(String name, Sv2Config sv2, ServerContext serverContext, List<EventLoop> loops) {
+        V2Service service = new V2Service(serverContext, sv2.settings(), loops);
         service.start();
-        ServerIdentity identity =
-                new ServerIdentity(sv2.authority(), ServerIdentity.DEFAULT_VALIDITY, terms.clock(), new SecureRandom());
-        return new V2(sv2.settings(), service, new NoiseHandshakes(name, identity, sv2.settings(), terms.clock()));
+        ServerIdentity identity = new ServerIdentity(
+                sv2.authority(), ServerIdentity.DEFAULT_VALIDITY, serverContext.clock(), new SecureRandom());
+        return new V2(
+                sv2.settings(), service, new NoiseHandshakes(name, identity, sv2.settings(), serverContext.clock()));
     }
 
     private static List<AddressRange> networks(List<String> cidr) {
@@ -99,11 +101,11 @@ final class ProtocolStack implements AutoCloseable {
      */
     void accept(StratumPort port, Channel channel, InetAddress from) {
         if (proxies.isProxy(from)) {
-            proxies.await(channel, from, (same, client) -> admit(port, same, client));
+            proxies.await(channel, from, (proxied, client) -> admit(port, proxied, client));
         } else {
             admit(port, channel, from);
         }
-        newcomers.enter(channel);
+        newConnectionLimit.enter(channel);
     }
 
     /**
@@ -112,13 +114,14 @@ final class ProtocolStack implements AutoCloseable {
      * @param address the client's own address, even behind a proxy; limits are counted against it
      */
     private void admit(StratumPort port, Channel channel, InetAddress address) {
-        GuardVerdict guarded = terms.guard().admit(address);
-        Enum<?> verdict = guarded == GuardVerdict.ADMITTED ? terms.gate().enter(address) : guarded;
+        GuardVerdict guardVerdict = serverContext.guard().admit(address);
+        Enum<?> verdict =
+                guardVerdict == GuardVerdict.ADMITTED ? serverContext.gate().enter(address) : guardVerdict;
         if (verdict == AddressVerdict.ADMITTED) {
             channel.pipeline().addLast(new ProtocolDetection(this, port, channel, address));
         } else {
-            terms.metrics().refused.increment();
-            ConnectionGate.refuse(channel, address, verdict.name(), terms.log());
+            serverContext.metrics().rejected.increment();
+            ConnectionGate.reject(channel, address, verdict.name(), serverContext.log());
         }
     }
 
@@ -130,8 +133,8 @@ final class ProtocolStack implements AutoCloseable {
         return anywhere || address.isLoopbackAddress();
     }
 
-    ServerContext terms() {
-        return terms;
+    ServerContext serverContext() {
+        return serverContext;
     }
 
     LineService<?, ?> v1() {
@@ -160,9 +163,9 @@ final class ProtocolStack implements AutoCloseable {
     }
 
     /** Adds the number of connections of each protocol to a health status. */
-    ComponentHealth facts(ComponentHealth health) {
-        ComponentHealth known = health.with("connectionsV1", v1.connections());
-        return v2 == null ? known : known.with("connectionsV2", v2.service().connections());
+    ComponentHealth withConnectionCounts(ComponentHealth health) {
+        ComponentHealth withV1 = health.with("connectionsV1", v1.connections());
+        return v2 == null ? withV1 : withV1.with("connectionsV2", v2.service().connections());
     }
 
     @Override

@@ -51,15 +51,15 @@ public record StratumConfig(
         ports = List.copyOf(ports);
         ConfigChecks checks = new ConfigChecks("stratum.");
         checks.range("ports", ports.size(), 1, MAX_PORTS);
-        ports.forEach(port -> check(checks, port, tls != null, sv2 != null));
-        InetSocketAddress own = sv2 == null ? null : sv2.listen();
-        if (own != null) {
-            checkHost(checks, "sv2.listen", own);
+        ports.forEach(port -> checkPort(checks, port, tls != null, sv2 != null));
+        InetSocketAddress sv2Listen = sv2 == null ? null : sv2.listen();
+        if (sv2Listen != null) {
+            checkHost(checks, "sv2.listen", sv2Listen);
         }
         if (tls != null) {
             // A TLS record that was partly read when reading paused is delivered whole, together with the last read.
-            int least = limits.maxLineBytes() + 2 * StratumLimits.MAX_READ_BYTES;
-            checks.atLeast("limits.maxPendingInboundBytes", limits.maxPendingInboundBytes(), least);
+            int minPendingBytes = limits.maxLineBytes() + 2 * StratumLimits.MAX_READ_BYTES;
+            checks.atLeast("limits.maxPendingInboundBytes", limits.maxPendingInboundBytes(), minPendingBytes);
         }
         checks.range("eventLoops", eventLoops, 1, 1_024);
         checks.range("acceptThreads", acceptThreads, 1, 64);
@@ -81,18 +81,23 @@ public record StratumConfig(
         return ports.get(0).listen();
     }
 
-    private static void check(ConfigChecks checks, StratumPort port, boolean hasTls, boolean hasSv2) {
+    private static void checkPort(ConfigChecks checks, StratumPort port, boolean hasTls, boolean hasSv2) {
         InetSocketAddress listen = port.listen();
         checkHost(checks, "listen", listen);
-        boolean secured = hasTls || port.tls() != TlsUse.REQUIRED;
+        boolean tlsSatisfied = hasTls || port.tls() != TlsUse.REQUIRED;
         checks.require(
-                secured, "tls", "is missing, and " + listen + " requires it", "Configure a certificate and a key");
-        boolean spoken = hasSv2 || port.speaks(StratumPort.Protocol.V1);
-        checks.require(spoken, "sv2", "is missing, and " + listen + " serves only Stratum V2", "Configure Stratum V2");
+                tlsSatisfied, "tls", "is missing, and " + listen + " requires it", "Configure a certificate and a key");
+        boolean protocolAvailable = hasSv2 || port.serves(StratumPort.Protocol.V1);
+        checks.require(
+                protocolAvailable,
+                "sv2",
+                "is missing, and " + listen + " serves only Stratum V2",
+                "Configure Stratum V2");
     }
 
-    private static void checkHost(ConfigChecks checks, String key, InetSocketAddress at) {
-        checks.require(!at.isUnresolved(), key, "host " + at.getHostString() + " is unknown", "Use a local address");
+    private static void checkHost(ConfigChecks checks, String key, InetSocketAddress address) {
+        checks.require(
+                !address.isUnresolved(), key, "host " + address.getHostString() + " is unknown", "Use a local address");
     }
 
     private static void checkNetworks(ConfigChecks checks, String key, List<String> networks) {

@@ -39,15 +39,15 @@ public record StratumPort(InetSocketAddress listen, TlsUse tls, Set<Protocol> pr
         return new StratumPort(listen, use, protocols, difficulty);
     }
 
-    public StratumPort withProtocols(Set<Protocol> spoken) {
-        return new StratumPort(listen, tls, spoken, difficulty);
+    public StratumPort withProtocols(Set<Protocol> protocols) {
+        return new StratumPort(listen, tls, protocols, difficulty);
     }
 
     public StratumPort withDifficulty(PortDifficulty policy) {
         return new StratumPort(listen, tls, protocols, policy);
     }
 
-    boolean speaks(Protocol protocol) {
+    boolean serves(Protocol protocol) {
         return protocols.contains(protocol);
     }
 }

@@ -110,12 +110,12 @@ public final class StratumServer implements FrontEnd {
         if (config.sv2() != null && config.sv2().listen() != null) {
             ports.add(StratumPort.of(config.sv2().listen()));
         }
-        ports.replaceAll(port -> open(listener, stack, port));
+        ports.replaceAll(port -> bind(listener, stack, port));
         return new Running(loops, stack, certificate, listener, ports);
     }
 
     /** Binds a port and returns it with its actual address. */
-    private static StratumPort open(TcpListener listener, ProtocolStack stack, StratumPort port) {
+    private static StratumPort bind(TcpListener listener, ProtocolStack stack, StratumPort port) {
         InetSocketAddress address = listener.bind(port.listen(), (channel, from) -> stack.accept(port, channel, from));
         return new StratumPort(address, port.tls(), port.protocols(), port.difficulty());
     }
@@ -138,8 +138,8 @@ public final class StratumServer implements FrontEnd {
         return addresses(running());
     }
 
-    private List<InetSocketAddress> addresses(Running now) {
-        return now.bound().stream()
+    private List<InetSocketAddress> addresses(Running current) {
+        return current.bound().stream()
                 .limit(config.ports().size())
                 .map(StratumPort::listen)
                 .toList();
@@ -151,8 +151,8 @@ public final class StratumServer implements FrontEnd {
      * @throws IllegalStateException if the server is not running or Stratum V2 is not configured
      */
     public InetSocketAddress sv2Address() {
-        int place = sv2().listen() == null ? 0 : config.ports().size();
-        return running().bound().get(place).listen();
+        int index = sv2().listen() == null ? 0 : config.ports().size();
+        return running().bound().get(index).listen();
     }
 
     /**
@@ -173,17 +173,17 @@ public final class StratumServer implements FrontEnd {
     }
 
     private Running running() {
-        Running now = running;
-        if (now == null) {
+        Running current = running;
+        if (current == null) {
             throw new IllegalStateException(name() + " is not running");
         }
-        return now;
+        return current;
     }
 
     /** Returns the number of open connections. */
     public int connections() {
-        Running now = running;
-        return now == null ? 0 : now.stack().terms().gate().open();
+        Running current = running;
+        return current == null ? 0 : current.stack().serverContext().gate().openCount();
     }
 
     @Override
@@ -194,11 +194,11 @@ public final class StratumServer implements FrontEnd {
     /** Closes the ports and all connections. A repeated call closes those that were still in their handshake. */
     @Override
     public synchronized void suspend() {
-        Running now = running;
-        if (now != null && !draining) {
+        Running current = running;
+        if (current != null && !draining) {
             suspended = true;
-            now.listener().close();
-            now.stack().services().forEach(MinerService::dismiss);
+            current.listener().close();
+            current.stack().services().forEach(MinerService::disconnectAll);
         }
     }
 
@@ -209,9 +209,9 @@ public final class StratumServer implements FrontEnd {
      */
     @Override
     public synchronized void resume() {
-        Running now = running;
-        if (now != null && !draining && suspended) {
-            now.bound().forEach(port -> open(now.listener(), now.stack(), port));
+        Running current = running;
+        if (current != null && !draining && suspended) {
+            current.bound().forEach(port -> bind(current.listener(), current.stack(), port));
             suspended = false;
         }
     }
@@ -219,38 +219,38 @@ public final class StratumServer implements FrontEnd {
     /** Stops accepting connections, and keeps serving the existing ones. */
     @Override
     public synchronized void drain() {
-        Running now = running;
-        if (now != null && !draining) {
+        Running current = running;
+        if (current != null && !draining) {
             draining = true;
-            now.listener().close();
+            current.listener().close();
             if (config.reconnectSpreadMillis() > 0) {
-                now.stack().services().forEach(service -> service.askToReconnect(config.reconnectSpreadMillis()));
+                current.stack().services().forEach(service -> service.requestReconnect(config.reconnectSpreadMillis()));
             }
         }
     }
 
     @Override
     public synchronized void close() {
-        Running now = running;
-        if (now != null) {
+        Running current = running;
+        if (current != null) {
             running = null;
-            now.listener().close();
-            now.stack().close();
-            SafeClose.close(now.certificate());
-            now.loops().close();
+            current.listener().close();
+            current.stack().close();
+            SafeClose.close(current.certificate());
+            current.loops().close();
             LOG.info("{} is closed", name());
         }
     }
 
     @Override
     public ComponentHealth health() {
-        Running now = running;
-        if (now == null) {
+        Running current = running;
+        if (current == null) {
             return ComponentHealth.down(name(), "not running");
         }
         int open = connections();
         String detail = open + " connections on " + (config.ports().size() == 1 ? "port " : "ports ")
-                + addresses(now).stream()
+                + addresses(current).stream()
                         .map(address -> Integer.toString(address.getPort()))
                         .collect(Collectors.joining(", "));
         ComponentHealth state;
@@ -267,7 +267,7 @@ public final class StratumServer implements FrontEnd {
         } else {
             state = ComponentHealth.up(name(), detail);
         }
-        ComponentHealth health = now.stack().facts(state.with("connections", open));
-        return now.certificate() == null ? health : now.certificate().joinedTo(health);
+        ComponentHealth health = current.stack().withConnectionCounts(state.with("connections", open));
+        return current.certificate() == null ? health : current.certificate().joinedTo(health);
     }
 }

@@ -108,7 +108,7 @@ public final class SessionsCase extends CaseCommand {
                 .parameter("sessions", sessions)
                 .parameter("sharesEach", sharesEach)
                 .parameter("maxHeapMiB", Math.round(Runtime.getRuntime().maxMemory() / MIB))
-                .number("connections", frontEnd.gate.open())
+                .number("connections", frontEnd.gate.openCount())
                 .number("openedPerSecond", Math.round(opened / seconds))
                 .number("residentMiB", Math.round(Machine.residentBytes() / MIB))
                 .number("residentBeforeCollectionMiB", Math.round(residentPeak / MIB))
@@ -193,7 +193,7 @@ public final class SessionsCase extends CaseCommand {
 
         @Override
         public void close() {
-            group.end(EventLoops.CLOSE_SECONDS);
+            group.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         }
 
         /**
@@ -298,12 +298,12 @@ public final class SessionsCase extends CaseCommand {
             if (service != null) {
                 service.close();
             }
-            group.end(EventLoops.CLOSE_SECONDS);
+            group.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         }
 
         @Override
         public ComponentHealth health() {
-            return ComponentHealth.up(NAME, gate.open() + " connections");
+            return ComponentHealth.up(NAME, gate.openCount() + " connections");
         }
     }
 }

@@ -73,6 +73,6 @@ public final class MinerLoops implements AutoCloseable {
 
     @Override
     public void close() {
-        group.end(EventLoops.CLOSE_SECONDS);
+        group.shutdownAndWait(EventLoops.CLOSE_SECONDS);
     }
 }

@@ -16,8 +16,8 @@ import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.SubmitReply;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
+import io.otedama.stratum.v1.ErrorResponse;
 import io.otedama.stratum.v1.NotifyEncoder;
-import io.otedama.stratum.v1.Refusal;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -202,7 +202,7 @@ final class V1Socket extends MinerSocket implements LineSink {
     }
 
     private void onResponse(long id, JsonNode response, int length) {
-        Refusal rejection = Refusal.read(response);
+        ErrorResponse rejection = ErrorResponse.read(response);
         if (id > HANDSHAKE_IDS && rejection == null) {
             cache.cacheAcceptResponse(id, length);
             miner.onReply(id - HANDSHAKE_IDS, 0, "");

@@ -130,7 +130,7 @@ public final class MockNode implements AutoCloseable {
     /** Closes all connections and stops the threads. */
     @Override
     public void close() {
-        eventLoops.end(EventLoops.CLOSE_SECONDS);
+        eventLoops.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         threads.shutdownNow();
     }
 

@@ -104,7 +104,7 @@ final class TimingConnection extends ChannelInboundHandlerAdapter implements Fra
             bytes.release();
         }
         if (!act1.isWritable()) {
-            NoiseResponder.Answer response = responder.respond(ByteBufUtil.getBytes(act1));
+            NoiseResponder.Response response = responder.respond(ByteBufUtil.getBytes(act1));
             decoder =
                     new FrameDecoder(response.keys().receiving(), Sv2ClientBuilder.DEFAULT_FRAME_BYTES, buffers, this);
             encoder = new FrameEncoder(response.keys().sending(), buffers);

@@ -12,7 +12,7 @@ final class AcceptScanner {
     private static final int MAX_ID_DIGITS = 18;
 
     private ByteBuf line = Unpooled.EMPTY_BUFFER;
-    private int at;
+    private int position;
     private long id;
     private boolean accepted;
 
@@ -22,33 +22,33 @@ final class AcceptScanner {
      */
     long scan(ByteBuf text) {
         line = text;
-        at = text.readerIndex();
+        position = text.readerIndex();
         id = -1;
         accepted = false;
-        if (!take("{")) {
+        if (!consume("{")) {
             return -1;
         }
         do {
-            if (!member()) {
+            if (!readMember()) {
                 return -1;
             }
-        } while (take(","));
-        return take("}") && next() == -1 && accepted ? id : -1;
+        } while (consume(","));
+        return consume("}") && peek() == -1 && accepted ? id : -1;
     }
 
-    private boolean member() {
-        if (take("\"id\"")) {
-            return take(":") && number();
+    private boolean readMember() {
+        if (consume("\"id\"")) {
+            return consume(":") && readId();
         }
-        if (take("\"result\"")) {
-            accepted = take(":") && take("true");
+        if (consume("\"result\"")) {
+            accepted = consume(":") && consume("true");
             return accepted;
         }
-        return take("\"error\"") && take(":") && take("null");
+        return consume("\"error\"") && consume(":") && consume("null");
     }
 
-    private boolean number() {
-        int digit = next() - '0';
+    private boolean readId() {
+        int digit = peek() - '0';
         if (digit < 1 || digit > 9 || id != -1) {
             return false;
         }
@@ -58,34 +58,34 @@ final class AcceptScanner {
                 return false;
             }
             id = 10 * id + digit;
-            at++;
-            digit = (at < line.writerIndex() ? line.getByte(at) : 0) - '0';
+            position++;
+            digit = (position < line.writerIndex() ? line.getByte(position) : 0) - '0';
         }
         return true;
     }
 
-    private boolean take(String word) {
-        next();
-        if (line.writerIndex() - at < word.length()) {
+    private boolean consume(String token) {
+        peek();
+        if (line.writerIndex() - position < token.length()) {
             return false;
         }
-        for (int i = 0; i < word.length(); i++) {
-            if (line.getByte(at + i) != word.charAt(i)) {
+        for (int i = 0; i < token.length(); i++) {
+            if (line.getByte(position + i) != token.charAt(i)) {
                 return false;
             }
         }
-        at += word.length();
+        position += token.length();
         return true;
     }
 
     /** Skips whitespace and returns the next character without consuming it, or -1 at the end of the line. */
-    private int next() {
-        while (at < line.writerIndex()) {
-            byte c = line.getByte(at);
+    private int peek() {
+        while (position < line.writerIndex()) {
+            byte c = line.getByte(position);
             if (c != ' ' && c != '\t' && c != '\r') {
                 return c;
             }
-            at++;
+            position++;
         }
         return -1;
     }

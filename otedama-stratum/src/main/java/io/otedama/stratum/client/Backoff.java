@@ -8,13 +8,13 @@ public final class Backoff {
     private static final long NS_PER_MS = 1_000_000;
 
     private final ReconnectPolicy policy;
-    private final io.otedama.internal.Backoff pauses;
+    private final io.otedama.internal.Backoff delays;
     private int failures;
 
     public Backoff(ReconnectPolicy policy) {
         this.policy = policy;
         @Nullable Long seed = policy.seed();
-        this.pauses = new io.otedama.internal.Backoff(
+        this.delays = new io.otedama.internal.Backoff(
                 policy.initial(),
                 policy.max(),
                 policy.jitterPercent(),
@@ -27,12 +27,12 @@ public final class Backoff {
             return -1;
         }
         failures++;
-        return (pauses.failed() + NS_PER_MS - 1) / NS_PER_MS;
+        return (delays.failed() + NS_PER_MS - 1) / NS_PER_MS;
     }
 
     /** Resets the delay and the failure count. */
     public void reset() {
         failures = 0;
-        pauses.succeeded();
+        delays.succeeded();
     }
 }

@@ -19,7 +19,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
-import io.otedama.stratum.v1.Refusal;
+import io.otedama.stratum.v1.ErrorResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection, which is reported.
 final class ClientConnection extends ClientLink {
     /** How long a rejected login without a reason waits for the {@code client.show_message} that may explain it. */
-    private static final long EXPLANATION_MS = 500;
+    private static final long EXPLANATION_WAIT_MS = 500;
 
     private final ClientConfig config;
     private final StratumClient client;
@@ -72,7 +72,7 @@ final class ClientConnection extends ClientLink {
     private boolean ready;
 
     /** True once version rolling has been negotiated, after which every submit has a sixth parameter. */
-    private volatile boolean rolling;
+    private volatile boolean versionRolling;
 
     private int versionMask;
     private volatile @Nullable StratumJob currentJob;
@@ -98,13 +98,13 @@ final class ClientConnection extends ClientLink {
     @Override
     protected void prepare(ChannelPipeline pipeline) {
         if (config.tls != null) {
-            tlsHandler = encryption(config.tls);
+            tlsHandler = newTlsHandler(config.tls);
             pipeline.addLast(tlsHandler);
         }
-        pipeline.addLast(new LineBasedFrameDecoder(config.maxLineBytes, true, true), new Lines());
+        pipeline.addLast(new LineBasedFrameDecoder(config.maxLineBytes, true, true), new LineHandler());
     }
 
-    private SslHandler encryption(SSLContext tls) {
+    private SslHandler newTlsHandler(SSLContext tls) {
         SSLEngine engine = tls.createSSLEngine(server().getHostString(), server().getPort());
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
@@ -149,31 +149,32 @@ final class ClientConnection extends ClientLink {
             int nonce,
             int versionBits,
             SubmitListener listener) {
-        Channel open = channel();
-        long id = open == null ? -1 : pending.add(token, listener, replyDeadlineNs());
-        if (open == null || id < 0) {
+        Channel activeChannel = channel();
+        long id = activeChannel == null ? -1 : pending.add(token, listener, replyDeadlineNs());
+        if (activeChannel == null || id < 0) {
             listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "no connection, or too many submits outstanding");
             return;
         }
-        ByteBuf line = open.alloc().buffer(encoder.maxBytes(job, extranonce2));
-        encoder.encode(line, id, job, extranonce2, time, nonce, versionBits, rolling);
-        open.writeAndFlush(line, open.voidPromise());
+        ByteBuf line = activeChannel.alloc().buffer(encoder.maxBytes(job, extranonce2));
+        encoder.encode(line, id, job, extranonce2, time, nonce, versionBits, versionRolling);
+        activeChannel.writeAndFlush(line, activeChannel.voidPromise());
     }
 
     /** Sends raw bytes. Returns false if there is no connection or its send buffer is full. Thread-safe. */
     boolean sendRaw(byte[] bytes) {
-        Channel open = channel();
-        if (open == null || !open.isActive() || !open.isWritable()) {
+        Channel activeChannel = channel();
+        if (activeChannel == null || !activeChannel.isActive() || !activeChannel.isWritable()) {
             return false;
         }
-        open.writeAndFlush(Unpooled.copiedBuffer(bytes), open.voidPromise());
+        activeChannel.writeAndFlush(Unpooled.copiedBuffer(bytes), activeChannel.voidPromise());
         return true;
     }
 
     private void send(String line) {
-        Channel open = channel();
-        if (open != null) {
-            open.writeAndFlush(ByteBufUtil.writeUtf8(open.alloc(), line), open.voidPromise());
+        Channel activeChannel = channel();
+        if (activeChannel != null) {
+            activeChannel.writeAndFlush(
+                    ByteBufUtil.writeUtf8(activeChannel.alloc(), line), activeChannel.voidPromise());
         }
     }
 
@@ -182,9 +183,9 @@ final class ClientConnection extends ClientLink {
      * otherwise exhaust memory.
      */
     private void respond(JsonNode id, @Nullable String result) {
-        Channel open = channel();
-        if (open != null && open.isWritable()) {
-            send(RequestEncoder.answer(id, result));
+        Channel activeChannel = channel();
+        if (activeChannel != null && activeChannel.isWritable()) {
+            send(RequestEncoder.response(id, result));
         }
     }
 
@@ -200,19 +201,19 @@ final class ClientConnection extends ClientLink {
         long id = Fields.requestId(message.path("id"));
         JsonNode method = message.path("method");
         if (method.isTextual()) {
-            onCall(method.textValue(), message);
+            onServerCall(method.textValue(), message);
         } else if (id < RequestEncoder.FIRST_SUBMIT) {
             onReply((int) id, message);
         } else {
-            onVerdict(id, Refusal.read(message));
+            onSubmitResponse(id, ErrorResponse.read(message));
         }
     }
 
-    private void onVerdict(long id, @Nullable Refusal refusal) {
-        if (refusal == null) {
+    private void onSubmitResponse(long id, @Nullable ErrorResponse rejection) {
+        if (rejection == null) {
             pending.complete(id, SubmitOutcome.ACCEPTED, 0, "");
         } else {
-            pending.complete(id, SubmitOutcome.REJECTED, refusal.code(), refusal.message());
+            pending.complete(id, SubmitOutcome.REJECTED, rejection.code(), rejection.message());
         }
     }
 
@@ -229,7 +230,7 @@ final class ClientConnection extends ClientLink {
 
     private void fail(ProtocolException error) {
         if (!isEnded()) {
-            client.tell(listener -> listener.onError(error));
+            client.notifyListeners(listener -> listener.onError(error));
             end(DisconnectReason.PROTOCOL_ERROR, String.valueOf(error.getMessage()));
         }
     }
@@ -239,10 +240,11 @@ final class ClientConnection extends ClientLink {
         if (cause instanceof TooLongFrameException) {
             fail(new ProtocolException("a line exceeds " + config.maxLineBytes + " bytes", cause));
         } else if (cause.getCause() instanceof SSLHandshakeException handshake
-                && handshake.getCause() instanceof CertificateException refusal) {
+                && handshake.getCause() instanceof CertificateException certificateError) {
             end(
                     DisconnectReason.UNTRUSTED,
-                    "its certificate is not trusted: " + deepest(refusal).getMessage());
+                    "its certificate is not trusted: "
+                            + rootCause(certificateError).getMessage());
         } else if (cause.getCause() instanceof NotSslRecordException) { // Its message is a hex dump, so it is replaced.
             end(DisconnectReason.CLOSED_BY_SERVER, "the server responded without TLS");
         } else {
@@ -250,37 +252,37 @@ final class ClientConnection extends ClientLink {
         }
     }
 
-    private static Throwable deepest(Throwable failure) {
+    private static Throwable rootCause(Throwable failure) {
         Throwable cause = failure.getCause();
-        return cause == null ? failure : deepest(cause);
+        return cause == null ? failure : rootCause(cause);
     }
 
     @Override
-    protected void closed(DisconnectReason why, String words) {
-        pending.close(words);
-        boolean dropped = why == DisconnectReason.CLOSED_BY_SERVER || why == DisconnectReason.HANDSHAKE_TIMEOUT;
-        if (loginRejection != null && why != DisconnectReason.CLOSED_BY_CALLER && redirect == null) {
+    protected void closed(DisconnectReason reason, String detail) {
+        pending.close(detail);
+        boolean dropped = reason == DisconnectReason.CLOSED_BY_SERVER || reason == DisconnectReason.HANDSHAKE_TIMEOUT;
+        if (loginRejection != null && reason != DisconnectReason.CLOSED_BY_CALLER && redirect == null) {
             String explanation = lastMessage.isEmpty() ? "" : " (the server's message: " + lastMessage + ")";
             client.onClosed(DisconnectReason.REFUSED, loginRejection + explanation, null);
         } else if (dropped
                 && tlsHandler != null
                 && !tlsHandler.handshakeFuture().isSuccess()) {
-            client.onClosed(DisconnectReason.TLS_FAILED, "TLS handshake: " + words, null);
+            client.onClosed(DisconnectReason.TLS_FAILED, "TLS handshake: " + detail, null);
         } else {
-            client.onClosed(why, words, redirect);
+            client.onClosed(reason, detail, redirect);
         }
     }
 
     // ---- server messages
 
-    private void onCall(String method, JsonNode message) {
+    private void onServerCall(String method, JsonNode message) {
         JsonNode params = message.path("params");
         JsonNode id = message.path("id");
-        boolean wantsAnswer = !id.isMissingNode() && !id.isNull();
+        boolean expectsResponse = !id.isMissingNode() && !id.isNull();
         switch (method) {
             case "mining.notify" -> onNotify(JobNotice.read(params));
             case "mining.set_difficulty" ->
-                announce(ShareTarget.of(Fields.difficulty(params.path(0)), config.shareMultiplier));
+                updateShareTarget(ShareTarget.of(Fields.difficulty(params.path(0)), config.shareMultiplier));
             case "mining.set_target" -> onTarget(params.path(0));
             case "mining.set_extranonce" -> extranonce = readExtranonce(params.path(0), params.path(1));
             case "mining.set_version_mask" -> onVersionMask(Fields.hexInt(params.path(0), "mining.set_version_mask"));
@@ -290,7 +292,7 @@ final class ClientConnection extends ClientLink {
             case "mining.ping" -> respond(id, "pong");
             case "pong", "mining.pong" -> {}
             default -> {
-                if (wantsAnswer) {
+                if (expectsResponse) {
                     respond(id, null);
                 }
             }
@@ -299,7 +301,7 @@ final class ClientConnection extends ClientLink {
 
     private void onShowMessage(String text) {
         lastMessage = text;
-        client.tell(listener -> listener.onMessage(text));
+        client.notifyListeners(listener -> listener.onMessage(text));
         if (loginRejection != null) {
             end(DisconnectReason.REFUSED, loginRejection);
         }
@@ -309,16 +311,17 @@ final class ClientConnection extends ClientLink {
      * Handles a rejected login. Some pools respond with a bare {@code false}, and give the reason in a message before
      * or after it.
      */
-    private void onLoginRejected(String method, Refusal refusal) {
+    private void onLoginRejected(String method, ErrorResponse rejection) {
         if (loginRejection != null) {
             return;
         }
-        String reason = (method + ": " + refusal.code() + " " + refusal.message()).strip();
+        String reason = (method + ": " + rejection.code() + " " + rejection.message()).strip();
         loginRejection = reason;
-        Channel open = channel();
-        if (open != null && refusal.message().isEmpty() && lastMessage.isEmpty()) {
-            open.eventLoop()
-                    .schedule(() -> end(DisconnectReason.REFUSED, reason), EXPLANATION_MS, TimeUnit.MILLISECONDS);
+        Channel activeChannel = channel();
+        if (activeChannel != null && rejection.message().isEmpty() && lastMessage.isEmpty()) {
+            activeChannel
+                    .eventLoop()
+                    .schedule(() -> end(DisconnectReason.REFUSED, reason), EXPLANATION_WAIT_MS, TimeUnit.MILLISECONDS);
         } else {
             end(DisconnectReason.REFUSED, reason);
         }
@@ -338,14 +341,14 @@ final class ClientConnection extends ClientLink {
             return;
         }
         JsonNode mask = result.path("version-rolling.mask");
-        rolling = true;
+        versionRolling = true;
         onVersionMask(mask.isMissingNode() ? config.versionMask : Fields.hexInt(mask, "version-rolling.mask"));
     }
 
     private void onSubscribed(JsonNode reply) {
-        Refusal refusal = Refusal.read(reply);
-        if (refusal != null) {
-            onLoginRejected("mining.subscribe", refusal);
+        ErrorResponse rejection = ErrorResponse.read(reply);
+        if (rejection != null) {
+            onLoginRejected("mining.subscribe", rejection);
             return;
         }
         JsonNode result = reply.path("result");
@@ -358,9 +361,9 @@ final class ClientConnection extends ClientLink {
     }
 
     private void onAuthorized(JsonNode reply) {
-        Refusal refusal = Refusal.read(reply);
-        if (refusal != null) {
-            onLoginRejected("mining.authorize", refusal);
+        ErrorResponse rejection = ErrorResponse.read(reply);
+        if (rejection != null) {
+            onLoginRejected("mining.authorize", rejection);
             return;
         }
         authorized = true;
@@ -390,7 +393,7 @@ final class ClientConnection extends ClientLink {
         earlyNotice = null;
         client.onReady(new ClientSession(number(), space, versionMask));
         if (hasDifficulty) {
-            announce(shareTarget);
+            updateShareTarget(shareTarget);
         }
         StratumJob job = currentJob;
         if (job != null) {
@@ -414,17 +417,17 @@ final class ClientConnection extends ClientLink {
         try {
             Target target = Target.ofHex(hex.asText());
             Difficulty rounded = Difficulty.ofTarget(target, config.shareMultiplier);
-            announce(new ShareTarget(rounded, target, Work.of(target)));
+            updateShareTarget(new ShareTarget(rounded, target, Work.of(target)));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new ProtocolException("mining.set_target needs 64 hex digits", e);
         }
     }
 
-    private void announce(ShareTarget next) {
+    private void updateShareTarget(ShareTarget next) {
         shareTarget = next;
         hasDifficulty = true;
         if (ready) {
-            client.tell(listener -> listener.onDifficulty(next.difficulty()));
+            client.notifyListeners(listener -> listener.onDifficulty(next.difficulty()));
         }
     }
 
@@ -432,7 +435,7 @@ final class ClientConnection extends ClientLink {
         if (config.versionMask == 0) {
             return;
         }
-        rolling = true;
+        versionRolling = true;
         versionMask = offered & config.versionMask;
         StratumJob job = currentJob;
         currentJob = job == null ? null : job.withVersionMask(versionMask);
@@ -441,29 +444,29 @@ final class ClientConnection extends ClientLink {
         }
     }
 
-    private static ExtranonceSpace readExtranonce(JsonNode first, JsonNode size) {
+    private static ExtranonceSpace readExtranonce(JsonNode extranonce1, JsonNode size) {
         try {
             int bytes = Math.toIntExact(Fields.integer(size, "extranonce2 size"));
-            if (!first.isTextual()) {
+            if (!extranonce1.isTextual()) {
                 throw new ProtocolException("extranonce1 must be a hex string");
             }
-            return new ExtranonceSpace(first.textValue(), bytes);
+            return new ExtranonceSpace(extranonce1.textValue(), bytes);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new ProtocolException("extranonce: " + e.getMessage(), e);
         }
     }
 
     /** Receives the lines that the server sends. */
-    private final class Lines extends SimpleChannelInboundHandler<ByteBuf> {
+    private final class LineHandler extends SimpleChannelInboundHandler<ByteBuf> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf line) {
             if (isEnded() || !line.isReadable()) {
                 return;
             }
             heard();
-            long accepted = scanner.scan(line);
-            if (accepted >= RequestEncoder.FIRST_SUBMIT) {
-                pending.complete(accepted, SubmitOutcome.ACCEPTED, 0, "");
+            long acceptedId = scanner.scan(line);
+            if (acceptedId >= RequestEncoder.FIRST_SUBMIT) {
+                pending.complete(acceptedId, SubmitOutcome.ACCEPTED, 0, "");
                 return;
             }
             try {

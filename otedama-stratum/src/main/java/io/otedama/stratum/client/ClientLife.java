@@ -39,29 +39,32 @@ public final class ClientLife<L extends ClientLink> {
     private final EventLoop loop;
     private final @Nullable OwnLoop ownLoop;
     private final Backoff backoff;
-    private final InetSocketAddress home;
+    private final InetSocketAddress configuredAddress;
     private final Owner<L> owner;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile ClientState state = ClientState.NEW;
     private volatile @Nullable L link;
-    private long links;
+    private long connectionCount;
     private boolean closing;
     private @Nullable Future<?> retry;
-    private InetSocketAddress next;
-    private volatile boolean staysOnHost;
+    private InetSocketAddress nextAddress;
+    private volatile boolean sameHostOnly;
 
     /**
      * @param group the event loops to use, which the caller shuts down; null for a private daemon thread
-     * @param home the server's address, used unless the client is redirected
+     * @param configuredAddress the server's address, used unless the client is redirected
      */
     public ClientLife(
-            @Nullable EventLoopGroup group, ReconnectPolicy reconnect, InetSocketAddress home, Owner<L> owner) {
+            @Nullable EventLoopGroup group,
+            ReconnectPolicy reconnect,
+            InetSocketAddress configuredAddress,
+            Owner<L> owner) {
         this.ownLoop = group == null ? new OwnLoop("stratum-client") : null;
         this.loop =
                 ownLoop != null ? ownLoop.loop() : Objects.requireNonNull(group).next();
         this.backoff = new Backoff(reconnect);
-        this.home = home;
-        this.next = home;
+        this.configuredAddress = configuredAddress;
+        this.nextAddress = configuredAddress;
         this.owner = owner;
     }
 
@@ -111,7 +114,7 @@ public final class ClientLife<L extends ClientLink> {
 
     private void connect() {
         state = ClientState.CONNECTING;
-        L attempt = owner.connect(++links, next, loop);
+        L attempt = owner.connect(++connectionCount, nextAddress, loop);
         link = attempt;
         attempt.open();
     }
@@ -125,11 +128,11 @@ public final class ClientLife<L extends ClientLink> {
         if (current != null) {
             current.end(DisconnectReason.CLOSED_BY_CALLER, "the client was closed");
         } else {
-            becomeStopped();
+            markStopped();
         }
     }
 
-    private void becomeStopped() {
+    private void markStopped() {
         if (state != ClientState.STOPPED) {
             state = ClientState.STOPPED;
             owner.stopped();
@@ -168,25 +171,25 @@ public final class ClientLife<L extends ClientLink> {
     public void closedAnnounced(@Nullable Redirect redirect) {
         long delayMs = closing ? -1 : backoff.nextDelayMs();
         if (delayMs < 0) {
-            becomeStopped();
+            markStopped();
             return;
         }
         state = ClientState.WAITING;
-        next = redirect == null || isForbidden(redirect) ? home : redirect.address();
+        nextAddress = redirect == null || isForbidden(redirect) ? configuredAddress : redirect.address();
         long waitMs = redirect == null ? delayMs : Math.max(delayMs, redirect.waitMs());
-        retry = loop.schedule(this::connectAgain, waitMs, TimeUnit.MILLISECONDS);
+        retry = loop.schedule(this::reconnectNow, waitMs, TimeUnit.MILLISECONDS);
     }
 
     /** Ignores redirects to any host other than the configured one from now on. Thread-safe. */
-    void stayOnHost() {
-        staysOnHost = true;
+    void restrictRedirectsToHost() {
+        sameHostOnly = true;
     }
 
     private boolean isForbidden(Redirect redirect) {
-        return staysOnHost && !redirect.address().getHostString().equalsIgnoreCase(home.getHostString());
+        return sameHostOnly && !redirect.address().getHostString().equalsIgnoreCase(configuredAddress.getHostString());
     }
 
-    private void connectAgain() {
+    private void reconnectNow() {
         if (!closing) {
             connect();
         }

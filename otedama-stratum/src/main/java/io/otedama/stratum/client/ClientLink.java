@@ -36,8 +36,8 @@ public abstract class ClientLink {
     private @Nullable Channel connecting;
     private volatile @Nullable Channel channel;
     private long startedNs;
-    private long heardNs;
-    private long writableNs;
+    private long lastReceivedNs;
+    private long lastWritableNs;
     private boolean probed;
     private boolean ended;
     private DisconnectReason reason = DisconnectReason.CLOSED_BY_SERVER;
@@ -91,7 +91,7 @@ public abstract class ClientLink {
     /**
      * Called exactly once, when the connection or the connection attempt has ended; {@link #channel} is null by then.
      */
-    protected abstract void closed(DisconnectReason why, String words);
+    protected abstract void closed(DisconnectReason reason, String detail);
 
     // ---- connection state
 
@@ -114,7 +114,7 @@ public abstract class ClientLink {
 
     /** Records that data has arrived from the server, which resets the idle timeout. */
     protected final void heard() {
-        heardNs = System.nanoTime();
+        lastReceivedNs = System.nanoTime();
         probed = false;
     }
 
@@ -134,20 +134,20 @@ public abstract class ClientLink {
                         timeouts.connect().toMillis())
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
-                    protected void initChannel(Channel made) {
-                        prepare(made.pipeline());
-                        made.pipeline().addLast(TAIL, new Tail());
+                    protected void initChannel(Channel newChannel) {
+                        prepare(newChannel.pipeline());
+                        newChannel.pipeline().addLast(TAIL, new Tail());
                     }
                 });
         ChannelFuture attempt = bootstrap.connect(server, localAddress);
         connecting = attempt.channel();
-        attempt.addListener(done -> {
-            if (!done.isSuccess()) {
-                Throwable cause = done.cause();
+        attempt.addListener(future -> {
+            if (!future.isSuccess()) {
+                Throwable cause = future.cause();
                 // Omits the exception's class name, which is internal to Netty.
-                boolean isPlain = cause instanceof ConnectException;
-                String why = isPlain ? cause.getMessage() : String.valueOf(cause);
-                end(DisconnectReason.CONNECT_FAILED, String.valueOf(why));
+                boolean isConnectException = cause instanceof ConnectException;
+                String message = isConnectException ? cause.getMessage() : String.valueOf(cause);
+                end(DisconnectReason.CONNECT_FAILED, String.valueOf(message));
                 finish();
             }
         });
@@ -157,13 +157,13 @@ public abstract class ClientLink {
      * Closes the connection or aborts the connection attempt, after which {@link #closed} is called. Only the first
      * reason is kept.
      */
-    protected final void end(DisconnectReason why, String words) {
+    protected final void end(DisconnectReason reason, String detail) {
         if (ended) {
             return;
         }
         ended = true;
-        reason = why;
-        detail = words;
+        this.reason = reason;
+        this.detail = detail;
         Channel attempt = connecting;
         if (attempt != null) {
             attempt.close();
@@ -180,24 +180,24 @@ public abstract class ClientLink {
         shortest = shortest.compareTo(timeouts.idle()) < 0 ? shortest : timeouts.idle();
         shortest = shortest.compareTo(timeouts.handshake()) < 0 ? shortest : timeouts.handshake();
         long periodMs = Math.max(1, Math.min(MAX_SWEEP_MS, shortest.toMillis() / 8));
-        loop.schedule(this::sweepAgain, periodMs, TimeUnit.MILLISECONDS);
+        loop.schedule(this::runSweep, periodMs, TimeUnit.MILLISECONDS);
     }
 
-    private void sweepAgain() {
+    private void runSweep() {
         if (ended) {
             return;
         }
         long nowNs = System.nanoTime();
         sweep(nowNs);
-        Channel open = channel;
-        if (open != null && open.isWritable()) {
-            writableNs = nowNs;
+        Channel activeChannel = channel;
+        if (activeChannel != null && activeChannel.isWritable()) {
+            lastWritableNs = nowNs;
         }
         if (!isUsable() && nowNs - startedNs >= timeouts.handshake().toNanos()) {
             end(DisconnectReason.HANDSHAKE_TIMEOUT, "timed out waiting for " + awaited());
-        } else if (nowNs - heardNs >= timeouts.idle().toNanos()) {
+        } else if (nowNs - lastReceivedNs >= timeouts.idle().toNanos()) {
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server sent nothing");
-        } else if (nowNs - writableNs
+        } else if (nowNs - lastWritableNs
                 >= timeouts.idle().toNanos()) { // Otherwise unsent shares would accumulate without limit.
             end(DisconnectReason.IDLE_TIMEOUT, "idle timeout: the server does not read what is sent to it");
         } else {
@@ -207,7 +207,7 @@ public abstract class ClientLink {
     }
 
     private void probeIfSilent(long nowNs) {
-        if (!probed && nowNs - heardNs >= timeouts.idle().toNanos() / 4 * 3) {
+        if (!probed && nowNs - lastReceivedNs >= timeouts.idle().toNanos() / 4 * 3) {
             probed = true;
             probe();
         }
@@ -223,8 +223,8 @@ public abstract class ClientLink {
                 return;
             }
             startedNs = System.nanoTime();
-            heardNs = startedNs;
-            writableNs = startedNs;
+            lastReceivedNs = startedNs;
+            lastWritableNs = startedNs;
             scheduleSweep();
             active();
         }

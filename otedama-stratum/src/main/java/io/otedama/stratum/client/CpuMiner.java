@@ -25,7 +25,7 @@ public final class CpuMiner implements AutoCloseable {
 
     private final MiningSource source;
     private final JobSlot slot = new JobSlot();
-    private final MinerTally tally;
+    private final MinerCounters counters;
 
     private final List<Thread> workers = new ArrayList<>();
     private final WorkListener listener = slot::set;
@@ -36,7 +36,7 @@ public final class CpuMiner implements AutoCloseable {
     CpuMiner(CpuMinerBuilder settings) {
         source = settings.source;
 
-        tally = new MinerTally(Math.min(settings.maxOutstanding, source.maxOutstanding()));
+        counters = new MinerCounters(Math.min(settings.maxOutstanding, source.maxOutstanding()));
         for (int i = 0; i < settings.threads; i++) {
             workers.add(Threads.of("cpu-miner-" + (i + 1), new MiningWorker(settings, i)));
         }
@@ -59,7 +59,7 @@ public final class CpuMiner implements AutoCloseable {
 
     /** Returns a snapshot of the miner's counters. */
     public MinerCounts counts() {
-        return tally.snapshot();
+        return counters.snapshot();
     }
 
     /**
@@ -104,7 +104,7 @@ public final class CpuMiner implements AutoCloseable {
 
         private long nextExtranonce2;
         private int nextVersionBits;
-        private int sincePace;
+        private int hashesSincePace;
 
         MiningWorker(CpuMinerBuilder settings, int index) {
             this.threads = settings.threads;
@@ -120,28 +120,28 @@ public final class CpuMiner implements AutoCloseable {
         @Override
         public void run() {
             try {
-                JobSlot.Held held = slot.awaitNext(null);
-                while (held != null) {
+                JobSlot.Entry entry = slot.awaitNext(null);
+                while (entry != null) {
                     throttle.restart();
-                    mine(held);
+                    mine(entry);
                     pace();
-                    held = slot.awaitNext(held);
+                    entry = slot.awaitNext(entry);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt(); // The miner is being closed.
             } catch (RuntimeException e) {
                 LOG.error("mining thread {} failed and has stopped", index, e);
             } finally {
-                tally.hashes.add(sincePace);
+                counters.hashes.add(hashesSincePace);
             }
         }
 
-        private void mine(JobSlot.Held held) throws InterruptedException {
-            WorkUnit unit = new WorkUnit(held.job());
-            long choices = unit.job().extranonceCount();
-            for (long tried = 0; tried < choices; tried++) {
+        private void mine(JobSlot.Entry entry) throws InterruptedException {
+            WorkUnit unit = new WorkUnit(entry.job());
+            long extranonceCount = unit.job().extranonceCount();
+            for (long tried = 0; tried < extranonceCount; tried++) {
                 unit.extranonce2(nextExtranonce2++);
-                if (!rollVersions(held, unit)) {
+                if (!rollVersions(entry, unit)) {
                     return;
                 }
             }
@@ -151,7 +151,7 @@ public final class CpuMiner implements AutoCloseable {
          * Tries every subset of the version mask, and returns false if a newer job has arrived. For a job without an
          * extranonce, it resumes where the previous job stopped, because the two may be the same work.
          */
-        private boolean rollVersions(JobSlot.Held held, WorkUnit unit) throws InterruptedException {
+        private boolean rollVersions(JobSlot.Entry entry, WorkUnit unit) throws InterruptedException {
             int mask = unit.job().versionMask();
             int first = unit.job().extranonceSize() == 0 ? nextVersionBits & mask : 0;
             int bits = first;
@@ -159,33 +159,33 @@ public final class CpuMiner implements AutoCloseable {
                 unit.versionBits(bits);
                 bits = (bits - mask) & mask;
                 nextVersionBits = bits;
-                if (!rollNonces(held, unit)) {
+                if (!rollNonces(entry, unit)) {
                     return false;
                 }
             } while (bits != first);
             return true;
         }
 
-        private boolean rollNonces(JobSlot.Held held, WorkUnit unit) throws InterruptedException {
-            Target share = unit.job().target();
-            Target network = unit.job().networkTarget();
+        private boolean rollNonces(JobSlot.Entry entry, WorkUnit unit) throws InterruptedException {
+            Target shareTarget = unit.job().target();
+            Target networkTarget = unit.job().networkTarget();
             long nonce = index;
             while (nonce < nonceSpan) {
-                if (!slot.isCurrent(held)) {
+                if (!slot.isCurrent(entry)) {
                     return false;
                 }
                 int lanes = headers.length;
-                lay(unit, nonce);
+                fillHeaders(unit, nonce);
                 hasher.hashAll(headers, hashes, lanes);
                 for (int i = 0; i < lanes; i++, nonce += threads) {
-                    boolean block = network.isMetBy(hashes[i], 0);
-                    if (nonce < nonceSpan && (block || share.isMetBy(hashes[i], 0))) {
+                    boolean isBlock = networkTarget.isMetBy(hashes[i], 0);
+                    if (nonce < nonceSpan && (isBlock || shareTarget.isMetBy(hashes[i], 0))) {
                         unit.nonce((int) nonce);
-                        submit(unit, block);
+                        submit(unit, isBlock);
                     }
                 }
-                sincePace += lanes;
-                if (sincePace >= throttle.batch()) {
+                hashesSincePace += lanes;
+                if (hashesSincePace >= throttle.batchSize()) {
                     pace();
                 }
             }
@@ -193,25 +193,25 @@ public final class CpuMiner implements AutoCloseable {
         }
 
         /** Fills the header batch with this thread's next nonces, one for each hashing lane. */
-        private void lay(WorkUnit unit, long first) {
+        private void fillHeaders(WorkUnit unit, long firstNonce) {
             for (int i = 0; i < headers.length; i++) {
-                unit.nonce((int) (first + (long) i * threads));
+                unit.nonce((int) (firstNonce + (long) i * threads));
                 System.arraycopy(unit.header(), 0, headers[i], 0, BlockHeader.BYTES);
             }
         }
 
         private void pace() {
-            tally.hashes.add(sincePace);
-            throttle.pace(sincePace);
-            sincePace = 0;
+            counters.hashes.add(hashesSincePace);
+            throttle.pace(hashesSincePace);
+            hashesSincePace = 0;
         }
 
-        private void submit(WorkUnit unit, boolean block) throws InterruptedException {
-            if (block) {
-                tally.blocks.increment();
+        private void submit(WorkUnit unit, boolean isBlock) throws InterruptedException {
+            if (isBlock) {
+                counters.blocks.increment();
             }
-            tally.beforeSubmit();
-            source.submit(0, unit.job(), unit.extranonce2(), unit.time(), unit.nonce(), unit.versionBits(), tally);
+            counters.beforeSubmit();
+            source.submit(0, unit.job(), unit.extranonce2(), unit.time(), unit.nonce(), unit.versionBits(), counters);
         }
     }
 }

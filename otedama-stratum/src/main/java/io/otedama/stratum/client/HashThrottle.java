@@ -32,7 +32,7 @@ final class HashThrottle {
     }
 
     /** Returns the number of hashes to compute between two calls of {@link #pace}. */
-    int batch() {
+    int batchSize() {
         return hashesPerSecond == 0
                 ? MAX_BATCH
                 : (int) Math.max(1, Math.min(MAX_BATCH, hashesPerSecond / BATCHES_PER_SECOND));

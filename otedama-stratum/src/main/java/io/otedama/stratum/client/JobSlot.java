@@ -9,18 +9,18 @@ final class JobSlot {
      * A wrapper for the job that the slot currently holds. It is compared by identity, so setting the same job twice
      * counts as two changes.
      */
-    record Held(MinerJob job) {}
+    record Entry(MinerJob job) {}
 
-    private volatile @Nullable Held held;
+    private volatile @Nullable Entry current;
     private boolean closed;
 
     synchronized void set(@Nullable MinerJob job) {
-        held = job == null ? null : new Held(job);
+        current = job == null ? null : new Entry(job);
         notifyAll();
     }
 
     synchronized void setIfEmpty(@Nullable MinerJob job) {
-        if (held == null) {
+        if (current == null) {
             set(job);
         }
     }
@@ -31,8 +31,8 @@ final class JobSlot {
     }
 
     /** Returns whether no newer job has been set. Costs one volatile read, so it can be called in the mining loop. */
-    boolean isCurrent(Held content) {
-        return held == content;
+    boolean isCurrent(Entry entry) {
+        return current == entry;
     }
 
     /**
@@ -41,10 +41,10 @@ final class JobSlot {
      * @param last the caller's previous entry, or {@code null} on the first call
      * @return the new entry, or {@code null} if the slot has been closed
      */
-    synchronized @Nullable Held awaitNext(@Nullable Held last) throws InterruptedException {
-        while (!closed && (held == null || held == last)) {
+    synchronized @Nullable Entry awaitNext(@Nullable Entry last) throws InterruptedException {
+        while (!closed && (current == null || current == last)) {
             wait();
         }
-        return closed ? null : held;
+        return closed ? null : current;
     }
 }

@@ -35,10 +35,10 @@ public final class ListenerFan<L> {
         listeners.remove(listener);
     }
 
-    public void forEach(Consumer<L> call) {
+    public void forEach(Consumer<L> event) {
         for (L listener : listeners) {
             try {
-                call.accept(listener);
+                event.accept(listener);
             } catch (RuntimeException e) {
                 LOG.warn("a client listener failed", e);
             }

@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
  */
 final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
     /** The maximum number of queued lookups. Further connection attempts fail. */
-    private static final int MAX_WAITING = 100_000;
+    private static final int MAX_QUEUED = 100_000;
 
     /**
      * A few threads are enough, because the JVM caches results, including failures, so queued lookups finish quickly.
@@ -27,19 +27,19 @@ final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
     private static final int THREADS = 4;
 
     static final NameLookup SHARED =
-            new NameLookup(InetAddress::getAllByName, Threads.pool("otedama-lookup", THREADS, MAX_WAITING));
+            new NameLookup(InetAddress::getAllByName, Threads.pool("otedama-lookup", THREADS, MAX_QUEUED));
 
-    private final Names names;
-    private final Executor threads;
+    private final HostResolver hostResolver;
+    private final Executor executor;
 
     /** A blocking host name resolver. */
-    interface Names {
-        InetAddress[] find(String host) throws Exception;
+    interface HostResolver {
+        InetAddress[] lookUp(String host) throws Exception;
     }
 
-    NameLookup(Names names, Executor threads) {
-        this.names = names;
-        this.threads = threads;
+    NameLookup(HostResolver hostResolver, Executor executor) {
+        this.hostResolver = hostResolver;
+        this.executor = executor;
     }
 
     @Override
@@ -53,25 +53,25 @@ final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
         }
 
         @Override
-        protected void doResolve(String host, Promise<InetAddress> answer) {
-            find(host, () -> names.find(host)[0], answer);
+        protected void doResolve(String host, Promise<InetAddress> promise) {
+            lookUp(host, () -> hostResolver.lookUp(host)[0], promise);
         }
 
         @Override
-        protected void doResolveAll(String host, Promise<List<InetAddress>> answer) {
-            find(host, () -> List.of(names.find(host)), answer);
+        protected void doResolveAll(String host, Promise<List<InetAddress>> promise) {
+            lookUp(host, () -> List.of(hostResolver.lookUp(host)), promise);
         }
 
-        private <T> void find(String host, Callable<T> search, Promise<T> answer) {
+        private <T> void lookUp(String host, Callable<T> lookup, Promise<T> promise) {
             Runnable task = () -> {
                 try {
-                    answer.trySuccess(search.call());
+                    promise.trySuccess(lookup.call());
                 } catch (Exception e) {
-                    answer.tryFailure(e);
+                    promise.tryFailure(e);
                 }
             };
             if (NetUtil.createByteArrayFromIpAddressString(host) == null) {
-                threads.execute(task);
+                executor.execute(task);
             } else {
                 task.run();
             }

@@ -29,6 +29,6 @@ public final class OwnLoop {
      *     itself
      */
     public void close(long waitSeconds) {
-        group.end(waitSeconds);
+        group.shutdownAndWait(waitSeconds);
     }
 }

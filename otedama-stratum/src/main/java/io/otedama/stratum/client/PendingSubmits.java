@@ -19,7 +19,7 @@ public final class PendingSubmits {
     private final long[] deadlinesNs;
     private final @Nullable SubmitListener[] listeners;
     private long nextId;
-    private long answeredThrough;
+    private long acceptedThrough;
     private int size;
     private boolean closed;
 
@@ -34,7 +34,7 @@ public final class PendingSubmits {
         deadlinesNs = new long[capacity];
         listeners = new SubmitListener[capacity];
         nextId = firstId;
-        answeredThrough = firstId - 1;
+        acceptedThrough = firstId - 1;
     }
 
     /** Reserves a slot and returns the request id, or -1 if all slots are in use or the connection has closed. */
@@ -81,10 +81,10 @@ public final class PendingSubmits {
      * it on the event loop.
      */
     public void acceptThrough(long lastId) {
-        for (long id = answeredThrough + 1; id <= lastId; id++) {
+        for (long id = acceptedThrough + 1; id <= lastId; id++) {
             complete(id, SubmitOutcome.ACCEPTED, 0, "");
         }
-        answeredThrough = Math.max(answeredThrough, lastId);
+        acceptedThrough = Math.max(acceptedThrough, lastId);
     }
 
     /** Returns the last ID that was assigned; initially one less than the first. */
@@ -98,7 +98,7 @@ public final class PendingSubmits {
             return;
         }
         for (int slot = 0; slot <= mask; slot++) {
-            complete(overdue(slot, nowNs), SubmitOutcome.TIMED_OUT, 0, "the submit timed out");
+            complete(overdueId(slot, nowNs), SubmitOutcome.TIMED_OUT, 0, "the submit timed out");
         }
     }
 
@@ -121,7 +121,7 @@ public final class PendingSubmits {
     }
 
     /** Returns the ID in a slot if its deadline has passed, otherwise 0, which is never a valid ID. */
-    private synchronized long overdue(int slot, long nowNs) {
+    private synchronized long overdueId(int slot, long nowNs) {
         return nowNs - deadlinesNs[slot] >= 0 ? ids[slot] : 0;
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class ReconnectingClient<L extends ClientLink, S> implements MiningSource, AutoCloseable {
     private final ClientLife<L> life;
     private final ListenerFan<WorkListener> workListeners = new ListenerFan<>();
-    private final CompletableFuture<S> first = new CompletableFuture<>();
+    private final CompletableFuture<S> firstSession = new CompletableFuture<>();
 
     protected ReconnectingClient(@Nullable EventLoopGroup group, ReconnectPolicy reconnect, InetSocketAddress server) {
         this.life = new ClientLife<>(group, reconnect, server, new Owner());
@@ -34,12 +34,12 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
      */
     public CompletableFuture<S> start() {
         life.start();
-        return first.copy();
+        return firstSession.copy();
     }
 
     /** Restricts redirects from now on to other ports of the configured host. */
     public void ignoreRedirectsToOtherHosts() {
-        life.stayOnHost();
+        life.restrictRedirectsToHost();
     }
 
     /** Drops the current connection, if any. The client then reconnects according to its policy. */
@@ -106,10 +106,10 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
      *
      * @param announce notifies the protocol's listeners; runs before the future of {@link #start} completes
      */
-    protected final void becomeReady(S agreed, Runnable announce) {
+    protected final void becomeReady(S session, Runnable announce) {
         life.ready();
         announce.run();
-        first.complete(agreed);
+        firstSession.complete(session);
     }
 
     protected final void announceWork(@Nullable MinerJob job) {
@@ -136,7 +136,7 @@ public abstract class ReconnectingClient<L extends ClientLink, S> implements Min
 
         @Override
         public void stopped() {
-            first.completeExceptionally(new IllegalStateException("the client stopped before it was ready"));
+            firstSession.completeExceptionally(new IllegalStateException("the client stopped before it was ready"));
             announceStop();
         }
     }

@@ -70,7 +70,7 @@ final class RequestEncoder {
      * @param id the request's ID, echoed unchanged
      * @param text the result, or null for an unknown method
      */
-    static String answer(JsonNode id, @Nullable String text) {
+    static String response(JsonNode id, @Nullable String text) {
         ObjectNode reply = NODES.objectNode().set("id", id);
         JsonNode error =
                 text == null ? NODES.arrayNode().add(-3).add("Method not found").addNull() : NODES.nullNode();

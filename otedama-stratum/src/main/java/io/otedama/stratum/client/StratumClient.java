@@ -61,12 +61,12 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
             int nonce,
             int versionBits,
             SubmitListener listener) {
-        if (!(job instanceof StratumJob own)) {
+        if (!(job instanceof StratumJob stratumJob)) {
             throw new IllegalArgumentException("not a Stratum V1 job: " + job);
         }
-        ClientConnection current = linkOfJob(own.connection(), token, listener);
+        ClientConnection current = linkOfJob(stratumJob.connection(), token, listener);
         if (current != null) {
-            current.submit(token, own, extranonce2, time, nonce, versionBits, listener);
+            current.submit(token, stratumJob, extranonce2, time, nonce, versionBits, listener);
         }
     }
 
@@ -155,24 +155,24 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
 
     // ---- connection events, on the event loop; the client's state is updated before listeners are notified
 
-    void tell(Consumer<ClientListener> event) {
+    void notifyListeners(Consumer<ClientListener> event) {
         listeners.forEach(event);
     }
 
-    void onReady(ClientSession ready) {
-        session = ready;
-        becomeReady(ready, () -> tell(listener -> listener.onConnected(ready)));
+    void onReady(ClientSession session) {
+        this.session = session;
+        becomeReady(session, () -> notifyListeners(listener -> listener.onConnected(session)));
     }
 
     void onJob(StratumJob job) {
         life().worked();
         announceWork(job);
-        tell(listener -> listener.onJob(job));
+        notifyListeners(listener -> listener.onJob(job));
     }
 
     void onVersionMask(int mask) {
         announceWork(currentJob());
-        tell(listener -> listener.onVersionMask(mask));
+        notifyListeners(listener -> listener.onVersionMask(mask));
     }
 
     /**
@@ -182,6 +182,6 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
      */
     void onClosed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
         session = null;
-        becomeDisconnected(redirect, () -> tell(listener -> listener.onDisconnected(reason, detail)));
+        becomeDisconnected(redirect, () -> notifyListeners(listener -> listener.onDisconnected(reason, detail)));
     }
 }

@@ -79,8 +79,8 @@ public final class StratumClientBuilder {
     }
 
     /** Sets a shared NIO event loop group, which the client never shuts down. Default: a private thread. */
-    public StratumClientBuilder group(EventLoopGroup shared) {
-        group = shared;
+    public StratumClientBuilder group(EventLoopGroup group) {
+        this.group = group;
         return this;
     }
 
@@ -169,8 +169,8 @@ public final class StratumClientBuilder {
         return this;
     }
 
-    public StratumClientBuilder timeouts(ClientTimeouts limits) {
-        config.timeouts = limits;
+    public StratumClientBuilder timeouts(ClientTimeouts timeouts) {
+        config.timeouts = timeouts;
         return this;
     }
 
@@ -180,13 +180,13 @@ public final class StratumClientBuilder {
      * @throws ConfigurationException listing every error
      */
     public StratumClient build() {
-        check();
+        validate();
         StratumClient client = new StratumClient(config.copy(), Objects.requireNonNull(server), group);
         listeners.forEach(client::addListener);
         return client;
     }
 
-    private void check() {
+    private void validate() {
         ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
                 .range("user length", config.user.length(), 1, MAX_TEXT_CHARS)

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class SubmitEncoder {
     private static final byte[] HEAD = Ascii.bytes("{\"id\":");
-    private static final byte[] BETWEEN = Ascii.bytes("\",\"");
+    private static final byte[] SEPARATOR = Ascii.bytes("\",\"");
     private static final byte[] TAIL = Ascii.bytes("\"]}\n");
     private static final byte[] DIGITS = Ascii.bytes("0123456789abcdef");
     private static final int NUMBERS_CHARS = 80;
@@ -34,7 +34,7 @@ final class SubmitEncoder {
     /**
      * Writes one submit.
      *
-     * @param rolling whether to send the version bits as the sixth parameter
+     * @param versionRolling whether to send the version bits as the sixth parameter
      */
     void encode(
             ByteBuf out,
@@ -44,21 +44,21 @@ final class SubmitEncoder {
             int time,
             int nonce,
             int versionBits,
-            boolean rolling) {
+            boolean versionRolling) {
         out.writeBytes(HEAD);
         writeDecimal(out, id);
         out.writeBytes(afterId);
         out.writeBytes(job.idJson());
-        out.writeBytes(BETWEEN);
+        out.writeBytes(SEPARATOR);
         for (byte b : extranonce2) {
             writeHex(out, b, Byte.SIZE);
         }
-        out.writeBytes(BETWEEN);
+        out.writeBytes(SEPARATOR);
         writeHex(out, time, Integer.SIZE);
-        out.writeBytes(BETWEEN);
+        out.writeBytes(SEPARATOR);
         writeHex(out, nonce, Integer.SIZE);
-        if (rolling) {
-            out.writeBytes(BETWEEN);
+        if (versionRolling) {
+            out.writeBytes(SEPARATOR);
             writeHex(out, versionBits, Integer.SIZE);
         }
         out.writeBytes(TAIL);

@@ -47,7 +47,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
 
     private @Nullable MinerSession session;
     private PeerGuard.@Nullable Admitted worker;
-    private long lastJob = -1;
+    private long lastJobNumber = -1;
     private long nextToken;
 
     private record PendingShare(long receivedNs, Consumer<ShareVerdict> onVerdict) {}
@@ -60,11 +60,11 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
             Outbound out,
             LineProtocol protocol) {
         super(loop, channel, address, out);
-        StratumLimits limits = loop.terms().limits();
+        StratumLimits limits = loop.context().limits();
         this.loop = loop;
         this.port = port;
         this.out = out;
-        this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.line);
+        this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.lineBuffer);
         this.dialog = protocol.open(new Link());
     }
 
@@ -72,7 +72,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     protected void decode(@Nullable ByteBuf bytes) {
         LineDecoder.Outcome outcome = bytes == null ? decoder.resume(this) : decoder.feed(bytes, this);
         if (outcome != LineDecoder.Outcome.OK && !isClosing()) {
-            guard().misbehaved(Misbehaviour.OVERSIZED);
+            guard().reportMisbehaviour(Misbehaviour.OVERSIZED);
             drop();
         }
     }
@@ -82,7 +82,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         countMessage();
         dialog.onLine(new String(line, 0, length, StandardCharsets.UTF_8));
         LoopJob job = loop.currentJob();
-        if (worker != null && lastJob < 0 && job != null) {
+        if (worker != null && lastJobNumber < 0 && job != null) {
             send(job);
         }
     }
@@ -99,16 +99,16 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         if (session == null) {
             session = loop.lane().connect(this, port);
         }
-        MinerSession opened = session;
-        if (opened == null) {
-            loop.terms().metrics().refused.increment();
+        MinerSession activeSession = session;
+        if (activeSession == null) {
+            loop.context().metrics().rejected.increment();
             drop();
             return Optional.of("the pool accepts no more connections");
         }
-        opened.identify(userAgent);
-        PeerGuard.Login login = guard().login(opened, user, password);
-        if (login instanceof PeerGuard.Refused refused) {
-            return Optional.of(refused.reason());
+        activeSession.identify(userAgent);
+        PeerGuard.Login login = guard().login(activeSession, user, password);
+        if (login instanceof PeerGuard.Rejected rejected) {
+            return Optional.of(rejected.reason());
         }
         worker = (PeerGuard.Admitted) login;
         return Optional.empty();
@@ -120,10 +120,10 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         return puzzle != null && puzzle.isWithdrawn();
     }
 
-    private void submit(long jobNumber, byte[] answer, Consumer<ShareVerdict> onVerdict) {
-        MinerSession opened = session;
+    private void submit(long jobNumber, byte[] solution, Consumer<ShareVerdict> onVerdict) {
+        MinerSession activeSession = session;
         PeerGuard.Admitted admitted = worker;
-        if (opened == null || admitted == null || admitted.guarded().isBanned()) {
+        if (activeSession == null || admitted == null || admitted.guarded().isBanned()) {
             respond(ShareVerdict.UNAUTHORIZED, onVerdict);
             guard().strike();
             return;
@@ -131,10 +131,10 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         ShareSubmission share = new ShareSubmission();
         share.worker = admitted.worker();
         share.jobNumber = jobNumber;
-        share.answer = answer;
+        share.answer = solution;
         share.token = nextToken++;
         admitted.guarded().onShare(loop.nowNs());
-        ShareVerdict verdict = submit(opened, share);
+        ShareVerdict verdict = submit(activeSession, share);
         if (verdict == ShareVerdict.PENDING) {
             pending.put(share.token, new PendingShare(loop.nowNs(), onVerdict));
         } else {
@@ -145,41 +145,41 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     @Override
     public void onVerdict(long token, ShareVerdict verdict) {
         PendingShare share = Objects.requireNonNull(pending.remove(token));
-        onAnswered(share.receivedNs());
+        onVerdictReceived(share.receivedNs());
         respond(verdict, share.onVerdict());
     }
 
     private void respond(ShareVerdict verdict, Consumer<ShareVerdict> onVerdict) {
-        loop.terms().metrics().answered(verdict);
+        loop.context().metrics().recordVerdict(verdict);
         onVerdict.accept(verdict);
         PeerGuard.Admitted admitted = worker;
         if (admitted != null) {
-            guard().answered(admitted.guarded(), verdict);
+            guard().onVerdict(admitted.guarded(), verdict);
         }
     }
 
     @Override
     public void onVerdictsDelivered() {
-        settle();
+        flushAndResume();
     }
 
     @Override
     protected boolean wants(LoopJob job) {
-        return worker != null && session != null && job.isWantedBy(session, lastJob);
+        return worker != null && session != null && job.isWantedBy(session, lastJobNumber);
     }
 
     @Override
     protected void writeJob(LoopJob next, boolean newBlock) {
-        MinerSession opened = Objects.requireNonNull(session);
+        MinerSession activeSession = Objects.requireNonNull(session);
         MiningJob job = next.job();
         Puzzle puzzle = Objects.requireNonNull(job.puzzle(), "the coin family's template has no puzzle");
         if (puzzle.isWithdrawn()) {
             return;
         }
-        opened.assign(job);
-        ShareTarget target = Objects.requireNonNull(opened.currentTarget());
-        lastJob = job.number();
-        dialog.onWork(new LineDialog.Assignment(job, puzzle, opened.extranonce1(), target));
+        activeSession.assign(job);
+        ShareTarget target = Objects.requireNonNull(activeSession.currentTarget());
+        lastJobNumber = job.number();
+        dialog.onWork(new LineDialog.Assignment(job, puzzle, activeSession.extranonce1(), target));
     }
 
     @Override
@@ -193,12 +193,12 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
     }
 
     @Override
-    protected boolean mayBeSilent() {
+    protected boolean mayBeIdle() {
         return isStarted();
     }
 
     @Override
-    protected boolean isAmidMessage() {
+    protected boolean hasPartialMessage() {
         return decoder.pendingBytes() > 0;
     }
 
@@ -209,13 +209,13 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         }
         if (worker != null && pending.isEmpty() && isWorkWithdrawn()) {
             drop(); // Disconnect so that the miner fails over to its backup pool.
-            settle();
+            flushAndResume();
         }
     }
 
     /** A repeated job would make the miner repeat its shares, so the regular job refresh has to suffice. */
     @Override
-    protected void breakSilence() {}
+    protected void sendKeepAlive() {}
 
     /** Line protocols have no reconnect message; miners reconnect when the connection closes. */
     @Override
@@ -253,13 +253,13 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
         }
 
         @Override
-        public void submit(long jobNumber, byte[] answer, Consumer<ShareVerdict> onVerdict) {
-            FamilyConnection.this.submit(jobNumber, answer, onVerdict);
+        public void submit(long jobNumber, byte[] solution, Consumer<ShareVerdict> onVerdict) {
+            FamilyConnection.this.submit(jobNumber, solution, onVerdict);
         }
 
         @Override
         public void send(String line) {
-            ByteBuf bytes = out.gathered();
+            ByteBuf bytes = out.buffer();
             bytes.writeCharSequence(line, StandardCharsets.UTF_8);
             bytes.writeByte('\n');
         }
@@ -271,7 +271,7 @@ final class FamilyConnection extends LoopConnection<LoopJob> implements LineSink
 
         @Override
         public void reportRejectedLogin(String user, String reason) {
-            guard().logRefusal(user, reason);
+            guard().logRejectedLogin(user, reason);
         }
 
         @Override

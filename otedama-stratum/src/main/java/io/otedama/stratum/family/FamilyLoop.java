@@ -7,10 +7,10 @@ import io.otedama.stratum.loop.ServerContext;
 
 /** The connections of a coin family's protocol on one event loop, and the line buffer that they share. */
 final class FamilyLoop extends MinerLoop<LoopJob> {
-    final byte[] line;
+    final byte[] lineBuffer;
 
-    FamilyLoop(EventLoop eventLoop, ServerContext terms) {
-        super(eventLoop, terms);
-        line = new byte[terms.limits().maxLineBytes()];
+    FamilyLoop(EventLoop eventLoop, ServerContext context) {
+        super(eventLoop, context);
+        lineBuffer = new byte[context.limits().maxLineBytes()];
     }
 }

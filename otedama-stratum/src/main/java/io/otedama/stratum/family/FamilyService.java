@@ -16,8 +16,8 @@ import java.util.List;
 public final class FamilyService extends LineService<LoopJob, FamilyLoop> {
     private final LineProtocol protocol;
 
-    public FamilyService(LineProtocol protocol, ServerContext terms, List<EventLoop> eventLoops) {
-        super(terms, eventLoops, eventLoop -> new FamilyLoop(eventLoop, terms));
+    public FamilyService(LineProtocol protocol, ServerContext context, List<EventLoop> eventLoops) {
+        super(context, eventLoops, eventLoop -> new FamilyLoop(eventLoop, context));
         this.protocol = protocol;
     }
 

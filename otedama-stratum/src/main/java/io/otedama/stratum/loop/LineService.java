@@ -12,8 +12,8 @@ import java.util.function.Function;
  * label both as {@code v1}.
  */
 public abstract class LineService<J extends LoopJob, L extends MinerLoop<J>> extends MinerService<J, L> {
-    protected LineService(ServerContext terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
-        super("v1", terms, eventLoops, toLoop);
+    protected LineService(ServerContext context, List<EventLoop> eventLoops, Function<EventLoop, L> loopFactory) {
+        super("v1", context, eventLoops, loopFactory);
     }
 
     /** Takes over an admitted connection, on its event loop. */

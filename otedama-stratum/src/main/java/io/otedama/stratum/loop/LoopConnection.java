@@ -8,7 +8,7 @@ import io.otedama.security.Misbehaviour;
 import io.otedama.session.MinerSession;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
-import io.otedama.stratum.transport.ConnectionTimes;
+import io.otedama.stratum.transport.ConnectionTimeouts;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,54 +34,54 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<J> {
     /** The keep-alive interval. Miners reconnect after 90 seconds without a message. */
-    private static final long MAX_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long KEEP_ALIVE_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** This connection's index in the loop's list. Maintained by the loop. */
     int index;
 
     /** Whether this connection is in the loop's retry queue. Maintained by the loop. */
-    boolean waiting;
+    boolean awaitingRetry;
 
     private final MinerLoop<J> loop;
     private final StratumLimits limits;
     private final Channel channel;
     private final InetAddress address;
     private final Outbound out;
-    private final RequestPace pace;
+    private final RequestRateLimiter rateLimiter;
     private final GuardedConnection guarded;
     private final PeerGuard guard;
-    private final ConnectionTimes times;
+    private final ConnectionTimeouts timeouts;
 
     /** The number of submitted shares that await a verdict. */
-    private int underWay;
+    private int inFlightSubmits;
 
     /**
      * The session whose share is waiting for a slot in the ring buffer, or null. There is at most one, because reading
      * pauses meanwhile.
      */
-    private @Nullable MinerSession parked;
+    private @Nullable MinerSession parkedSession;
 
     private long blockedSinceNs;
-    private long spokeNs;
-    private boolean held;
-    private boolean heldNewBlock;
+    private long lastJobSentNs;
+    private boolean jobDeferred;
+    private boolean newBlockDeferred;
     private boolean blocked;
     private boolean suspended;
-    private boolean deaf;
+    private boolean readingStopped;
     private boolean closing;
 
     protected LoopConnection(MinerLoop<J> loop, Channel channel, InetAddress address, Outbound out) {
         this.loop = loop;
-        this.limits = loop.terms().limits();
+        this.limits = loop.context().limits();
         this.channel = channel;
         this.address = address;
         this.out = out;
         long now = loop.beginTurn();
-        this.pace = new RequestPace(limits, now);
-        this.times = new ConnectionTimes(limits, now);
-        this.guarded = loop.terms().guard().open(address);
+        this.rateLimiter = new RequestRateLimiter(limits, now);
+        this.timeouts = new ConnectionTimeouts(limits, now);
+        this.guarded = loop.context().guard().open(address);
         this.guard = new PeerGuard(guarded, this, loop);
-        this.spokeNs = now;
+        this.lastJobSentNs = now;
     }
 
     public final PeerGuard guard() {
@@ -102,30 +102,30 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     @Override
     public final void handlerAdded(ChannelHandlerContext ctx) {
         loop.add(this);
-        loop.terms().metrics().opened.increment();
+        loop.context().metrics().opened.increment();
     }
 
     @Override
     public final void handlerRemoved(ChannelHandlerContext ctx) {
         closing = true;
         loop.remove(this);
-        loop.terms().gate().leave(address);
+        loop.context().gate().leave(address);
         release();
         guarded.close(loop.nowNs());
         out.release();
-        loop.terms().metrics().closed.increment();
+        loop.context().metrics().closed.increment();
     }
 
     /** Stops reading from the socket. Requests that were already read still get a response. */
     final void stopReading() {
-        deaf = true;
+        readingStopped = true;
         channel.config().setAutoRead(false);
     }
 
     /** Flushes pending output, then closes the connection. */
     final void close() {
         closing = true;
-        writeLast();
+        writeFinalMessages();
         out.flush();
         disconnect();
     }
@@ -144,10 +144,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         channel.close();
     }
 
-    final void askToReconnect() {
+    final void requestReconnect() {
         if (channel.isActive()) {
             reconnect(null);
-            settle();
+            flushAndResume();
         }
     }
 
@@ -158,16 +158,16 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     /** Closes this connection after an error, without affecting the loop's other connections. */
     final void fail(Throwable cause) {
-        boolean ours = !(cause instanceof IOException); // An IOException comes from the peer or the network.
-        if (ours) {
-            loop.terms()
+        boolean internalError = !(cause instanceof IOException); // An IOException comes from the peer or the network.
+        if (internalError) {
+            loop.context()
                     .log()
                     .error(
                             cause.getClass().getName(),
                             "connection from " + remoteAddress() + " failed: " + cause.getMessage(),
                             cause);
         }
-        closing |= ours;
+        closing |= internalError;
         disconnect();
     }
 
@@ -180,36 +180,36 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
             closeSlow();
             return;
         }
-        switch (times.late(nowNs, isStarted(), mayBeSilent(), !suspended && isAmidMessage())) {
+        switch (timeouts.check(nowNs, isStarted(), mayBeIdle(), !suspended && hasPartialMessage())) {
             case SILENT ->
-                endLate(
+                closeOnTimeout(
                         isMiner() ? null : Misbehaviour.SLOW_HANDSHAKE,
                         isStarted() ? "timed out while idle" : "timed out before login");
-            case SLOW_MESSAGE -> endLate(Misbehaviour.SLOW_MESSAGE, "timed out in the middle of a message");
+            case SLOW_MESSAGE -> closeOnTimeout(Misbehaviour.SLOW_MESSAGE, "timed out in the middle of a message");
             case NO -> {
                 if (guarded.tick(nowNs)) {
                     close();
                 } else {
-                    endSilence(nowNs);
+                    keepAliveIfDue(nowNs);
                     tick(nowNs);
                 }
             }
         }
     }
 
-    private void endSilence(long nowNs) {
-        if (nowNs - spokeNs >= MAX_SILENCE_NS) {
-            spokeNs = nowNs;
-            breakSilence();
-            settle();
+    private void keepAliveIfDue(long nowNs) {
+        if (nowNs - lastJobSentNs >= KEEP_ALIVE_NS) {
+            lastJobSentNs = nowNs;
+            sendKeepAlive();
+            flushAndResume();
         }
     }
 
-    private void endLate(@Nullable Misbehaviour kind, String reason) {
+    private void closeOnTimeout(@Nullable Misbehaviour kind, String reason) {
         guard.logRejection(reason);
-        loop.terms().metrics().timedOut.increment();
+        loop.context().metrics().timedOut.increment();
         if (kind != null) {
-            guard.misbehaved(kind);
+            guard.reportMisbehaviour(kind);
         }
         close();
     }
@@ -218,7 +218,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         if (!closing) {
             closing = true;
             guard.logRejection("the peer does not read what the pool sends");
-            loop.terms().metrics().slowConsumers.increment();
+            loop.context().metrics().slowConsumers.increment();
             disconnect();
         }
     }
@@ -228,81 +228,81 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     @Override
     public final void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        times.onBytes(loop.beginTurn());
+        timeouts.onBytes(loop.beginTurn());
         guarded.onBytes(bytes.readableBytes());
-        decodeAndPace(bytes);
+        decodeAndThrottle(bytes);
     }
 
     @Override
     public final void channelReadComplete(ChannelHandlerContext ctx) {
-        settle();
+        flushAndResume();
     }
 
     /** Returns whether the next message may be decoded. */
     public final boolean isReady() {
         return !closing
-                && underWay < limits.maxInFlightSubmits()
+                && inFlightSubmits < limits.maxInFlightSubmits()
                 && hasRoom()
                 && !isParked()
                 && !isBackedUp()
-                && isInPace();
+                && isWithinRateLimit();
     }
 
-    private boolean isInPace() {
-        return pace.isReady(loop.nowNs()) && guarded.waitNs(loop.nowNs()) == 0;
+    private boolean isWithinRateLimit() {
+        return rateLimiter.isReady(loop.nowNs()) && guarded.waitNs(loop.nowNs()) == 0;
     }
 
     /** Counts a message against the timeouts and the rate limit. Call before handling it. */
     protected final void countMessage() {
-        times.onMessage();
-        pace.onRequest(loop.nowNs());
+        timeouts.onMessage();
+        rateLimiter.onRequest(loop.nowNs());
     }
 
     // ---- shares
 
     /**
      * Submits a share to the engine. If the result is {@link ShareVerdict#PENDING}, the caller must later call
-     * {@link #onAnswered} or {@link #forgetSubmits}.
+     * {@link #onVerdictReceived} or {@link #forgetSubmits}.
      */
     public final ShareVerdict submit(MinerSession session, ShareSubmission share) {
-        ShareVerdict verdict = loop.shareBatch().submit(session, share, pace, loop.nowNs());
+        ShareVerdict verdict = loop.shareBatch().submit(session, share, rateLimiter, loop.nowNs());
         if (verdict == ShareVerdict.PENDING) {
-            underWay++;
-            parked = session.isParked() ? session : null;
+            inFlightSubmits++;
+            parkedSession = session.isParked() ? session : null;
         }
         return verdict;
     }
 
     /** Records that the verdict has arrived for a share that was decoded at the given time. */
-    public final void onAnswered(long decodedNs) {
-        underWay--;
-        loop.terms().metrics().shareLatency.record(loop.nowNs() - decodedNs);
+    public final void onVerdictReceived(long decodedNs) {
+        inFlightSubmits--;
+        loop.context().metrics().shareLatency.record(loop.nowNs() - decodedNs);
     }
 
     /** Stops waiting for the given number of verdicts, because their session has closed. */
     public final void forgetSubmits(int count) {
-        underWay -= count;
+        inFlightSubmits -= count;
     }
 
-    final boolean owesAnswer() {
-        return underWay > 0;
+    final boolean hasInFlightSubmits() {
+        return inFlightSubmits > 0;
     }
 
     private boolean isParked() {
-        return parked != null && !parked.isClosed();
+        return parkedSession != null && !parkedSession.isClosed();
     }
 
     /** Tries to put the parked share into the ring buffer. Returns false if it is still waiting. */
     private boolean retryParked() {
-        if (parked != null && (parked.isClosed() || loop.lane().retryParked(parked))) {
-            parked = null;
+        if (parkedSession != null && (parkedSession.isClosed() || loop.lane().retryParked(parkedSession))) {
+            parkedSession = null;
         }
-        return parked == null;
+        return parkedSession == null;
     }
 
     // ---- flow control
 
-    private void decodeAndPace(@Nullable ByteBuf bytes) {
+    private void decodeAndThrottle(@Nullable ByteBuf bytes) {
         decode(bytes);
         boolean ready = isReady();
         if (!ready && !suspended) {
@@ -311,7 +311,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         }
         if (ready && suspended) {
             suspended = false;
-            channel.config().setAutoRead(!deaf);
+            channel.config().setAutoRead(!readingStopped);
         }
     }
 
@@ -319,21 +319,21 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
      * Flushes pending output and resumes decoding if possible. Schedules a retry if the rate limit or a full ring
      * buffer still prevents it.
      */
-    protected final void settle() {
+    protected final void flushAndResume() {
         flush();
         while (suspended && isReady()) {
-            decodeAndPace(null);
+            decodeAndThrottle(null);
             flush();
         }
         if (closing) {
             disconnect();
-        } else if (suspended && isWaitingForTime()) {
+        } else if (suspended && needsRetry()) {
             loop.retryLater(this);
         }
     }
 
-    private boolean isWaitingForTime() {
-        return isParked() || !isInPace();
+    private boolean needsRetry() {
+        return isParked() || !isWithinRateLimit();
     }
 
     /**
@@ -346,8 +346,8 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         if (closing || !retryParked()) {
             return closing;
         }
-        settle();
-        return closing || !suspended || !isWaitingForTime();
+        flushAndResume();
+        return closing || !suspended || !needsRetry();
     }
 
     // ---- writing
@@ -369,16 +369,16 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
             blocked = false;
             loop.beginTurn();
             J job = loop.currentJob();
-            if (held && job != null && wants(job)) {
+            if (jobDeferred && job != null && wants(job)) {
                 send(job);
             }
-            settle();
+            flushAndResume();
         }
     }
 
     final void onJob(J job) {
         if (!closing && offer(job)) {
-            settle();
+            flushAndResume();
         }
     }
 
@@ -392,11 +392,11 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
             return false;
         }
         if (isBackedUp()) {
-            if (held) {
-                loop.terms().metrics().superseded.increment();
+            if (jobDeferred) {
+                loop.context().metrics().superseded.increment();
             }
-            held = true;
-            heldNewBlock |= job.isNewBlock();
+            jobDeferred = true;
+            newBlockDeferred |= job.isNewBlock();
             return false;
         }
         send(job);
@@ -405,15 +405,15 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     /** Writes a job that the miner needs, even if the miner is not reading. */
     public final void send(J job) {
-        writeJob(job, heldNewBlock || job.isNewBlock());
-        held = false;
-        heldNewBlock = false;
-        spoke();
+        writeJob(job, newBlockDeferred || job.isNewBlock());
+        jobDeferred = false;
+        newBlockDeferred = false;
+        resetKeepAlive();
     }
 
     /** Restarts the keep-alive timer. Call after writing a job. */
-    public final void spoke() {
-        spokeNs = loop.nowNs();
+    public final void resetKeepAlive() {
+        lastJobSentNs = loop.nowNs();
     }
 
     private boolean isBackedUp() {

@@ -28,7 +28,7 @@ public class LoopJob extends AbstractReferenceCounted {
     }
 
     /** Returns false for a job that is only for sessions with a pending difficulty change. */
-    public final boolean isForEverybody() {
+    public final boolean isForAllSessions() {
         return job.purpose() != MiningJob.Purpose.REDIFFICULTY;
     }
 
@@ -39,9 +39,9 @@ public class LoopJob extends AbstractReferenceCounted {
     /**
      * Returns whether this job should be sent to the session.
      *
-     * @param lastJob the number of the last job sent to the session
+     * @param lastJobNumber the number of the last job sent to the session
      */
-    public final boolean isWantedBy(MinerSession session, long lastJob) {
-        return job.number() > lastJob && (isForEverybody() || session.hasPendingDifficulty());
+    public final boolean isWantedBy(MinerSession session, long lastJobNumber) {
+        return job.number() > lastJobNumber && (isForAllSessions() || session.hasPendingDifficulty());
     }
 }

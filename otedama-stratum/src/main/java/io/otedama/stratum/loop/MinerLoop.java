@@ -42,10 +42,10 @@ public abstract class MinerLoop<J extends LoopJob> {
     private static final long RETRY_MILLIS = 1;
 
     /** How long a closing loop waits for outstanding verdicts. */
-    private static final long LAST_ANSWERS_NS = 1_000_000_000L;
+    private static final long DRAIN_TIMEOUT_NS = 1_000_000_000L;
 
     private final EventLoop eventLoop;
-    private final ServerContext terms;
+    private final ServerContext context;
     private final ReplyQueue replies;
     private final IngressLane lane;
     private final ShareBatch shareBatch;
@@ -62,15 +62,15 @@ public abstract class MinerLoop<J extends LoopJob> {
     /** The size of the connection list, readable from other threads. */
     private volatile int openConnections;
 
-    protected MinerLoop(EventLoop eventLoop, ServerContext terms) {
+    protected MinerLoop(EventLoop eventLoop, ServerContext context) {
         this.eventLoop = eventLoop;
-        this.terms = terms;
+        this.context = context;
         Runnable drain = this::drain;
         this.replies = new ReplyQueue(
-                BitUtil.findNextPositivePowerOfTwo(terms.ingress().replyCapacity()), () -> wakeUp(drain));
-        this.lane = terms.ingress().openLane(replies);
+                BitUtil.findNextPositivePowerOfTwo(context.ingress().replyCapacity()), () -> wakeUp(drain));
+        this.lane = context.ingress().openLane(replies);
         this.shareBatch = new ShareBatch(lane, this::execute);
-        this.nowNs = terms.clock().nanoTime();
+        this.nowNs = context.clock().nanoTime();
         this.sessionTickNs = nowNs;
     }
 
@@ -85,8 +85,8 @@ public abstract class MinerLoop<J extends LoopJob> {
         tick = eventLoop.scheduleAtFixedRate(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    public final ServerContext terms() {
-        return terms;
+    public final ServerContext context() {
+        return context;
     }
 
     public final IngressLane lane() {
@@ -109,7 +109,7 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     /** Reads the clock at the start of an event loop turn and returns the time. */
     public final long beginTurn() {
-        nowNs = terms.clock().nanoTime();
+        nowNs = context.clock().nanoTime();
         return nowNs;
     }
 
@@ -142,8 +142,8 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     /** Schedules retries for a connection that is paused by the rate limit or a full ring buffer. */
     void retryLater(LoopConnection<J> connection) {
-        if (!connection.waiting) {
-            connection.waiting = true;
+        if (!connection.awaitingRetry) {
+            connection.awaitingRetry = true;
             waiting.addLast(connection);
             if (retry == null) {
                 retry = eventLoop.scheduleAtFixedRate(
@@ -154,10 +154,10 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     private void retryWaiting() {
         beginTurn();
-        for (int left = waiting.size(); left > 0; left--) {
+        for (int remaining = waiting.size(); remaining > 0; remaining--) {
             LoopConnection<J> connection = waiting.removeFirst();
-            if (hasDone(connection)) {
-                connection.waiting = false;
+            if (retryConnection(connection)) {
+                connection.awaitingRetry = false;
             } else {
                 waiting.addLast(connection);
             }
@@ -168,7 +168,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         }
     }
 
-    private boolean hasDone(LoopConnection<J> connection) {
+    private boolean retryConnection(LoopConnection<J> connection) {
         try {
             return connection.retry();
         } catch (RuntimeException | Error e) {
@@ -187,19 +187,19 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     private void tick() {
         long now = beginTurn();
-        boolean sessions = now - sessionTickNs >= SESSION_TICK_NS;
-        if (sessions) {
+        boolean tickSessions = now - sessionTickNs >= SESSION_TICK_NS;
+        if (tickSessions) {
             sessionTickNs = now;
         }
-        forEachConnection(connection -> connection.onTick(now, sessions));
+        forEachConnection(connection -> connection.onTick(now, tickSessions));
     }
 
     /** Applies an action to every connection. Iterates backwards, because the action may close the connection. */
-    private void forEachConnection(Consumer<LoopConnection<J>> turn) {
+    private void forEachConnection(Consumer<LoopConnection<J>> action) {
         for (int i = connections.size() - 1; i >= 0; i--) {
             LoopConnection<J> connection = connections.get(i);
             try {
-                turn.accept(connection);
+                action.accept(connection);
             } catch (RuntimeException | Error e) {
                 connection.fail(e);
             }
@@ -209,31 +209,32 @@ public abstract class MinerLoop<J extends LoopJob> {
     // ---- jobs
 
     /** Queues a job for delivery and takes ownership of one reference to it. Called on the job thread. */
-    void offer(J job, Runnable written) {
+    void offer(J job, Runnable onWritten) {
         if (!execute(() -> {
             deliver(job);
-            written.run();
+            onWritten.run();
         })) {
             job.release();
         }
     }
 
     private void deliver(J job) {
-        J before = current;
-        boolean outdated = before != null && before.job().number() >= job.job().number();
-        if (closed || (outdated && job.isForEverybody())) {
+        J previous = current;
+        boolean outdated =
+                previous != null && previous.job().number() >= job.job().number();
+        if (closed || (outdated && job.isForAllSessions())) {
             job.release();
             return;
         }
-        if (job.isForEverybody()) {
+        if (job.isForAllSessions()) {
             current = job;
         }
         beginTurn();
         forEachConnection(connection -> connection.onJob(job));
-        if (!job.isForEverybody()) {
+        if (!job.isForAllSessions()) {
             job.release();
-        } else if (before != null) {
-            before.release();
+        } else if (previous != null) {
+            previous.release();
         }
     }
 
@@ -241,15 +242,15 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     /** Asks every miner to reconnect, each after a random delay below {@code spreadMillis}. */
     @SuppressWarnings("FutureReturnValueIgnored") // A reconnect request that is never sent does no harm.
-    void askToReconnect(int spreadMillis) {
+    void requestReconnect(int spreadMillis) {
         for (LoopConnection<J> connection : connections) {
             int delay = ThreadLocalRandom.current().nextInt(spreadMillis);
-            eventLoop.schedule(connection::askToReconnect, delay, TimeUnit.MILLISECONDS);
+            eventLoop.schedule(connection::requestReconnect, delay, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Delivers the verdicts that have arrived, then closes all connections. */
-    void dismiss() {
+    void disconnectAll() {
         replies.drain();
         forEachConnection(LoopConnection::close);
     }
@@ -262,22 +263,22 @@ public abstract class MinerLoop<J extends LoopJob> {
      */
     CompletableFuture<Void> close() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        boolean alive = execute(() -> {
+        boolean accepted = execute(() -> {
             closed = true;
             connections.forEach(LoopConnection::stopReading);
-            finish(done, System.nanoTime() + LAST_ANSWERS_NS);
+            finishClose(done, System.nanoTime() + DRAIN_TIMEOUT_NS);
         });
-        return alive ? done : CompletableFuture.completedFuture(null);
+        return accepted ? done : CompletableFuture.completedFuture(null);
     }
 
     /**
      * Waits until the deadline for outstanding verdicts, which expensive hashes can delay, then closes the connections
      * and the lane.
      */
-    private void finish(CompletableFuture<Void> done, long deadlineNs) {
+    private void finishClose(CompletableFuture<Void> done, long deadlineNs) {
         drain();
-        if (System.nanoTime() - deadlineNs < 0 && connections.stream().anyMatch(LoopConnection::owesAnswer)) {
-            var unused = eventLoop.schedule(() -> finish(done, deadlineNs), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        if (System.nanoTime() - deadlineNs < 0 && connections.stream().anyMatch(LoopConnection::hasInFlightSubmits)) {
+            var unused = eventLoop.schedule(() -> finishClose(done, deadlineNs), RETRY_MILLIS, TimeUnit.MILLISECONDS);
             return;
         }
         replies.close();
@@ -317,7 +318,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         private final Predicate<Runnable> endOfTurn;
         private final Runnable end = this::end;
         private int shares;
-        private boolean endIsComing;
+        private boolean endScheduled;
 
         /**
          * @param endOfTurn schedules a task to run after the loop has served its sockets; returns false if the loop no
@@ -329,30 +330,30 @@ public abstract class MinerLoop<J extends LoopJob> {
         }
 
         /** Submits a share to the engine and reports the outcome to the connection's rate limiter. */
-        ShareVerdict submit(MinerSession session, ShareSubmission share, RequestPace pace, long nowNs) {
-            next();
-            share.aboveLimit = pace.isExceeded();
+        ShareVerdict submit(MinerSession session, ShareSubmission share, RequestRateLimiter rateLimiter, long nowNs) {
+            countShare();
+            share.aboveLimit = rateLimiter.isExceeded();
             share.isSolution = false;
             ShareVerdict verdict = lane.submit(session, share);
             share.aboveLimit = false;
-            pace.onShare(verdict, share.isSolution, nowNs);
+            rateLimiter.onShare(verdict, share.isSolution, nowNs);
             return verdict;
         }
 
         /** Adds a share to the batch. Call before submitting it. */
-        void next() {
+        void countShare() {
             if (shares == 0) {
                 lane.beginTurn();
-                endIsComing = endIsComing || endOfTurn.test(end);
+                endScheduled = endScheduled || endOfTurn.test(end);
             }
-            if (++shares == MAX_SHARES || !endIsComing) {
+            if (++shares == MAX_SHARES || !endScheduled) {
                 shares = 0;
                 lane.endTurn();
             }
         }
 
         private void end() {
-            endIsComing = false;
+            endScheduled = false;
             shares = 0;
             lane.endTurn();
         }

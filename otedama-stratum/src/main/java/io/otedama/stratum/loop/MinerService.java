@@ -29,23 +29,23 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     private static final long CLOSE_SECONDS = 5;
 
     private final String protocol;
-    private final ServerContext terms;
+    private final ServerContext context;
     private final Map<EventLoop, L> loops = new HashMap<>();
-    private @Nullable Gauge open;
+    private @Nullable Gauge connectionGauge;
     private volatile boolean closed;
 
     /**
      * Opens a lane into the engine for each event loop.
      *
      * @param protocol the protocol's short name, in lower case
-     * @param toLoop creates this protocol's loop for an event loop
+     * @param loopFactory creates this protocol's loop for an event loop
      */
     protected MinerService(
-            String protocol, ServerContext terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
+            String protocol, ServerContext context, List<EventLoop> eventLoops, Function<EventLoop, L> loopFactory) {
         this.protocol = protocol;
-        this.terms = terms;
+        this.context = context;
         for (EventLoop eventLoop : eventLoops) {
-            loops.put(eventLoop, toLoop.apply(eventLoop));
+            loops.put(eventLoop, loopFactory.apply(eventLoop));
         }
     }
 
@@ -62,22 +62,23 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
      * event loop.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection that was never served to close.
-    protected final void takeOver(Channel channel, InetAddress address, Function<L, LoopConnection<J>> toConnection) {
+    protected final void takeOver(
+            Channel channel, InetAddress address, Function<L, LoopConnection<J>> connectionFactory) {
         L loop = closed ? null : loops.get(channel.eventLoop());
         if (loop == null) {
-            terms.gate().leave(address);
+            context.gate().leave(address);
             channel.close();
         } else {
-            channel.pipeline().addLast(toConnection.apply(loop));
+            channel.pipeline().addLast(connectionFactory.apply(loop));
         }
     }
 
     /** Listens for jobs and starts the timers. */
     public final void start() {
         loops.values().forEach(MinerLoop::start);
-        open = terms.metrics().open(protocol, this::connections);
-        terms.ingress().addJobListener(this);
-        MiningJob job = terms.ingress().currentJob();
+        connectionGauge = context.metrics().registerConnectionGauge(protocol, this::connections);
+        context.ingress().addJobListener(this);
+        MiningJob job = context.ingress().currentJob();
         if (job != null) {
             onJob(job);
         }
@@ -89,11 +90,11 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         if (closed) {
             return;
         }
-        Runnable written = measureFanOut(job);
+        Runnable onWritten = measureFanOut(job);
         J encoded = encode(job);
         for (L loop : loops.values()) {
             encoded.retain();
-            loop.offer(encoded, written);
+            loop.offer(encoded, onWritten);
         }
         encoded.release();
     }
@@ -105,33 +106,33 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     @SuppressWarnings("removal")
     private Runnable measureFanOut(MiningJob job) {
         JobBroadcastEvent recording = FlightEvents.begin(JobBroadcastEvent::beginIfWanted);
-        AtomicInteger left = new AtomicInteger(loops.size());
-        long toldNs = terms.clock().nanoTime();
+        AtomicInteger remainingLoops = new AtomicInteger(loops.size());
+        long startNs = context.clock().nanoTime();
         return () -> {
-            if (left.decrementAndGet() == 0) {
-                long tookNs = terms.clock().nanoTime() - toldNs;
+            if (remainingLoops.decrementAndGet() == 0) {
+                long elapsedNs = context.clock().nanoTime() - startNs;
                 if (recording != null) {
                     recording.end(job.number(), job.height(), job.purpose().name(), loops.size());
                 }
                 // Done last, so that the flight event exists by the time the metric is visible.
-                terms.metrics().fanOutLatency.record(tookNs);
+                context.metrics().fanOutLatency.record(elapsedNs);
             }
         };
     }
 
     /** Asks all miners to reconnect, spread evenly over the given period to avoid a reconnect storm. */
-    public final void askToReconnect(int spreadMillis) {
+    public final void requestReconnect(int spreadMillis) {
         for (L loop : loops.values()) {
-            loop.execute(() -> loop.askToReconnect(spreadMillis));
+            loop.execute(() -> loop.requestReconnect(spreadMillis));
         }
     }
 
     /**
      * Delivers the available verdicts, then closes every connection. New connections are still accepted. Thread-safe.
      */
-    public final void dismiss() {
+    public final void disconnectAll() {
         for (L loop : loops.values()) {
-            loop.execute(loop::dismiss);
+            loop.execute(loop::disconnectAll);
         }
     }
 
@@ -142,12 +143,12 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     @Override
     public final void close() {
         closed = true;
-        if (open != null) {
-            open.close();
+        if (connectionGauge != null) {
+            connectionGauge.close();
         }
-        CompletableFuture<?>[] ends =
+        CompletableFuture<?>[] closeFutures =
                 loops.values().stream().map(MinerLoop::close).toArray(CompletableFuture<?>[]::new);
-        Timeouts.orElse(CompletableFuture.allOf(ends), TimeUnit.SECONDS.toMillis(CLOSE_SECONDS), null)
+        Timeouts.orElse(CompletableFuture.allOf(closeFutures), TimeUnit.SECONDS.toMillis(CLOSE_SECONDS), null)
                 .join();
     }
 }

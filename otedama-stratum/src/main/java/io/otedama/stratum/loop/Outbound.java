@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Writes use void promises; a failed write closes the connection.
 public class Outbound {
-    private static final int FIRST_BYTES = 512;
+    private static final int INITIAL_CAPACITY = 512;
 
     private final Channel channel;
-    private @Nullable ByteBuf gathered;
+    private @Nullable ByteBuf buffer;
     private boolean unflushed;
 
     public Outbound(Channel channel) {
@@ -23,8 +23,8 @@ public class Outbound {
     }
 
     /** Writes a shared buffer after the buffered bytes and takes ownership of the reference. */
-    public final void shared(ByteBuf bytes) {
-        writeGathered();
+    public final void writeShared(ByteBuf bytes) {
+        writeBuffered();
         unflushed = true;
         channel.write(bytes, channel.voidPromise());
     }
@@ -34,7 +34,7 @@ public class Outbound {
      * new.
      */
     public final void flush() {
-        writeGathered();
+        writeBuffered();
         if (unflushed) {
             unflushed = false;
             channel.flush();
@@ -43,34 +43,34 @@ public class Outbound {
 
     /** Returns the number of bytes that are still waiting to be sent to the miner. */
     public final long pendingBytes() {
-        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
-        long written = buffer == null ? 0 : buffer.totalPendingWriteBytes();
-        return gathered == null ? written : written + gathered.readableBytes();
+        ChannelOutboundBuffer outboundBuffer = channel.unsafe().outboundBuffer();
+        long written = outboundBuffer == null ? 0 : outboundBuffer.totalPendingWriteBytes();
+        return buffer == null ? written : written + buffer.readableBytes();
     }
 
     /** Releases the buffer. Call when the connection has closed. */
     public final void release() {
-        if (gathered != null) {
-            gathered.release();
-            gathered = null;
+        if (buffer != null) {
+            buffer.release();
+            buffer = null;
         }
     }
 
-    private void writeGathered() {
-        ByteBuf out = gathered;
+    private void writeBuffered() {
+        ByteBuf out = buffer;
         if (out != null) {
-            gathered = null;
+            buffer = null;
             unflushed = true;
             channel.write(out, channel.voidPromise());
         }
     }
 
     /** Returns the buffer to append to. Use it immediately: it is invalid after the next flush. */
-    public final ByteBuf gathered() {
-        ByteBuf out = gathered;
+    public final ByteBuf buffer() {
+        ByteBuf out = buffer;
         if (out == null) {
-            out = channel.alloc().directBuffer(FIRST_BYTES);
-            gathered = out;
+            out = channel.alloc().directBuffer(INITIAL_CAPACITY);
+            buffer = out;
         }
         return out;
     }

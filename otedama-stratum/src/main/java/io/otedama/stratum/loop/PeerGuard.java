@@ -34,7 +34,7 @@ public final class PeerGuard {
     /** The warning sent to a miner before the guard escalates. */
     public static final String WARNING = "too many of your shares or requests are rejected; check this worker";
 
-    private static final long STRIKE_FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long STRIKE_EXPIRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** The result of a login check. */
     public sealed interface Login {}
@@ -48,7 +48,7 @@ public final class PeerGuard {
      * @param reason a message for the miner, which is also logged
      * @param banned true if the guard rejected it, false if the pool does not accept the name
      */
-    public record Refused(String reason, boolean banned) implements Login {}
+    public record Rejected(String reason, boolean banned) implements Login {}
 
     private final GuardedConnection guarded;
     private final LoopConnection<?> connection;
@@ -69,14 +69,14 @@ public final class PeerGuard {
     public Login login(MinerSession session, String user, String password) {
         String ban = guarded.refusal(user);
         if (ban != null) {
-            return refuse(user, ban, true);
+            return rejectLogin(user, ban, true);
         }
         Worker worker = session.authorize(user, password);
         if (worker == null) {
             if (session.isLoginFailed()) {
-                act(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
+                applyStep(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
             }
-            return refuse(user, session.refusal(), false);
+            return rejectLogin(user, session.refusal(), false);
         }
         String name = worker.displayName();
         // The canonical spellings may be banned too; a stored ban may include merged-mining addresses.
@@ -88,25 +88,25 @@ public final class PeerGuard {
         }
         GuardedWorker admitted = ban == null ? guarded.worker(name) : null;
         if (admitted == null) {
-            return refuse(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
+            return rejectLogin(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
         }
-        loop.terms().log().unclearWish(MinerPassword.hideIn(user), connection.remoteAddress(), session.remark());
+        loop.context().log().unclearWish(MinerPassword.hideIn(user), connection.remoteAddress(), session.remark());
         return new Admitted(worker, admitted);
     }
 
-    private Refused refuse(String user, String reason, boolean banned) {
-        logRefusal(user, reason);
-        return new Refused(reason, banned);
+    private Rejected rejectLogin(String user, String reason, boolean banned) {
+        logRejectedLogin(user, reason);
+        return new Rejected(reason, banned);
     }
 
     /** Logs a rejected login, because many miners do not display why they cannot mine. */
-    public void logRefusal(String user, String reason) {
-        loop.terms().log().refusedWorker(MinerPassword.hideIn(user), connection.remoteAddress(), reason);
+    public void logRejectedLogin(String user, String reason) {
+        loop.context().log().refusedWorker(MinerPassword.hideIn(user), connection.remoteAddress(), reason);
     }
 
     /** Logs why the connection is being closed. */
     public void logRejection(String reason) {
-        Rejections.log(loop.terms().log(), "a connection", connection.address(), reason);
+        Rejections.log(loop.context().log(), "a connection", connection.address(), reason);
     }
 
     /** Releases one use of a worker that was admitted at login. */
@@ -115,16 +115,16 @@ public final class PeerGuard {
     }
 
     /** Reports misbehaviour of the connection and applies the resulting action. */
-    public void misbehaved(Misbehaviour kind) {
-        act(guarded.onMisbehaviour(kind), null, kind);
+    public void reportMisbehaviour(Misbehaviour kind) {
+        applyStep(guarded.onMisbehaviour(kind), null, kind);
     }
 
     /** Counts a malformed request. Too many in a short time close the connection. */
     public void strike() {
-        loop.terms().metrics().malformed.increment();
-        misbehaved(Misbehaviour.MALFORMED);
+        loop.context().metrics().malformed.increment();
+        reportMisbehaviour(Misbehaviour.MALFORMED);
         if (strikes == null) {
-            strikes = newStrikeCounter(loop.terms().limits(), loop.nowNs());
+            strikes = newStrikeCounter(loop.context().limits(), loop.nowNs());
         }
         if (strikes.strike(loop.nowNs()) == StrikeVerdict.CLOSE) {
             logRejection("too many malformed requests");
@@ -137,23 +137,23 @@ public final class PeerGuard {
      * each minute.
      */
     public static StrikeCounter newStrikeCounter(StratumLimits limits, long nowNs) {
-        return new StrikeCounter(limits.maxMalformedLines(), limits.maxMalformedLines(), STRIKE_FORGOTTEN_NS, nowNs);
+        return new StrikeCounter(limits.maxMalformedLines(), limits.maxMalformedLines(), STRIKE_EXPIRY_NS, nowNs);
     }
 
     /** Reports the verdict on a worker's share and applies the resulting action. */
-    public void answered(GuardedWorker worker, ShareVerdict verdict) {
+    public void onVerdict(GuardedWorker worker, ShareVerdict verdict) {
         if (verdict.isAccepted()) {
             worker.onAccepted();
             return;
         }
-        Misbehaviour kind = kindOf(verdict);
+        Misbehaviour kind = misbehaviourOf(verdict);
         if (kind != null) {
-            act(worker.onMisbehaviour(kind), worker, kind);
+            applyStep(worker.onMisbehaviour(kind), worker, kind);
         }
     }
 
     /** Returns the misbehaviour that a verdict indicates, or null if the miner is not at fault. */
-    private static @Nullable Misbehaviour kindOf(ShareVerdict verdict) {
+    private static @Nullable Misbehaviour misbehaviourOf(ShareVerdict verdict) {
         return switch (verdict.reason()) {
             case STALE -> Misbehaviour.STALE_SHARE;
             case DUPLICATE -> Misbehaviour.DUPLICATE_SHARE;
@@ -164,20 +164,20 @@ public final class PeerGuard {
         };
     }
 
-    private void tell(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {
+    private void logEscalation(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {
         String from = connection.remoteAddress();
-        String who = culprit == null ? from : "worker '" + RepeatLog.clean(culprit.name()) + "' from " + from;
-        String why = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        loop.terms()
+        String source = culprit == null ? from : "worker '" + RepeatLog.clean(culprit.name()) + "' from " + from;
+        String reason = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        loop.context()
                 .log()
                 .info(
-                        who + why,
-                        who + " has too many rejections of the kind: " + why + " (escalation step " + step + ")");
+                        source + reason,
+                        source + " has too many rejections of the kind: " + reason + " (escalation step " + step + ")");
     }
 
-    private void act(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {
+    private void applyStep(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {
         if (step != GuardStep.NONE) {
-            tell(step, culprit, kind);
+            logEscalation(step, culprit, kind);
         }
         switch (step) {
             case NONE -> {

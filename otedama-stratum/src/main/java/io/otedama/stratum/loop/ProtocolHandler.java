@@ -26,7 +26,7 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     }
 
     /** Returns whether the peer is exempt from the idle timeout. */
-    protected abstract boolean mayBeSilent();
+    protected abstract boolean mayBeIdle();
 
     /** Returns false while the protocol has reached its own limit on requests in flight. */
     protected abstract boolean hasRoom();
@@ -48,7 +48,7 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     protected abstract void writeJob(J job, boolean newBlock);
 
     /** Repeats the current state after a long time without a job, so that the miner does not consider the pool dead. */
-    protected abstract void breakSilence();
+    protected abstract void sendKeepAlive();
 
     /**
      * Makes the peer reconnect: sends a reconnect request, or closes its connection or channel if its firmware cannot
@@ -76,10 +76,10 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     protected abstract void expel(GuardedWorker culprit);
 
     /** Returns whether a message has been partly received. */
-    protected abstract boolean isAmidMessage();
+    protected abstract boolean hasPartialMessage();
 
     /** Writes any final messages to the miner before the server closes this connection. */
-    protected void writeLast() {}
+    protected void writeFinalMessages() {}
 
     /** Closes the connection's sessions and releases its resources. Called after the connection has closed. */
     protected abstract void release();

@@ -15,7 +15,7 @@ import java.util.function.DoubleSupplier;
 public final class ServerMetrics {
     public final Counter opened;
     public final Counter closed;
-    public final Counter refused;
+    public final Counter rejected;
     public final Counter malformed;
     public final Counter slowConsumers;
     public final Counter superseded;
@@ -33,7 +33,7 @@ public final class ServerMetrics {
         this.sink = sink;
         opened = sink.counter("stratum.connections.opened", "Connections admitted");
         closed = sink.counter("stratum.connections.closed", "Connections closed, for any reason");
-        refused = sink.counter("stratum.connections.refused", "Connections rejected because of a ban or a limit");
+        rejected = sink.counter("stratum.connections.refused", "Connections rejected because of a ban or a limit");
         malformed = sink.counter("stratum.requests.malformed", "Malformed requests and protocol mismatches");
         slowConsumers = sink.counter("stratum.connections.slow", "Connections closed because the peer read too slowly");
         superseded = sink.counter(
@@ -55,11 +55,11 @@ public final class ServerMetrics {
      *
      * @return the gauge, to be closed when the service stops
      */
-    Gauge open(String protocol, DoubleSupplier count) {
+    Gauge registerConnectionGauge(String protocol, DoubleSupplier count) {
         return sink.gauge("stratum.connections.open." + protocol, "Open connections that use this protocol", count);
     }
 
-    public void answered(ShareVerdict verdict) {
+    public void recordVerdict(ShareVerdict verdict) {
         Objects.requireNonNull(verdicts.get(verdict)).increment();
     }
 }

@@ -13,7 +13,7 @@ import io.otedama.security.StrikeVerdict;
 import io.otedama.session.PasswordOptions;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.loop.PeerGuard;
-import io.otedama.stratum.transport.ConnectionTimes;
+import io.otedama.stratum.transport.ConnectionTimeouts;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
 import io.otedama.stratum.transport.Rejections;
@@ -38,60 +38,61 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     private static final int MAX_USER_CHARS = 255;
 
     private final Channel channel;
-    private final ProxyContext terms;
+    private final ProxyContext context;
     private final DownstreamShares shares;
     private final StrikeCounter strikes;
 
     private final LineDecoder decoder;
-    private final ConnectionTimes times;
-    private MinerProfile machine = MinerProfile.UNKNOWN;
+    private final ConnectionTimeouts timeouts;
+    private MinerProfile profile = MinerProfile.UNKNOWN;
     private @Nullable Uplink uplink;
-    private @Nullable DownstreamRequest authorizing;
-    private @Nullable Difficulty told;
-    private @Nullable ProxyJob last;
+    private @Nullable DownstreamRequest pendingLogin;
+    private @Nullable Difficulty sentDifficulty;
+    private @Nullable ProxyJob lastJob;
     private String remark = "";
     private boolean subscribed;
     private boolean authorized;
-    private long jobs;
+    private long jobCounter;
 
-    private boolean hasPlace;
+    private boolean hasSlot;
 
-    Downstream(Channel channel, ProxyContext terms) {
-        StratumLimits limits = terms.limits();
+    Downstream(Channel channel, ProxyContext context) {
+        StratumLimits limits = context.limits();
         this.channel = channel;
-        this.terms = terms;
+        this.context = context;
         this.strikes = PeerGuard.newStrikeCounter(limits, System.nanoTime());
         this.decoder = new LineDecoder(
                 limits.maxLineBytes(), limits.maxPendingInboundBytes(), new byte[limits.maxLineBytes()]);
-        this.times = new ConnectionTimes(limits, System.nanoTime());
-        this.shares = new DownstreamShares(terms, channel.eventLoop());
+        this.timeouts = new ConnectionTimeouts(limits, System.nanoTime());
+        this.shares = new DownstreamShares(context, channel.eventLoop());
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         channel.config().setWriteBufferWaterMark(MAX_UNSENT);
-        terms.tally().machines.incrementAndGet();
+        context.tally().miners.incrementAndGet();
     }
 
     /** Checks the timeouts. Called once a second. */
     void tick() {
-        boolean waits = authorized || authorizing != null; // A slow miner may send nothing for hours.
-        if (times.late(System.nanoTime(), waits, waits, decoder.pendingBytes() > 0) != ConnectionTimes.Late.NO) {
+        boolean loginReceived = authorized || pendingLogin != null; // A slow miner may send nothing for hours.
+        if (timeouts.check(System.nanoTime(), loginReceived, loginReceived, decoder.pendingBytes() > 0)
+                != ConnectionTimeouts.Timeout.NO) {
             logRejection("a connection", "timed out; the proxy serves Stratum V1 without TLS");
-            end();
+            close();
         }
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        terms.tally().machines.decrementAndGet();
-        if (hasPlace) {
-            terms.tally().places.release();
+        context.tally().miners.decrementAndGet();
+        if (hasSlot) {
+            context.tally().minerSlots.release();
         }
         decoder.release();
-        shares.send();
+        shares.flushBatch();
         if (uplink != null) {
-            uplink.closeWhenAnswered();
+            uplink.closeWhenDrained();
         }
     }
 
@@ -100,18 +101,18 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         // Miners leave a pool that sends nothing. Without an open channel they should, so that they fail over to their
         // next pool.
         if (event instanceof IdleStateEvent
-                && told != null
-                && last != null
+                && sentDifficulty != null
+                && lastJob != null
                 && uplink != null
-                && uplink.isOpen(last.line())) {
-            write(NotifyEncoder.difficulty(told));
+                && uplink.isOpen(lastJob.connectionId())) {
+            write(NotifyEncoder.difficulty(sentDifficulty));
             ctx.flush();
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        end();
+        close();
     }
 
     @Override
@@ -119,13 +120,13 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         if (!channel.isWritable()) {
             ctx.flush();
             if (!channel.isWritable()) {
-                end(); // The miner is not reading.
+                close(); // The miner is not reading.
             }
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
-    private void end() {
+    private void close() {
         channel.close();
     }
 
@@ -137,16 +138,16 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     }
 
     private void reply(DownstreamRequest request, byte[] reply) {
-        write(request.answer(reply));
+        write(request.encodeResponse(reply));
     }
 
     // ---- requests
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        times.onBytes(System.nanoTime());
+        timeouts.onBytes(System.nanoTime());
         if (decoder.feed((ByteBuf) message, this) != LineDecoder.Outcome.OK) {
-            end();
+            close();
         }
     }
 
@@ -162,12 +163,12 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void onLine(byte[] line, int length) {
-        times.onMessage();
+        timeouts.onMessage();
         DownstreamRequest request = DownstreamRequest.parse(line, length);
         if (request == null) {
             logRejection("a request", "not Stratum V1; use stratum+tcp:// in the miner");
             if (strikes.strike(System.nanoTime()) == StrikeVerdict.CLOSE) {
-                end();
+                close();
             }
             return;
         }
@@ -184,18 +185,18 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     }
 
     private void suggest(DownstreamRequest request) {
-        machine = machine.suggesting(request.text(0));
+        profile = profile.withSuggestedDifficulty(request.text(0));
         if (uplink != null) {
-            uplink.update(machine);
+            uplink.update(profile);
         }
         reply(request, V1Replies.TRUE);
     }
 
     private void subscribe(DownstreamRequest request) {
         subscribed = true;
-        machine = machine.named(request.text(0));
+        profile = profile.withUserAgent(request.text(0));
         reply(request, V1Replies.subscribed("00".repeat(ProxyJob.EXTRANONCE1_BYTES), ProxyJob.EXTRANONCE2_BYTES));
-        sendLast();
+        sendLastJob();
     }
 
     /**
@@ -204,96 +205,97 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
      */
     private void authorize(DownstreamRequest request) {
         String user = MinerProfile.userIdentity(request.text(0), request.text(1));
-        Uplink known = uplink;
+        Uplink existing = uplink;
         if (user.isEmpty() || user.length() > MAX_USER_CHARS || !user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            refuse(request, "user name must be 1 to 255 printable ASCII characters");
-        } else if (known != null && !known.minesFor(user)) {
-            refuse(
+            rejectLogin(request, "user name must be 1 to 255 printable ASCII characters");
+        } else if (existing != null && !existing.minesFor(user)) {
+            rejectLogin(
                     request,
-                    "this connection already mines for " + known.account() + ": open another connection for "
+                    "this connection already mines for " + existing.account() + ": open another connection for "
                             + request.text(0));
         } else if (authorized) {
             reply(request, V1Replies.TRUE);
-        } else if (!takesPlace()) {
-            refuse(
+        } else if (!tryAcquireSlot()) {
+            rejectLogin(
                     request,
-                    "the proxy has reached its limit of " + terms.config().maxMachines() + " miners");
+                    "the proxy has reached its limit of " + context.config().maxMachines() + " miners");
         } else {
-            answerLogin(V1Replies.other("asked again"));
-            authorizing = request;
-            if (known == null) {
-                PasswordOptions wishes = PasswordOptions.parse(request.text(0), request.text(1));
-                machine = machine.wishing(wishes);
-                Uplink made = new Uplink(terms, user, this);
-                uplink = made;
-                remark = MinerProfile.unclear(wishes, request.text(1), said -> made.tell(said, said));
-                made.start(machine);
+            respondToLogin(V1Replies.otherError("asked again"));
+            pendingLogin = request;
+            if (existing == null) {
+                PasswordOptions options = PasswordOptions.parse(request.text(0), request.text(1));
+                profile = profile.withOptions(options);
+                Uplink newUplink = new Uplink(context, user, this);
+                uplink = newUplink;
+                remark = MinerProfile.describeIgnoredOptions(
+                        options, request.text(1), message -> newUplink.logInfo(message, message));
+                newUplink.start(profile);
             }
         }
     }
 
-    private void logRejection(String what, String reason) {
+    private void logRejection(String subject, String reason) {
         if (channel.remoteAddress() instanceof InetSocketAddress peer) {
-            Rejections.log(terms.log(), what, peer.getAddress(), reason);
+            Rejections.log(context.log(), subject, peer.getAddress(), reason);
         }
     }
 
-    private void refuse(DownstreamRequest login, String why) {
-        logRejection("a login", MinerPassword.hideIn(why)); // The reason may quote the user name.
-        reply(login, V1Replies.error(V1Replies.UNAUTHORIZED, why));
+    private void rejectLogin(DownstreamRequest login, String reason) {
+        logRejection("a login", MinerPassword.hideIn(reason)); // The reason may quote the user name.
+        reply(login, V1Replies.error(V1Replies.UNAUTHORIZED, reason));
     }
 
-    private boolean takesPlace() {
-        hasPlace = hasPlace || terms.tally().places.tryAcquire();
-        return hasPlace;
+    private boolean tryAcquireSlot() {
+        hasSlot = hasSlot || context.tally().minerSlots.tryAcquire();
+        return hasSlot;
     }
 
     // ---- uplink callbacks, from any event loop, one at a time
 
-    void opened() {
-        onLoop(() -> {
+    void onOpened() {
+        runOnLoop(() -> {
             authorized = true;
-            answerLogin(V1Replies.TRUE);
+            respondToLogin(V1Replies.TRUE);
         });
     }
 
     /** Called when every pool has rejected this user. */
-    void refused(String why) {
-        onLoop(() -> {
-            answerLogin(V1Replies.error(V1Replies.UNAUTHORIZED, why));
+    void onRejected(String reason) {
+        runOnLoop(() -> {
+            respondToLogin(V1Replies.error(V1Replies.UNAUTHORIZED, reason));
             if (authorized) { // Otherwise the miner would keep mining a job that no pool accepts.
-                write(NotifyEncoder.message(why));
+                write(NotifyEncoder.message(reason));
                 channel.flush();
-                end();
+                close();
             }
         });
     }
 
-    private void answerLogin(byte[] words) {
-        if (authorizing != null) {
-            reply(authorizing, words);
-            authorizing = null;
+    private void respondToLogin(byte[] response) {
+        if (pendingLogin != null) {
+            reply(pendingLogin, response);
+            pendingLogin = null;
         }
     }
 
     /**
      * Sends a new upstream job to the miner.
      *
-     * @param line the ID of the upstream connection that delivered the job; never reused
+     * @param connectionId the ID of the upstream connection that delivered the job; never reused
      */
-    void job(Sv2Job job, long line) {
-        onLoop(() -> {
-            ProxyJob before = last;
-            boolean newBlock = before == null
-                    || before.line() != line
-                    || !before.upstream().previousBlock().equals(job.previousBlock());
-            last = shares.add(++jobs, job, line, machine, newBlock);
-            sendLast();
+    void onJob(Sv2Job job, long connectionId) {
+        runOnLoop(() -> {
+            ProxyJob previous = lastJob;
+            boolean newBlock = previous == null
+                    || previous.connectionId() != connectionId
+                    || !previous.upstream().previousBlock().equals(job.previousBlock());
+            lastJob = shares.add(++jobCounter, job, connectionId, profile, newBlock);
+            sendLastJob();
         });
     }
 
-    private void sendLast() {
-        ProxyJob job = last;
+    private void sendLastJob() {
+        ProxyJob job = lastJob;
         if (job == null || !subscribed) {
             return;
         }
@@ -301,9 +303,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         if (mask != null) {
             write(NotifyEncoder.versionMask(mask));
         }
-        if (told == null || !job.told().difficulty().equals(told)) {
-            told = job.told().difficulty();
-            write(NotifyEncoder.difficulty(job.told().difficulty()));
+        if (sentDifficulty == null || !job.minerTarget().difficulty().equals(sentDifficulty)) {
+            sentDifficulty = job.minerTarget().difficulty();
+            write(NotifyEncoder.difficulty(job.minerTarget().difficulty()));
         }
         write(job.notification());
         if (!remark.isEmpty()) {
@@ -312,7 +314,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         }
     }
 
-    private void onLoop(Runnable task) {
+    private void runOnLoop(Runnable task) {
         channel.eventLoop().execute(() -> {
             task.run();
             channel.flush();

@@ -39,8 +39,8 @@ record DownstreamRequest(JsonNode id, String method, JsonNode params) {
     byte @Nullable [] paddedBytes(int index, int count) {
         String text = text(index);
         String digits = text.stripLeading();
-        boolean fits = text.length() == 2 * count && digits.matches("[0-9a-fA-F]+");
-        return fits ? Hex.decode("0".repeat(text.length() - digits.length()) + digits) : null;
+        boolean valid = text.length() == 2 * count && digits.matches("[0-9a-fA-F]+");
+        return valid ? Hex.decode("0".repeat(text.length() - digits.length()) + digits) : null;
     }
 
     /** Parses a parameter of eight hex digits, or returns null if it has any other form. */
@@ -54,7 +54,7 @@ record DownstreamRequest(JsonNode id, String method, JsonNode params) {
      *
      * @param reply the part after the ID, from {@link V1Replies}
      */
-    byte[] answer(byte[] reply) {
+    byte[] encodeResponse(byte[] reply) {
         if (id.isMissingNode() || id.isNull()) {
             return new byte[0];
         }

@@ -36,54 +36,54 @@ final class DownstreamShares {
 
     private final ProxyConfig config;
     private final EventLoop loop;
-    private final ProxyTally tally;
+    private final ProxyCounters tally;
     private final PowHasher hasher;
     private final Map<String, ProxyJob> jobs = RecentMap.byAge(MAX_JOBS);
     private final List<Runnable> batch = new ArrayList<>();
     private final byte[] hash = new byte[Hash256.BYTES];
     private int mask;
-    private int told = WIDEST_MASK; // A miner that never negotiates a mask rolls these bits.
+    private int sentMask = WIDEST_MASK; // A miner that never negotiates a mask rolls these bits.
 
     private boolean withoutTransactions; // Whether the last job had no transactions.
 
-    DownstreamShares(ProxyContext terms, EventLoop loop) {
-        this.config = terms.config();
+    DownstreamShares(ProxyContext context, EventLoop loop) {
+        this.config = context.config();
         this.loop = loop;
-        this.tally = terms.tally();
+        this.tally = context.tally();
         this.hasher = config.algorithm().newHasher();
     }
 
     /** Returns the JSON result of {@code mining.configure}. Version rolling is the only supported extension. */
     String configure(DownstreamRequest request) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        ObjectNode result = JsonNodeFactory.instance.objectNode();
         for (JsonNode extension : request.params().path(0)) {
-            answer.put(extension.asText(), false);
+            result.put(extension.asText(), false);
         }
-        if (answer.has("version-rolling")) {
-            String wanted =
+        if (result.has("version-rolling")) {
+            String requestedMask =
                     request.params().path(1).path("version-rolling.mask").asText("");
-            mask = Objects.requireNonNullElse(Ascii.hexWord(wanted), WIDEST_MASK) & WIDEST_MASK;
-            told = agreed();
-            answer.put("version-rolling", mask != 0).put("version-rolling.mask", Hex.encode8(mask));
+            mask = Objects.requireNonNullElse(Ascii.hexWord(requestedMask), WIDEST_MASK) & WIDEST_MASK;
+            sentMask = effectiveMask();
+            result.put("version-rolling", mask != 0).put("version-rolling.mask", Hex.encode8(mask));
         }
-        return Ascii.json(answer);
+        return Ascii.json(result);
     }
 
     /**
      * Returns the negotiated version mask, or the widest one, because some miners roll the version without negotiating.
      */
-    private int agreed() {
+    private int effectiveMask() {
         return mask == 0 ? WIDEST_MASK : mask;
     }
 
     /** Returns the version mask to send to the miner before this job, or null if it is unchanged. */
     @Nullable
     Integer newMask(ProxyJob job) {
-        int rollable = agreed() & job.upstream().versionMask();
-        if (rollable == told) {
+        int rollable = effectiveMask() & job.upstream().versionMask();
+        if (rollable == sentMask) {
             return null;
         }
-        told = rollable;
+        sentMask = rollable;
         return rollable;
     }
 
@@ -91,29 +91,36 @@ final class DownstreamShares {
      * Adds a job. A new block or a different channel invalidates the older jobs. The first job with transactions makes
      * the miner abandon a coinbase-only job, but shares for that job still count.
      */
-    ProxyJob add(long number, Sv2Job job, long line, MinerProfile machine, boolean newBlock) {
+    ProxyJob add(long number, Sv2Job job, long connectionId, MinerProfile profile, boolean newBlock) {
         if (newBlock) {
             jobs.clear();
         }
-        boolean brings = withoutTransactions && !job.merkleBranch().isEmpty();
+        boolean addsTransactions = withoutTransactions && !job.merkleBranch().isEmpty();
         withoutTransactions = job.merkleBranch().isEmpty();
-        ShareTarget asked = machine.toldFor(job.target(), config.algorithm().shareMultiplier());
-        ProxyJob made = new ProxyJob(Long.toHexString(number), job, line, asked, newBlock || brings, new HashSet<>());
-        jobs.put(made.id(), made);
-        return made;
+        ShareTarget minerTarget =
+                profile.minerTargetFor(job.target(), config.algorithm().shareMultiplier());
+        ProxyJob proxyJob = new ProxyJob(
+                Long.toHexString(number),
+                job,
+                connectionId,
+                minerTarget,
+                newBlock || addsTransactions,
+                new HashSet<>());
+        jobs.put(proxyJob.id(), proxyJob);
+        return proxyJob;
     }
 
     /** Validates and forwards a share, and returns the response for the miner. */
     byte[] submit(DownstreamRequest request, @Nullable Uplink uplink) {
-        byte[] refusal = take(request, uplink);
-        if (refusal != null) {
-            tally.wrong.increment();
+        byte[] rejection = validate(request, uplink);
+        if (rejection != null) {
+            tally.rejectedLocally.increment();
         }
-        return request.answer(refusal == null ? V1Replies.TRUE : refusal);
+        return request.encodeResponse(rejection == null ? V1Replies.TRUE : rejection);
     }
 
     /** Returns the error reply for a share, or null if it is accepted. */
-    private byte @Nullable [] take(DownstreamRequest request, @Nullable Uplink uplink) {
+    private byte @Nullable [] validate(DownstreamRequest request, @Nullable Uplink uplink) {
         if (uplink == null) {
             return V1Replies.error(ShareVerdict.NOT_SUBSCRIBED.code(), "authorize first");
         }
@@ -130,31 +137,33 @@ final class DownstreamShares {
         boolean rolled = !request.params().path(5).asText("").isEmpty();
         Integer bits = rolled ? request.word(5) : Integer.valueOf(0);
         if (extranonce2 == null || time == null || nonce == null || bits == null) {
-            return V1Replies.other("extranonce2, ntime, nonce and version bits are 8 hex digits each");
+            return V1Replies.otherError("extranonce2, ntime, nonce and version bits are 8 hex digits each");
         }
-        if (!uplink.isOpen(job.line())) {
-            return V1Replies.other("the proxy is reconnecting to the pool; keep mining");
+        if (!uplink.isOpen(job.connectionId())) {
+            return V1Replies.otherError("the proxy is reconnecting to the pool; keep mining");
         }
-        if ((bits & ~(agreed() & job.upstream().versionMask())) != 0) {
+        if ((bits & ~(effectiveMask() & job.upstream().versionMask())) != 0) {
             return V1Replies.verdict(ShareVerdict.BAD_VERSION_BITS);
         }
-        return check(uplink, job, job.extranonce(extranonce2), time, nonce, bits);
+        return checkProofOfWork(uplink, job, job.extranonce(extranonce2), time, nonce, bits);
     }
 
-    private byte @Nullable [] check(Uplink uplink, ProxyJob job, byte[] extranonce, int time, int nonce, int bits) {
+    private byte @Nullable [] checkProofOfWork(
+            Uplink uplink, ProxyJob job, byte[] extranonce, int time, int nonce, int bits) {
         Sv2Job upstream = job.upstream();
         // Combine the job's version bits with those that the miner rolled.
         int rolled = (job.version() | bits) & upstream.versionMask();
         BlockHeader header = upstream.header(extranonce, time, nonce, rolled);
         hasher.hash(header.toBytes(), 0, hash, 0);
-        if (!job.told().target().isMetBy(hash, 0) && !upstream.networkTarget().isMetBy(hash, 0)) {
+        if (!job.minerTarget().target().isMetBy(hash, 0)
+                && !upstream.networkTarget().isMetBy(hash, 0)) {
             return V1Replies.verdict(ShareVerdict.LOW_DIFFICULTY);
         }
         if (!job.isNew(header.hash())) {
             return V1Replies.verdict(ShareVerdict.DUPLICATE);
         }
         if (upstream.target().isMetBy(hash, 0) || upstream.networkTarget().isMetBy(hash, 0)) {
-            pass(() -> uplink.submit(upstream, job.line(), extranonce, time, nonce, rolled, tally));
+            enqueue(() -> uplink.submit(upstream, job.connectionId(), extranonce, time, nonce, rolled, tally));
         }
         return null;
     }
@@ -162,15 +171,15 @@ final class DownstreamShares {
     // ---- batching
 
     @SuppressWarnings("FutureReturnValueIgnored") // If the loop has shut down, it has no miners left.
-    private void pass(Runnable share) {
+    private void enqueue(Runnable share) {
         batch.add(share);
         if (batch.size() == 1) {
-            loop.schedule(this::send, config.batch().toNanos(), TimeUnit.NANOSECONDS);
+            loop.schedule(this::flushBatch, config.batch().toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
     /** Forwards the batched shares to the pool. */
-    void send() {
+    void flushBatch() {
         batch.forEach(Runnable::run);
         batch.clear();
     }

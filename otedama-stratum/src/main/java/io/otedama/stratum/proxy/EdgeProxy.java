@@ -33,23 +33,23 @@ import org.slf4j.LoggerFactory;
 public final class EdgeProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeProxy.class);
     /** The keep-alive interval. Miners disconnect after 90 seconds without a message. */
-    private static final Duration SILENCE = Duration.ofMinutes(1);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration LOOK_BACK = Duration.ofMinutes(5);
+    private static final Duration FAILBACK_INTERVAL = Duration.ofMinutes(5);
 
     private final ProxyConfig config;
     private final StratumLimits limits;
     private final ConnectionGate gate;
-    private final Duration silence;
-    private final Duration lookBack;
-    private final ProxyTally tally;
-    private final ChannelGroup machines = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final Duration keepAliveInterval;
+    private final Duration failbackInterval;
+    private final ProxyCounters tally;
+    private final ChannelGroup minerChannels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private @Nullable Running running;
 
     private record Running(EventLoops loops, TcpListener listener, InetSocketAddress address) {}
 
     public EdgeProxy(ProxyConfig config) {
-        this(config, limits(config), SILENCE, LOOK_BACK);
+        this(config, limits(config), KEEP_ALIVE_INTERVAL, FAILBACK_INTERVAL);
     }
 
     /**
@@ -57,27 +57,27 @@ public final class EdgeProxy implements AutoCloseable {
      * limit, and one address can never use all connections.
      */
     private static StratumLimits limits(ProxyConfig config) {
-        StratumLimits usual = StratumLimits.defaults();
-        int perAddress = Math.max(usual.maxConnectionsPerAddress(), config.maxMachines());
+        StratumLimits defaults = StratumLimits.defaults();
+        int perAddress = Math.max(defaults.maxConnectionsPerAddress(), config.maxMachines());
         return StratumLimits.builder()
                 .maxConnectionsPerAddress(perAddress)
-                .maxConnections(Math.max(usual.maxConnections(), 2 * perAddress))
+                .maxConnections(Math.max(defaults.maxConnections(), 2 * perAddress))
                 .build();
     }
 
     /**
      * @param limits the connection limits
-     * @param silence the idle time after which a miner's difficulty is resent as a keep-alive
-     * @param lookBack the approximate interval between attempts to fail back to a pool with higher priority
+     * @param keepAliveInterval the idle time after which a miner's difficulty is resent as a keep-alive
+     * @param failbackInterval the approximate interval between attempts to fail back to a pool with higher priority
      */
-    EdgeProxy(ProxyConfig config, StratumLimits limits, Duration silence, Duration lookBack) {
+    EdgeProxy(ProxyConfig config, StratumLimits limits, Duration keepAliveInterval, Duration failbackInterval) {
         Libraries.requireNetty(EdgeProxy.class);
         this.config = config;
         this.limits = limits;
         this.gate = new ConnectionGate(limits, List.of());
-        this.tally = new ProxyTally(config.maxMachines());
-        this.silence = silence;
-        this.lookBack = lookBack;
+        this.tally = new ProxyCounters(config.maxMachines());
+        this.keepAliveInterval = keepAliveInterval;
+        this.failbackInterval = failbackInterval;
     }
 
     /**
@@ -87,10 +87,12 @@ public final class EdgeProxy implements AutoCloseable {
      */
     public synchronized void start() {
         EventLoops loops = new EventLoops("edge-proxy", 0, Runtime.getRuntime().availableProcessors(), false);
-        ProxyContext terms = new ProxyContext(config, limits, loops.workers(), tally, new RepeatLog(LOG), lookBack);
+        ProxyContext context =
+                new ProxyContext(config, limits, loops.workers(), tally, new RepeatLog(LOG), failbackInterval);
         TcpListener listener = new TcpListener(loops, limits, new SocketOptions("proxy.listen", NetUtil.SOMAXCONN, 0));
         try {
-            InetSocketAddress address = listener.bind(config.listen(), (machine, from) -> accept(terms, machine, from));
+            InetSocketAddress address =
+                    listener.bind(config.listen(), (channel, from) -> accept(context, channel, from));
             running = new Running(loops, listener, address);
         } catch (ConfigurationException e) {
             loops.close();
@@ -99,21 +101,21 @@ public final class EdgeProxy implements AutoCloseable {
         LOG.info("Proxy for {} is listening on {}", config.upstreams(), localAddress());
     }
 
-    private void accept(ProxyContext terms, Channel machine, InetAddress address) {
+    private void accept(ProxyContext context, Channel channel, InetAddress address) {
         AddressVerdict verdict = gate.enter(address);
         if (verdict != AddressVerdict.ADMITTED) {
-            ConnectionGate.refuse(machine, address, verdict.name(), terms.log());
+            ConnectionGate.reject(channel, address, verdict.name(), context.log());
             return;
         }
-        machines.add(machine);
-        Downstream downstream = new Downstream(machine, terms);
-        ScheduledFuture<?> ticks = machine.eventLoop().scheduleWithFixedDelay(downstream::tick, 1, 1, TimeUnit.SECONDS);
-        machine.closeFuture().addListener(closed -> {
+        minerChannels.add(channel);
+        Downstream downstream = new Downstream(channel, context);
+        ScheduledFuture<?> ticks = channel.eventLoop().scheduleWithFixedDelay(downstream::tick, 1, 1, TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> {
             ticks.cancel(false);
             gate.leave(address);
         });
-        machine.pipeline()
-                .addLast(new IdleStateHandler(0, silence.toMillis(), 0, TimeUnit.MILLISECONDS))
+        channel.pipeline()
+                .addLast(new IdleStateHandler(0, keepAliveInterval.toMillis(), 0, TimeUnit.MILLISECONDS))
                 .addLast(downstream);
     }
 
@@ -135,12 +137,12 @@ public final class EdgeProxy implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        Running now = running;
-        if (now != null) {
+        Running current = running;
+        if (current != null) {
             running = null;
-            now.listener().close();
-            machines.close().awaitUninterruptibly();
-            now.loops().close();
+            current.listener().close();
+            minerChannels.close().awaitUninterruptibly();
+            current.loops().close();
         }
     }
 }

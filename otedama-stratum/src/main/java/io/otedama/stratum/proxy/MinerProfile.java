@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * The device and difficulty that a Stratum V1 miner has reported to the proxy, translated for Stratum V2. Immutable.
  *
  * @param userAgent the user agent from {@code mining.subscribe}, or empty if there was none
- * @param asked the requested difficulty, or null if there is none
+ * @param requested the requested difficulty, or null if there is none
  * @param fixed whether that difficulty is fixed rather than a starting value
  * @param minimum the miner's minimum difficulty
  */
 @SuppressWarnings("removal")
-record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed, Difficulty minimum) {
+record MinerProfile(String userAgent, @Nullable Difficulty requested, boolean fixed, Difficulty minimum) {
     static final MinerProfile UNKNOWN = new MinerProfile("", null, false, Difficulty.MIN);
 
     /** The share interval that a suggested difficulty is assumed to aim for; it is what pools typically target. */
@@ -42,19 +42,19 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
 
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9:]{" + MIN_ADDRESS_CHARS + ",}");
 
-    private static final BigInteger HASHES = BigInteger.ONE.shiftLeft(256);
+    private static final BigInteger HASH_SPACE = BigInteger.ONE.shiftLeft(256);
 
-    MinerProfile named(String said) {
-        String printable = said.replaceAll("[^ -~]", "");
+    MinerProfile withUserAgent(String reported) {
+        String printable = reported.replaceAll("[^ -~]", "");
         return new MinerProfile(
-                printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), asked, fixed, minimum);
+                printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), requested, fixed, minimum);
     }
 
     /**
      * Returns a profile with the suggested difficulty, or this profile if the text is not a difficulty or the password
      * has fixed one.
      */
-    MinerProfile suggesting(String difficulty) {
+    MinerProfile withSuggestedDifficulty(String difficulty) {
         return fixed
                 ? this
                 : Calls.parsed(() -> new MinerProfile(userAgent, Difficulty.of(difficulty), false, minimum))
@@ -68,7 +68,7 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
     static String userIdentity(String user, String password) {
         StringBuilder name = new StringBuilder(user.strip());
         for (Map.Entry<String, String> option : PasswordList.read(password)) {
-            if (isForThePool(option)) {
+            if (isPoolOption(option)) {
                 name.append('.').append(option.getKey()).append('=').append(option.getValue());
             }
         }
@@ -83,7 +83,7 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
     /**
      * Returns whether the option's value looks like an address or its key names a coin. The pool validates the value.
      */
-    private static boolean isForThePool(Map.Entry<String, String> option) {
+    private static boolean isPoolOption(Map.Entry<String, String> option) {
         String key = option.getKey();
         return ADDRESS.matcher(option.getValue()).matches()
                 || Network.known().stream()
@@ -92,13 +92,13 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
     }
 
     /** Returns a profile with the difficulties that the login options request. */
-    MinerProfile wishing(PasswordOptions wishes) {
-        Difficulty wish = wishes.fixed() == null ? wishes.start() : wishes.fixed();
+    MinerProfile withOptions(PasswordOptions options) {
+        Difficulty preferred = options.fixed() == null ? options.start() : options.fixed();
         return new MinerProfile(
                 userAgent,
-                wish == null ? asked : wish,
-                wishes.fixed() != null,
-                Objects.requireNonNullElse(wishes.minimum(), minimum));
+                preferred == null ? requested : preferred,
+                options.fixed() != null,
+                Objects.requireNonNullElse(options.minimum(), minimum));
     }
 
     /**
@@ -108,11 +108,11 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
      */
     @Nullable
     Float hashrate(long shareMultiplier) {
-        if (asked == null) {
+        if (requested == null) {
             return null;
         }
-        BigInteger target = roundedUp(asked).toTarget(shareMultiplier).toBigInteger();
-        double hashes = HASHES.divide(target.add(BigInteger.ONE)).doubleValue() + 1;
+        BigInteger target = roundedUp(requested).toTarget(shareMultiplier).toBigInteger();
+        double hashes = HASH_SPACE.divide(target.add(BigInteger.ONE)).doubleValue() + 1;
         // Round up to a whole number: if the value fell short, a pool that rounds down would choose half the intended
         // power of two.
         return Math.nextUp((float) Math.ceil(hashes / SHARE_SECONDS));
@@ -129,8 +129,8 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
      * Returns the {@code max_target} of the miner's channel. There is no limit if the network difficulty is below the
      * miner's minimum, because the miner would then not submit some blocks.
      */
-    Target easiest(long shareMultiplier, Target network) {
-        Target floor = (fixed && asked != null ? asked.max(minimum) : minimum).toTarget(shareMultiplier);
+    Target maxTarget(long shareMultiplier, Target network) {
+        Target floor = (fixed && requested != null ? requested.max(minimum) : minimum).toTarget(shareMultiplier);
         return floor.compareTo(network) < 0 ? Target.MAX : floor;
     }
 
@@ -139,12 +139,12 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
      *
      * @param log receives the same description, unless it is empty
      */
-    static String unclear(PasswordOptions wishes, String password, Consumer<String> log) {
+    static String describeIgnoredOptions(PasswordOptions options, String password, Consumer<String> log) {
         List<String> keys = PasswordList.read(password).stream()
-                .filter(option -> !isForThePool(option) && PasswordList.isOtherWish(option.getKey(), option.getValue()))
+                .filter(option -> !isPoolOption(option) && PasswordList.isOtherWish(option.getKey(), option.getValue()))
                 .map(option -> option.getKey() + "=")
                 .toList();
-        String remark = PasswordList.join(wishes.remark(), PasswordList.remark(keys, List.of("TICKER")));
+        String remark = PasswordList.join(options.remark(), PasswordList.remark(keys, List.of("TICKER")));
         if (!remark.isEmpty()) {
             log.accept("has an option that is not passed to the pool: " + RepeatLog.clean(remark));
         }
@@ -156,11 +156,12 @@ record MinerProfile(String userAgent, @Nullable Difficulty asked, boolean fixed,
      * two. A starting difficulty applies until the pool raises the difficulty beyond it. The result is never harder
      * than the pool's target, so no work is lost.
      */
-    ShareTarget toldFor(Target wanted, long shareMultiplier) {
-        Difficulty power = Difficulty.powerOfTwoFor(wanted, shareMultiplier);
-        Difficulty own = asked != null && (fixed || power.compareTo(roundedUp(asked)) <= 0) ? asked : power;
-        ShareTarget told = ShareTarget.of(own.max(minimum), shareMultiplier);
-        return told.target().compareTo(wanted) >= 0 ? told : ShareTarget.of(power, shareMultiplier);
+    ShareTarget minerTargetFor(Target poolTarget, long shareMultiplier) {
+        Difficulty power = Difficulty.powerOfTwoFor(poolTarget, shareMultiplier);
+        Difficulty preferred =
+                requested != null && (fixed || power.compareTo(roundedUp(requested)) <= 0) ? requested : power;
+        ShareTarget minerTarget = ShareTarget.of(preferred.max(minimum), shareMultiplier);
+        return minerTarget.target().compareTo(poolTarget) >= 0 ? minerTarget : ShareTarget.of(power, shareMultiplier);
     }
 
     /** Splits the user agent into vendor and hardware. Pools rejoin the two with a slash to identify the miner. */

@@ -38,10 +38,11 @@ public record ProxyConfig(
         upstreams = List.copyOf(upstreams);
         ConfigChecks checks = new ConfigChecks("proxy.");
         checks.require(!upstreams.isEmpty(), "upstream", "is missing", "Name at least one pool");
-        boolean rate = Float.isFinite(nominalHashrate) && nominalHashrate > 0;
-        checks.require(rate, "hashrate", "is " + nominalHashrate, "Use hashes per second, more than 0");
-        boolean wait = !batch.isNegative() && batch.compareTo(MAX_BATCH) <= 0;
-        checks.require(wait, "batch", "is " + batch.toMillis() + " ms", "Use 0 to " + MAX_BATCH.toMillis() + " ms");
+        boolean validHashrate = Float.isFinite(nominalHashrate) && nominalHashrate > 0;
+        checks.require(validHashrate, "hashrate", "is " + nominalHashrate, "Use hashes per second, more than 0");
+        boolean validBatch = !batch.isNegative() && batch.compareTo(MAX_BATCH) <= 0;
+        checks.require(
+                validBatch, "batch", "is " + batch.toMillis() + " ms", "Use 0 to " + MAX_BATCH.toMillis() + " ms");
         checks.atLeast("maxMachines", maxMachines, 1);
         checks.throwIfAny();
     }
@@ -56,7 +57,7 @@ public record ProxyConfig(
         return new ProxyConfig(listen, upstreams, pow, hashesPerSecond, batch, maxMachines);
     }
 
-    public ProxyConfig withBatch(Duration wait) {
-        return new ProxyConfig(listen, upstreams, algorithm, nominalHashrate, wait, maxMachines);
+    public ProxyConfig withBatch(Duration delay) {
+        return new ProxyConfig(listen, upstreams, algorithm, nominalHashrate, delay, maxMachines);
     }
 }

@@ -10,12 +10,12 @@ import java.time.Duration;
  *
  * @param limits the connection limits
  * @param loops the event loops, which serve both miner and pool connections
- * @param lookBack the approximate interval between failback attempts to preferred pools
+ * @param failbackInterval the approximate interval between failback attempts to preferred pools
  */
 record ProxyContext(
         ProxyConfig config,
         StratumLimits limits,
         EventLoopGroup loops,
-        ProxyTally tally,
+        ProxyCounters tally,
         RepeatLog log,
-        Duration lookBack) {}
+        Duration failbackInterval) {}

@@ -13,12 +13,18 @@ import java.util.Set;
  * An upstream Stratum V2 job, translated for a Stratum V1 miner. Confined to the miner's event loop.
  *
  * @param id the job id that is sent to the miner
- * @param line the sequence number of the upstream connection that delivered the job
- * @param told the target sent to the miner; easier than the pool's if that difficulty is not a power of two
+ * @param connectionId the sequence number of the upstream connection that delivered the job
+ * @param minerTarget the target sent to the miner; easier than the pool's if that difficulty is not a power of two
  * @param clean whether the miner must abandon older jobs
- * @param seen the hashes of the headers already submitted for this job, used to detect duplicate shares
+ * @param seenHeaders the hashes of the headers already submitted for this job, used to detect duplicate shares
  */
-record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean clean, Set<Hash256> seen) {
+record ProxyJob(
+        String id,
+        Sv2Job upstream,
+        long connectionId,
+        ShareTarget minerTarget,
+        boolean clean,
+        Set<Hash256> seenHeaders) {
     /** The size of the all-zero extranonce1 that every miner receives. */
     static final int EXTRANONCE1_BYTES = 4;
 
@@ -35,7 +41,7 @@ record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean
 
     /** Records a header hash. Returns false if it was submitted before. */
     boolean isNew(Hash256 header) {
-        return seen.size() >= MAX_SEEN || seen.add(header);
+        return seenHeaders.size() >= MAX_SEEN || seenHeaders.add(header);
     }
 
     /**
@@ -48,9 +54,9 @@ record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean
 
     /** Encodes this job as {@code mining.notify}. The channel's extranonce prefix is appended to {@code coinb1}. */
     byte[] notification() {
-        byte[] channel = upstream.channel().extranonce().extranonce1Bytes();
+        byte[] channelPrefix = upstream.channel().extranonce().extranonce1Bytes();
         byte[] padding = new byte[upstream.extranonceSize() - Uplink.EXTRANONCE_BYTES];
-        byte[] coinb1 = ByteArrays.concat(upstream.coinbasePrefix(), channel, padding);
+        byte[] coinb1 = ByteArrays.concat(upstream.coinbasePrefix(), channelPrefix, padding);
         BlockHeader fields =
                 new BlockHeader(version(), upstream.previousBlock(), Hash256.ZERO, upstream.time(), upstream.bits(), 0);
         JobParts parts = new JobParts(fields, coinb1, upstream.coinbaseSuffix(), upstream.merkleBranch());

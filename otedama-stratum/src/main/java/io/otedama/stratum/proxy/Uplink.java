@@ -45,59 +45,59 @@ final class Uplink {
      * A channel that the pool closes sooner than this counts as a failed attempt: the next pool is tried, and the
      * backoff grows.
      */
-    private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final long FIRST_PAUSE_MS = 250;
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final long INITIAL_BACKOFF_MS = 250;
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
     private static final int JITTER_PERCENT = 50;
 
-    private final ProxyContext terms;
+    private final ProxyContext context;
     private final ProxyConfig config;
     private final String user;
     private final Downstream downstream;
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofMillis(FIRST_PAUSE_MS), LONGEST_PAUSE, JITTER_PERCENT, new SplittableRandom());
+    private final Backoff backoff =
+            new Backoff(Duration.ofMillis(INITIAL_BACKOFF_MS), MAX_BACKOFF, JITTER_PERCENT, new SplittableRandom());
 
     /** The list index of the pool that is in use or will be tried next. */
-    private int place;
+    private int poolIndex;
 
-    private MinerProfile machine = MinerProfile.UNKNOWN;
+    private MinerProfile profile = MinerProfile.UNKNOWN;
     // The last job's network target; the hardest possible target before the first job.
-    private Target network = Target.of(BigInteger.ONE);
+    private Target networkTarget = Target.of(BigInteger.ONE);
     private @Nullable Attempt current;
-    private @Nullable UpstreamAddress sentTo;
+    private @Nullable UpstreamAddress redirectTarget;
     private boolean closed;
-    private volatile long openLine;
-    private long lines;
+    private volatile long openConnectionId;
+    private long connectionCounter;
 
-    Uplink(ProxyContext terms, String user, Downstream downstream) {
-        this.terms = terms;
-        this.config = terms.config();
+    Uplink(ProxyContext context, String user, Downstream downstream) {
+        this.context = context;
+        this.config = context.config();
         this.user = user;
         this.downstream = downstream;
     }
 
-    synchronized void start(MinerProfile said) {
-        machine = said;
+    synchronized void start(MinerProfile newProfile) {
+        profile = newProfile;
         connect();
     }
 
     /** Updates the miner's profile and immediately reports the new hashrate to the current pool. */
-    synchronized void update(MinerProfile said) {
-        machine = said;
+    synchronized void update(MinerProfile newProfile) {
+        profile = newProfile;
         if (current != null) {
-            current.client.updateChannel(hashrate(), easiest());
+            current.client.updateChannel(hashrate(), maxTarget());
         }
     }
 
     private float hashrate() {
-        Float said = machine.hashrate(config.algorithm().shareMultiplier());
-        return said == null ? config.nominalHashrate() : said;
+        Float reported = profile.hashrate(config.algorithm().shareMultiplier());
+        return reported == null ? config.nominalHashrate() : reported;
     }
 
-    private Target easiest() {
-        return machine.easiest(config.algorithm().shareMultiplier(), network);
+    private Target maxTarget() {
+        return profile.maxTarget(config.algorithm().shareMultiplier(), networkTarget);
     }
 
     /** Returns whether the name belongs to this channel's account. A channel credits only one account. */
@@ -120,8 +120,8 @@ final class Uplink {
         return underscore < MinerProfile.MIN_ADDRESS_CHARS ? account : account.substring(0, underscore);
     }
 
-    void tell(String kind, String words) {
-        terms.log().info(user + kind, RepeatLog.clean(MinerPassword.hideIn(user)) + " " + words);
+    void logInfo(String kind, String message) {
+        context.log().info(user + kind, RepeatLog.clean(MinerPassword.hideIn(user)) + " " + message);
     }
 
     // ---- pool selection
@@ -130,31 +130,31 @@ final class Uplink {
         if (closed || current != null) {
             return;
         }
-        current = sentTo == null ? attempt(place) : attempt(sentTo, place, false);
-        sentTo = null;
+        current = redirectTarget == null ? startAttempt(poolIndex) : startAttempt(redirectTarget, poolIndex, false);
+        redirectTarget = null;
     }
 
-    private Attempt attempt(int place) {
-        return attempt(config.upstreams().get(place), place, true);
+    private Attempt startAttempt(int poolIndex) {
+        return startAttempt(config.upstreams().get(poolIndex), poolIndex, true);
     }
 
-    private Attempt attempt(UpstreamAddress pool, int place, boolean follows) {
+    private Attempt startAttempt(UpstreamAddress pool, int poolIndex, boolean followsRedirects) {
         Sv2Client client = Sv2Client.builder()
                 .server(pool.host(), pool.port())
                 .authority(pool.authority())
-                .group(terms.loops())
+                .group(context.loops())
                 .user(user)
                 .extended(EXTRANONCE_BYTES)
                 .versionMask(Sv2ClientBuilder.BIP323_MASK)
-                .device(machine.device())
+                .device(profile.device())
                 .nominalHashRate(hashrate())
-                .maxTarget(easiest())
+                .maxTarget(maxTarget())
                 .reconnect(ReconnectPolicy.OFF)
                 .build();
-        Attempt made = new Attempt(client, pool, place, follows);
-        client.addListener(made);
+        Attempt attempt = new Attempt(client, pool, poolIndex, followsRedirects);
+        client.addListener(attempt);
         client.start().exceptionally(problem -> null); // The listener is also notified of the failure.
-        return made;
+        return attempt;
     }
 
     /**
@@ -163,36 +163,38 @@ final class Uplink {
      *
      * @return false if the channel is no longer needed
      */
-    private synchronized boolean opened(Attempt by) {
-        if (by != current) {
-            if (closed || by.place >= place) {
-                by.client.disconnect();
+    private synchronized boolean onAttemptOpened(Attempt attempt) {
+        if (attempt != current) {
+            if (closed || attempt.poolIndex >= poolIndex) {
+                attempt.client.disconnect();
                 return false;
             }
             if (current != null) {
                 current.client.disconnect();
             }
-            current = by;
-            place = by.place;
+            current = attempt;
+            poolIndex = attempt.poolIndex;
         }
-        openLine = by.line;
-        downstream.opened();
-        lookBackLater(by.line);
+        openConnectionId = attempt.connectionId;
+        downstream.onOpened();
+        scheduleFailback(attempt.connectionId);
         return true;
     }
 
-    private void lookBackLater(long line) {
-        if (place > 0) {
-            long half = terms.lookBack().toMillis() / 2;
-            later(() -> lookBack(line), half + ThreadLocalRandom.current().nextLong(2 * half));
+    private void scheduleFailback(long connectionId) {
+        if (poolIndex > 0) {
+            long half = context.failbackInterval().toMillis() / 2;
+            schedule(
+                    () -> tryFailback(connectionId),
+                    half + ThreadLocalRandom.current().nextLong(2 * half));
         }
     }
 
     /** Tries a pool with higher priority while the miner keeps mining. */
-    private synchronized void lookBack(long line) {
-        if (!closed && isOpen(line)) {
-            attempt(ThreadLocalRandom.current().nextInt(place));
-            lookBackLater(line);
+    private synchronized void tryFailback(long connectionId) {
+        if (!closed && isOpen(connectionId)) {
+            startAttempt(ThreadLocalRandom.current().nextInt(poolIndex));
+            scheduleFailback(connectionId);
         }
     }
 
@@ -200,99 +202,106 @@ final class Uplink {
      * Forwards a job unless its connection has been replaced, so that a late job never follows one from the new
      * connection.
      */
-    private synchronized void job(Sv2Job job, long line) {
-        if (isOpen(line)) {
-            downstream.job(job, line);
-            Target before = easiest();
-            network = job.networkTarget();
-            if (!easiest().equals(before)) {
-                update(machine);
+    private synchronized void forwardJob(Sv2Job job, long connectionId) {
+        if (isOpen(connectionId)) {
+            downstream.onJob(job, connectionId);
+            Target previousMaxTarget = maxTarget();
+            networkTarget = job.networkTarget();
+            if (!maxTarget().equals(previousMaxTarget)) {
+                update(profile);
             }
         }
     }
 
     /** Handles a closed or failed connection. Returns true if it was the miner's current one. */
-    private synchronized boolean disconnected(Attempt by) {
-        if (isOpen(by.line)) {
-            openLine = 0;
+    private synchronized boolean onAttemptDisconnected(Attempt attempt) {
+        if (isOpen(attempt.connectionId)) {
+            openConnectionId = 0;
         }
-        return by == current;
+        return attempt == current;
     }
 
     /**
      * Schedules the next attempt after one has finished. After a stable connection, or when every pool has been tried,
      * it starts again at the first pool after a delay.
      */
-    private synchronized void ended(Attempt by, boolean lasted, boolean refused, String why) {
-        if (by != current) {
+    private synchronized void onAttemptFinished(
+            Attempt attempt, boolean wasStable, boolean rejected, String failureDetail) {
+        if (attempt != current) {
             return;
         }
         current = null;
-        place = lasted ? 0 : (place + 1) % config.upstreams().size();
-        long pause = 0;
-        if (lasted) {
-            pauses.succeeded();
-            pause = ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS / 2, FIRST_PAUSE_MS);
-        } else if (place == 0) {
-            pause = TimeUnit.NANOSECONDS.toMillis(pauses.failed());
+        poolIndex = wasStable ? 0 : (poolIndex + 1) % config.upstreams().size();
+        long delayMillis = 0;
+        if (wasStable) {
+            backoff.succeeded();
+            delayMillis = ThreadLocalRandom.current().nextLong(INITIAL_BACKOFF_MS / 2, INITIAL_BACKOFF_MS);
+        } else if (poolIndex == 0) {
+            delayMillis = TimeUnit.NANOSECONDS.toMillis(backoff.failed());
         }
-        if (refused && !lasted && place == 0) {
-            downstream.refused(why);
+        if (rejected && !wasStable && poolIndex == 0) {
+            downstream.onRejected(failureDetail);
         }
-        later(this::connect, pause);
+        schedule(this::connect, delayMillis);
     }
 
     /** Schedules a connection to the address to which the pool has redirected the miner. */
-    private synchronized void follow(Attempt by, UpstreamAddress elsewhere) {
-        if (by == current) {
+    private synchronized void followRedirect(Attempt attempt, UpstreamAddress redirectAddress) {
+        if (attempt == current) {
             current = null;
-            sentTo = elsewhere;
+            redirectTarget = redirectAddress;
             // Random delay, because the pool redirects all miners at once.
-            later(this::connect, ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS));
+            schedule(this::connect, ThreadLocalRandom.current().nextLong(INITIAL_BACKOFF_MS));
         }
     }
 
     // ---- shares
 
     /** Returns whether the given connection is open, so that shares for its jobs can be sent. */
-    boolean isOpen(long line) {
-        return openLine == line;
+    boolean isOpen(long connectionId) {
+        return openConnectionId == connectionId;
     }
 
     /**
      * Sends a share. The listener always receives the outcome, even if the share cannot be sent.
      *
-     * @param line the ID of the connection that delivered the job; another connection does not know the job, although
+     * @param connectionId the ID of the connection that delivered the job; another connection does not know the job, although
      *     it may use the same job IDs
      */
     void submit(
-            Sv2Job job, long line, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
-        Sv2Client open = clientOf(line);
-        if (open == null) {
+            Sv2Job job,
+            long connectionId,
+            byte[] extranonce,
+            int time,
+            int nonce,
+            int versionBits,
+            SubmitListener listener) {
+        Sv2Client client = clientOf(connectionId);
+        if (client == null) {
             listener.onReply(0, SubmitOutcome.NOT_SENT, 0, "the connection that delivered this job is closed");
         } else {
-            open.submit(0, job, extranonce, time, nonce, versionBits, listener);
+            client.submit(0, job, extranonce, time, nonce, versionBits, listener);
         }
     }
 
     /**
      * Returns the client of the given connection, or null if it is not open. Each connection ID has exactly one client.
      */
-    private synchronized @Nullable Sv2Client clientOf(long line) {
-        return current != null && isOpen(line) ? current.client : null;
+    private synchronized @Nullable Sv2Client clientOf(long connectionId) {
+        return current != null && isOpen(connectionId) ? current.client : null;
     }
 
     /**
      * Closes the channel once the pool has responded to all outstanding shares, or after a timeout. Called when the
      * miner has disconnected.
      */
-    void closeWhenAnswered() {
-        closeWhenAnswered(LINGER_CHECKS);
+    void closeWhenDrained() {
+        closeWhenDrained(LINGER_CHECKS);
     }
 
-    private synchronized void closeWhenAnswered(int checks) {
-        boolean owed = checks > 0 && current != null && current.client.outstanding() > 0;
-        if (owed && later(() -> closeWhenAnswered(checks - 1), LINGER_CHECK_MS)) {
+    private synchronized void closeWhenDrained(int remainingChecks) {
+        boolean hasOutstanding = remainingChecks > 0 && current != null && current.client.outstanding() > 0;
+        if (hasOutstanding && schedule(() -> closeWhenDrained(remainingChecks - 1), LINGER_CHECK_MS)) {
             return;
         }
         closed = true;
@@ -303,9 +312,9 @@ final class Uplink {
     }
 
     /** Schedules a task, which must check whether it is still needed. Returns false if the proxy is shutting down. */
-    private boolean later(Runnable task, long millis) {
+    private boolean schedule(Runnable task, long millis) {
         try {
-            var unused = terms.loops().next().schedule(task, millis, TimeUnit.MILLISECONDS);
+            var unused = context.loops().next().schedule(task, millis, TimeUnit.MILLISECONDS);
             return true;
         } catch (RejectedExecutionException e) {
             return false;
@@ -318,52 +327,52 @@ final class Uplink {
      */
     private final class Attempt implements Sv2Listener {
         private final Sv2Client client;
-        private final long line = ++lines; // Never reused.
-        private final int place;
+        private final long connectionId = ++connectionCounter; // Never reused.
+        private final int poolIndex;
         private final UpstreamAddress pool;
-        private final boolean follows;
-        private @Nullable UpstreamAddress elsewhere;
+        private final boolean followsRedirects;
+        private @Nullable UpstreamAddress redirectAddress;
         private boolean open;
         private long openedNs;
-        private boolean refused;
-        private String why = "";
+        private boolean rejected;
+        private String failureDetail = "";
 
         /**
          * @param client a client that has not been started
-         * @param place the pool's index in the list
-         * @param follows false if this attempt already follows a redirect, which prevents redirect chains
+         * @param poolIndex the pool's index in the list
+         * @param followsRedirects false if this attempt already follows a redirect, which prevents redirect chains
          */
-        Attempt(Sv2Client client, UpstreamAddress pool, int place, boolean follows) {
+        Attempt(Sv2Client client, UpstreamAddress pool, int poolIndex, boolean followsRedirects) {
             this.client = client;
             this.pool = pool;
-            this.place = place;
-            this.follows = follows;
+            this.poolIndex = poolIndex;
+            this.followsRedirects = followsRedirects;
         }
 
         @Override
         public void onOpened(Sv2Channel channel) {
-            open = opened(this);
+            open = onAttemptOpened(this);
             openedNs = System.nanoTime();
             if (open) {
-                tell(pool + "opened", "is mining at " + pool);
+                logInfo(pool + "opened", "is mining at " + pool);
             }
         }
 
         @Override
         public void onJob(Sv2Job job) {
-            job(job, line);
+            forwardJob(job, connectionId);
         }
 
         @Override
         public void onDisconnected(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
-            elsewhere = follows && redirect != null ? pool.at(redirect.address()) : null;
-            refused = reason == DisconnectReason.REFUSED;
-            why = detail;
-            boolean isNews = disconnected(this) || open; // A failed failback attempt is not worth logging.
-            if (isNews && reason == DisconnectReason.CLOSED_BY_CALLER) {
-                tell(pool + "left", "has disconnected from " + pool);
-            } else if (isNews) {
-                tell(
+            redirectAddress = followsRedirects && redirect != null ? pool.withAddress(redirect.address()) : null;
+            rejected = reason == DisconnectReason.REFUSED;
+            failureDetail = detail;
+            boolean shouldLog = onAttemptDisconnected(this) || open; // A failed failback attempt is not worth logging.
+            if (shouldLog && reason == DisconnectReason.CLOSED_BY_CALLER) {
+                logInfo(pool + "left", "has disconnected from " + pool);
+            } else if (shouldLog) {
+                logInfo(
                         pool + reason.name(),
                         (open ? "has lost " : "cannot mine at ") + pool + ": " + reason + " (" + detail + ")");
             }
@@ -371,10 +380,10 @@ final class Uplink {
 
         @Override
         public void onStopped() {
-            if (elsewhere == null || elsewhere.equals(pool)) {
-                ended(this, open && System.nanoTime() - openedNs >= STEADY_NS, refused, why);
+            if (redirectAddress == null || redirectAddress.equals(pool)) {
+                onAttemptFinished(this, open && System.nanoTime() - openedNs >= STABLE_NS, rejected, failureDetail);
             } else {
-                follow(this, elsewhere);
+                followRedirect(this, redirectAddress);
             }
         }
     }

@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
  */
 public record UpstreamAddress(String host, int port, AuthorityKey authority) {
     private static final String SCHEME = "stratum2+tcp://";
-    private static final String FORM =
+    private static final String FORMAT_HINT =
             "Write HOST:PORT/KEY, as the pool prints them: 'sv2: listening on HOST:PORT authority=KEY'";
 
     /**
@@ -26,25 +26,25 @@ public record UpstreamAddress(String host, int port, AuthorityKey authority) {
         int slash = rest.lastIndexOf('/');
         int colon = rest.lastIndexOf(':', slash < 0 ? rest.length() : slash);
         if (slash < 0 || colon < 1) {
-            throw new ConfigurationException("upstream", "'" + text + "' is not HOST:PORT/KEY", FORM);
+            throw new ConfigurationException("upstream", "'" + text + "' is not HOST:PORT/KEY", FORMAT_HINT);
         }
         String digits = rest.substring(colon + 1, slash);
         int port = HostPorts.port(digits);
         if (port < 1) {
             throw new ConfigurationException(
-                    "upstream", "'" + digits + "' is not a port from 1 to " + HostPorts.MAX_PORT, FORM);
+                    "upstream", "'" + digits + "' is not a port from 1 to " + HostPorts.MAX_PORT, FORMAT_HINT);
         }
 
         try {
             AuthorityKey key = AuthorityKey.parse(rest.substring(slash + 1));
             return new UpstreamAddress(HostPorts.host(rest.substring(0, colon)), port, key);
         } catch (IllegalArgumentException e) {
-            throw new ConfigurationException("upstream", String.valueOf(e.getMessage()), FORM);
+            throw new ConfigurationException("upstream", String.valueOf(e.getMessage()), FORMAT_HINT);
         }
     }
 
     /** Returns the same pool at another address. */
-    UpstreamAddress at(InetSocketAddress address) {
+    UpstreamAddress withAddress(InetSocketAddress address) {
         return new UpstreamAddress(address.getHostString(), address.getPort(), authority);
     }
 

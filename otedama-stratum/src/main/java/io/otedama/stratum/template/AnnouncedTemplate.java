@@ -41,7 +41,7 @@ record AnnouncedTemplate(
      * time (median time past), so this applies until the node is on the same tip and supplies it. Miners are sent the
      * later time; only a miner that declares its own jobs starts from its own node's time.
      */
-    private static final long EARLIER_SECONDS = 60;
+    private static final long MIN_TIME_MARGIN_SECONDS = 60;
 
     /**
      * Parses a NewTemplate message.
@@ -86,7 +86,7 @@ record AnnouncedTemplate(
      *
      * @throws RejectedTemplateException if its values are inconsistent
      */
-    BlockTemplate on(ChainTip tip, List<TemplateTransaction> transactions, long nowNs)
+    BlockTemplate toBlockTemplate(ChainTip tip, List<TemplateTransaction> transactions, long nowNs)
             throws RejectedTemplateException {
         // Use the provider's clock, advanced by the time since its message arrived.
         long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNs - tip.receivedNs()));
@@ -96,7 +96,7 @@ record AnnouncedTemplate(
                     .previousBlock(tip.prevHash())
                     .height(height)
                     .bits(tip.bits())
-                    .minTime(Math.max(0, tip.headerTimestamp() - EARLIER_SECONDS))
+                    .minTime(Math.max(0, tip.headerTimestamp() - MIN_TIME_MARGIN_SECONDS))
                     .curTime(tip.headerTimestamp() + ageSeconds)
                     .coinbaseValue(value)
                     .transactions(transactions)

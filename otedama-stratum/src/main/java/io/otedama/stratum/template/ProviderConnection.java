@@ -39,15 +39,15 @@ final class ProviderConnection extends MessageLink {
     static final int MAX_PAYLOAD_BYTES = 1 << 23;
 
     /** The idle timeout. It is long because a provider sends nothing unless the tip or the fees change. */
-    private static final Duration MAX_SILENCE = Duration.ofDays(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofDays(1);
 
     private final TemplateProviderConfig config;
     private final BiConsumer<DisconnectReason, String> onClosed;
     final TemplateIntake intake;
 
-    private boolean running;
-    private boolean waits;
-    private long waitsSinceNs;
+    private boolean setupComplete;
+    private boolean awaitingTransactions;
+    private long awaitingSinceNs;
 
     /** @param onClosed called as the last step after the connection has closed */
     ProviderConnection(
@@ -62,7 +62,7 @@ final class ProviderConnection extends MessageLink {
                 server,
                 null,
                 loop,
-                new ClientTimeouts(config.replyTimeout(), config.replyTimeout(), config.replyTimeout(), MAX_SILENCE),
+                new ClientTimeouts(config.replyTimeout(), config.replyTimeout(), config.replyTimeout(), IDLE_TIMEOUT),
                 new Trust(config.encrypted(), config.authority()),
                 MAX_SETUP_BYTES);
         this.config = config;
@@ -78,24 +78,24 @@ final class ProviderConnection extends MessageLink {
     @Override
     protected void onMessage(MessageReader message) throws FrameException {
         MessageType type = message.type();
-        if (running && type == MessageType.NEW_TEMPLATE) {
+        if (setupComplete && type == MessageType.NEW_TEMPLATE) {
             NewTemplate template = message.read(NewTemplate.class);
             if (intake.onNewTemplate(template)) {
                 send(new TransactionDataRequest(template.templateId()));
             }
-        } else if (running && type == MessageType.TEMPLATE_SET_NEW_PREV_HASH) {
+        } else if (setupComplete && type == MessageType.TEMPLATE_SET_NEW_PREV_HASH) {
             intake.onPrevHash(message.read(SetNewPrevHash.class));
-        } else if (running && type == MessageType.REQUEST_TRANSACTION_DATA_SUCCESS) {
+        } else if (setupComplete && type == MessageType.REQUEST_TRANSACTION_DATA_SUCCESS) {
             intake.onTransactions(message.read(RequestTransactionDataSuccess.class));
-        } else if (running && type == MessageType.REQUEST_TRANSACTION_DATA_ERROR) {
+        } else if (setupComplete && type == MessageType.REQUEST_TRANSACTION_DATA_ERROR) {
             intake.onTransactionsError(message.read(RequestTransactionDataError.class));
-        } else if (!running && type == MessageType.SETUP_CONNECTION_SUCCESS) {
+        } else if (!setupComplete && type == MessageType.SETUP_CONNECTION_SUCCESS) {
             onSetup(message.read(SetupConnectionSuccess.class));
-        } else if (!running && type == MessageType.SETUP_CONNECTION_ERROR) {
+        } else if (!setupComplete && type == MessageType.SETUP_CONNECTION_ERROR) {
             end("it rejected SetupConnection: "
                     + message.read(SetupConnectionError.class).errorCode());
         } else {
-            end("unexpected message " + type.title() + " " + (running ? "after the setup" : "during the setup"));
+            end("unexpected message " + type.title() + " " + (setupComplete ? "after the setup" : "during the setup"));
         }
     }
 
@@ -104,7 +104,7 @@ final class ProviderConnection extends MessageLink {
             end("it chose version " + success.usedVersion() + ", only " + Protocol.VERSION + " was offered");
             return;
         }
-        running = true;
+        setupComplete = true;
         maxFrameBytes(MAX_PAYLOAD_BYTES);
         LOG.info("connected to {}", config.name());
         send(new CoinbaseOutputConstraints(config.outputBytes(), config.outputSigOps()));
@@ -112,7 +112,7 @@ final class ProviderConnection extends MessageLink {
 
     @Override
     protected boolean isUsable() {
-        return running;
+        return setupComplete;
     }
 
     @Override
@@ -123,23 +123,24 @@ final class ProviderConnection extends MessageLink {
     /** Closes the connection if the transactions needed to mine on a new tip do not arrive in time. */
     @Override
     protected void sweep(long nowNs) {
-        boolean before = waits;
-        waits = intake.isWaitingForTransactions();
-        if (!before) {
-            waitsSinceNs = nowNs;
-        } else if (waits && nowNs - waitsSinceNs >= config.replyTimeout().toNanos()) {
+        boolean wasAwaiting = awaitingTransactions;
+        awaitingTransactions = intake.isWaitingForTransactions();
+        if (!wasAwaiting) {
+            awaitingSinceNs = nowNs;
+        } else if (awaitingTransactions
+                && nowNs - awaitingSinceNs >= config.replyTimeout().toNanos()) {
             end("no transactions of a template within " + config.replyTimeout());
         }
     }
 
     /** Closes the connection because the provider violated the protocol. */
-    void end(String words) {
-        end(DisconnectReason.PROTOCOL_ERROR, words);
+    void end(String detail) {
+        end(DisconnectReason.PROTOCOL_ERROR, detail);
     }
 
     @Override
-    protected void closed(DisconnectReason why, String words) {
-        super.closed(why, words);
-        onClosed.accept(why, words);
+    protected void closed(DisconnectReason reason, String detail) {
+        super.closed(reason, detail);
+        onClosed.accept(reason, detail);
     }
 }

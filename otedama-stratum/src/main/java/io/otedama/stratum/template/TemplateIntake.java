@@ -49,7 +49,7 @@ final class TemplateIntake {
          *
          * @param noWork whether it was the first template on a new tip, which leaves the provider without work
          */
-        void refused(String why, boolean noWork);
+        void onRejected(String reason, boolean noWork);
     }
 
     private static final class Candidate {
@@ -57,7 +57,7 @@ final class TemplateIntake {
         private @Nullable AnnouncedTemplate template; // Null if the template was rejected.
         private @Nullable ChainTip tip;
         private @Nullable List<TemplateTransaction> transactions;
-        private String trouble = "";
+        private String rejection = "";
 
         private Candidate(long id) {
             this.id = id;
@@ -72,7 +72,7 @@ final class TemplateIntake {
 
     private @Nullable ChainTip tip;
     private int tipHeight; // The height that every template on this tip must have; 0 if unknown.
-    private @Nullable BlockTemplate last; // The last delivered template, on any tip.
+    private @Nullable BlockTemplate lastDelivered; // The last delivered template, on any tip.
 
     private @Nullable Candidate delivered;
 
@@ -105,7 +105,7 @@ final class TemplateIntake {
             }
             candidate.template = template;
         } catch (RejectedTemplateException e) {
-            refuse(candidate, e);
+            reject(candidate, e);
         }
         return candidate.template != null;
     }
@@ -127,7 +127,7 @@ final class TemplateIntake {
         candidates.values().removeIf(other -> other != candidate);
         delivered = null;
         if (candidate.template == null) {
-            sink.refused(candidate.trouble, true);
+            sink.onRejected(candidate.rejection, true);
         } else {
             deliverIfComplete(candidate);
         }
@@ -139,17 +139,17 @@ final class TemplateIntake {
             return; // The template is no longer needed.
         }
         try {
-            List<TemplateTransaction> transactions = transactions(message);
+            List<TemplateTransaction> transactions = parseTransactions(message);
             candidate.template.check(transactions);
             candidate.transactions = transactions;
         } catch (RejectedTemplateException e) {
-            refuse(candidate, e);
+            reject(candidate, e);
             return;
         }
         deliverIfComplete(candidate);
     }
 
-    private List<TemplateTransaction> transactions(RequestTransactionDataSuccess message)
+    private List<TemplateTransaction> parseTransactions(RequestTransactionDataSuccess message)
             throws RejectedTemplateException {
         List<TemplateTransaction> transactions = new ArrayList<>();
         for (byte[] raw : message.transactionList()) {
@@ -167,46 +167,52 @@ final class TemplateIntake {
     void onTransactionsError(RequestTransactionDataError message) {
         Candidate candidate = candidates.get(message.templateId());
         if (candidate != null && candidate.template != null && candidate.transactions == null) {
-            refuse(candidate, new RejectedTemplateException("no transactions: " + message.errorCode()));
+            reject(candidate, new RejectedTemplateException("no transactions: " + message.errorCode()));
         }
     }
 
     /** Marks a candidate as rejected. It stays in the map so that a later SetNewPrevHash can still refer to it. */
-    private void refuse(Candidate candidate, RejectedTemplateException why) {
+    private void reject(Candidate candidate, RejectedTemplateException cause) {
         candidate.template = null;
-        candidate.trouble = "template " + Long.toUnsignedString(candidate.id) + " is not used: " + why.getMessage();
-        sink.refused(candidate.trouble, candidate.tip != null && delivered == null);
+        candidate.rejection = "template " + Long.toUnsignedString(candidate.id) + " is not used: " + cause.getMessage();
+        sink.onRejected(candidate.rejection, candidate.tip != null && delivered == null);
     }
 
     private void deliverIfComplete(Candidate candidate) {
         AnnouncedTemplate template = candidate.template;
-        ChainTip on = candidate.tip;
+        ChainTip candidateTip = candidate.tip;
         List<TemplateTransaction> transactions = candidate.transactions;
-        if (template == null || on == null || transactions == null) {
+        if (template == null || candidateTip == null || transactions == null) {
             return;
         }
         candidates.values().removeIf(other -> other.tip != null && Long.compareUnsigned(other.id, candidate.id) < 0);
         try {
-            BlockTemplate block = template.on(on, transactions, clock.nanoTime());
-            boolean reorg =
-                    last != null && !last.previousBlock().equals(on.prevHash()) && block.height() <= last.height();
+            BlockTemplate block = template.toBlockTemplate(candidateTip, transactions, clock.nanoTime());
+            boolean reorg = lastDelivered != null
+                    && !lastDelivered.previousBlock().equals(candidateTip.prevHash())
+                    && block.height() <= lastDelivered.height();
             delivered = candidate;
-            last = block;
-            announced.add(template, on);
+            lastDelivered = block;
+            announced.add(template, candidateTip);
             sink.deliver(block, reorg);
         } catch (RejectedTemplateException e) {
-            refuse(candidate, e);
+            reject(candidate, e);
         }
     }
 
     /** Delivers the newest template again, if there is one. */
     void redeliver() {
-        Candidate again = delivered;
-        if (again != null && again.template != null && again.tip != null && again.transactions != null) {
+        Candidate candidate = delivered;
+        if (candidate != null
+                && candidate.template != null
+                && candidate.tip != null
+                && candidate.transactions != null) {
             try {
-                sink.deliver(again.template.on(again.tip, again.transactions, clock.nanoTime()), false);
+                sink.deliver(
+                        candidate.template.toBlockTemplate(candidate.tip, candidate.transactions, clock.nanoTime()),
+                        false);
             } catch (RejectedTemplateException e) {
-                sink.refused(String.valueOf(e.getMessage()), false);
+                sink.onRejected(String.valueOf(e.getMessage()), false);
             }
         }
     }

@@ -35,16 +35,16 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 final class TemplateProviderClient implements ClientLife.Owner<ProviderConnection>, TemplateIntake.Sink, AutoCloseable {
-    private static final int CHECKS_PER_PATIENCE = 5;
+    private static final int CHECKS_PER_TIMEOUT = 5;
 
     private final TemplateProviderConfig config;
     private final PoolClock clock;
     private final ErrorHandler errors;
     private final TemplateRelay relay;
     private final AnnouncedTable announced = new AnnouncedTable();
-    private final ClientLife<ProviderConnection> life;
+    private final ClientLife<ProviderConnection> lifecycle;
 
-    private String reported = "";
+    private String lastReportedProblem = "";
 
     /** True from a connection's first template until it closes. */
     private volatile boolean connected;
@@ -55,7 +55,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         this.errors = errors;
         this.relay = relay;
         InetSocketAddress provider = InetSocketAddress.createUnresolved(config.host(), config.port());
-        this.life = new ClientLife<>(null, config.reconnect(), provider, this);
+        this.lifecycle = new ClientLife<>(null, config.reconnect(), provider, this);
     }
 
     BlockSubmitter submitter() {
@@ -63,23 +63,23 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     }
 
     void start() {
-        life.start();
+        lifecycle.start();
     }
 
     private void check() {
         relay.check();
-        ProviderConnection present = life.link();
-        if (relay.takeStuck() && present != null) {
-            present.end("it keeps lagging behind the node");
+        ProviderConnection connection = lifecycle.link();
+        if (relay.takeStuck() && connection != null) {
+            connection.end("it keeps lagging behind the node");
         }
     }
 
     /** Delivers the newest template again. Never blocks. */
     void refresh() {
-        life.onLoop(() -> {
-            ProviderConnection present = life.link();
-            if (present != null) {
-                present.intake.redeliver();
+        lifecycle.onLoop(() -> {
+            ProviderConnection connection = lifecycle.link();
+            if (connection != null) {
+                connection.intake.redeliver();
             }
         });
     }
@@ -87,7 +87,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     @Override
     public ProviderConnection connect(long number, InetSocketAddress server, EventLoop loop) {
         if (number == 1) {
-            long checkMs = Math.max(1, config.patience().toMillis() / CHECKS_PER_PATIENCE);
+            long checkMs = Math.max(1, config.patience().toMillis() / CHECKS_PER_TIMEOUT);
             var unused = loop.scheduleWithFixedDelay(this::check, checkMs, checkMs, TimeUnit.MILLISECONDS);
         }
         TemplateIntake intake = new TemplateIntake(announced, clock, this);
@@ -97,39 +97,39 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     @Override
     public void stopped() {}
 
-    private void closed(DisconnectReason why, String words) {
+    private void closed(DisconnectReason reason, String detail) {
         connected = false;
 
         announced.clear();
-        life.closed();
-        if (why != DisconnectReason.CLOSED_BY_CALLER) {
-            report(words);
-            relay.onProviderLost(words);
+        lifecycle.closed();
+        if (reason != DisconnectReason.CLOSED_BY_CALLER) {
+            report(detail);
+            relay.onProviderLost(detail);
         }
-        life.closedAnnounced(null);
+        lifecycle.closedAnnounced(null);
     }
 
     /** Reports a problem once, even if it recurs on every reconnect. */
-    private void report(String trouble) {
-        if (!trouble.equals(reported)) {
-            reported = trouble;
-            errors.onError(config.name(), new NodeException(config.name() + ": " + trouble), false);
+    private void report(String problem) {
+        if (!problem.equals(lastReportedProblem)) {
+            lastReportedProblem = problem;
+            errors.onError(config.name(), new NodeException(config.name() + ": " + problem), false);
         }
     }
 
     @Override
     public void deliver(BlockTemplate template, boolean reorg) {
-        life.worked();
-        reported = "";
+        lifecycle.worked();
+        lastReportedProblem = "";
         connected = true; // Only now can a block be matched against this connection's templates.
-        relay.onProvider(template, reorg);
+        relay.onProviderTemplate(template, reorg);
     }
 
     @Override
-    public void refused(String why, boolean noWork) {
-        report(why);
+    public void onRejected(String reason, boolean noWork) {
+        report(reason);
         if (noWork) {
-            relay.onProviderLost(why);
+            relay.onProviderLost(reason);
         }
     }
 
@@ -139,15 +139,15 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
      * @throws NodeException if it could not be sent
      */
     private void send(long templateId, BlockHeader header, byte[] coinbase) {
-        ProviderConnection present = life.link();
+        ProviderConnection connection = lifecycle.link();
         SubmitSolution solution =
                 new SubmitSolution(templateId, header.version(), header.time(), header.nonce(), coinbase);
-        ChannelFuture left = present == null ? null : present.write(solution);
-        if (left == null) {
+        ChannelFuture writeFuture = connection == null ? null : connection.write(solution);
+        if (writeFuture == null) {
             throw new NodeException(config.name() + ": a solution could not be sent: not connected");
         }
         try {
-            left.get(config.replyTimeout().toMillis(), TimeUnit.MILLISECONDS);
+            writeFuture.get(config.replyTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new NodeException(config.name() + ": a solution could not be sent: " + e.getCause(), e);
         } catch (TimeoutException e) {
@@ -161,7 +161,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     /** Closes the connection and stops the thread. Idempotent. */
     @Override
     public void close() {
-        life.close();
+        lifecycle.close();
     }
 
     /**
@@ -187,7 +187,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
             RawTransaction coinbase;
             try {
                 header = BlockHeader.parse(rawBlock, 0);
-                coinbase = RawTransaction.parse(rawBlock, coinbaseAt(rawBlock));
+                coinbase = RawTransaction.parse(rawBlock, coinbaseOffset(rawBlock));
             } catch (IllegalArgumentException e) {
                 return new SubmitResult(Outcome.REJECTED, "invalid block: " + e.getMessage());
             }
@@ -212,7 +212,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
                     + " cannot validate blocks: the Template Distribution protocol has no block proposals");
         }
 
-        private static int coinbaseAt(byte[] rawBlock) {
+        private static int coinbaseOffset(byte[] rawBlock) {
             ByteBuffer in =
                     ByteBuffer.wrap(rawBlock).order(ByteOrder.LITTLE_ENDIAN).position(BlockHeader.BYTES);
             try {

@@ -54,39 +54,39 @@ public record TemplateProviderConfig(
 
     private static final String KEY = "templateProvider";
     private static final String SCHEME = "stratum2+tcp://";
-    private static final String FORM =
+    private static final String FORMAT_HINT =
             "Write HOST:PORT/KEY, for example 127.0.0.1:8442/9auqWEz..., or HOST:PORT" + " where no key is known";
-    private static final String ENCRYPT =
+    private static final String ENCRYPTION_HINT =
             "Use an encrypted connection; plaintext is only allowed to 127.0.0.1, ::1 or localhost";
     private static final int MAX_HOST_CHARS = 253;
     private static final int MAX_SIGOPS = 65_535;
     private static final int MAX_OUTPUT_BYTES = 900_000;
-    private static final Duration SHORTEST = Duration.ofMillis(10);
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(10);
+    private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
     /** @throws ConfigurationException listing every error */
     public TemplateProviderConfig {
         ConfigChecks checks = new ConfigChecks(KEY);
-        check(checks, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORM);
+        check(checks, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORMAT_HINT);
         check(checks, HostPorts.isPort(port), "port " + port, "Use 1 to " + HostPorts.MAX_PORT);
-        boolean safe = encrypted || isThisMachine(host);
-        check(checks, safe, "plain connection to '" + host + "'", ENCRYPT);
+        boolean safe = encrypted || isLocalhost(host);
+        check(checks, safe, "plain connection to '" + host + "'", ENCRYPTION_HINT);
         boolean bytesFit = outputBytes >= 0 && outputBytes <= MAX_OUTPUT_BYTES;
         check(checks, bytesFit, "room of " + outputBytes + " bytes", "Use 0 to " + MAX_OUTPUT_BYTES);
         boolean sigOpsFit = outputSigOps >= 0 && outputSigOps <= MAX_SIGOPS;
         check(checks, sigOpsFit, "room of " + outputSigOps + " signature operations", "Use 0 to " + MAX_SIGOPS);
         for (Duration duration : List.of(patience, replyTimeout)) {
-            boolean fits = duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0;
+            boolean fits = duration.compareTo(MIN_TIMEOUT) >= 0 && duration.compareTo(MAX_TIMEOUT) <= 0;
             check(checks, fits, "time of " + duration, "Use 10 ms to 1 hour");
         }
         checks.throwIfAny();
     }
 
-    private static void check(ConfigChecks checks, boolean good, String what, String remedy) {
-        checks.require(good, "", what + " cannot be", remedy);
+    private static void check(ConfigChecks checks, boolean valid, String subject, String remedy) {
+        checks.require(valid, "", subject + " cannot be", remedy);
     }
 
-    private static boolean isThisMachine(String host) {
+    private static boolean isLocalhost(String host) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
         return address == null ? host.equals("localhost") : address.isLoopbackAddress();
     }
@@ -130,13 +130,13 @@ public record TemplateProviderConfig(
         String host = address.substring(0, Math.max(0, colon));
 
         if (host.isEmpty() || !digits.matches("[0-9]{1,5}") || HostPorts.lacksBrackets(host)) {
-            throw new ConfigurationException(KEY, "'" + address + "' is not HOST:PORT", FORM);
+            throw new ConfigurationException(KEY, "'" + address + "' is not HOST:PORT", FORMAT_HINT);
         }
         try {
             AuthorityKey authority = slash < 0 ? null : AuthorityKey.parse(rest.substring(slash + 1));
             return encrypted(HostPorts.host(host), Integer.parseInt(digits), authority);
         } catch (IllegalArgumentException e) {
-            throw new ConfigurationException(KEY, String.valueOf(e.getMessage()), FORM);
+            throw new ConfigurationException(KEY, String.valueOf(e.getMessage()), FORMAT_HINT);
         }
     }
 
@@ -149,14 +149,14 @@ public record TemplateProviderConfig(
                 host, port, encrypted, authority, bytes, sigOps, patience, replyTimeout, reconnect);
     }
 
-    public TemplateProviderConfig withPatience(Duration time) {
+    public TemplateProviderConfig withPatience(Duration timeout) {
         return new TemplateProviderConfig(
-                host, port, encrypted, authority, outputBytes, outputSigOps, time, replyTimeout, reconnect);
+                host, port, encrypted, authority, outputBytes, outputSigOps, timeout, replyTimeout, reconnect);
     }
 
-    public TemplateProviderConfig withReplyTimeout(Duration time) {
+    public TemplateProviderConfig withReplyTimeout(Duration timeout) {
         return new TemplateProviderConfig(
-                host, port, encrypted, authority, outputBytes, outputSigOps, patience, time, reconnect);
+                host, port, encrypted, authority, outputBytes, outputSigOps, patience, timeout, reconnect);
     }
 
     public TemplateProviderConfig withReconnect(ReconnectPolicy policy) {

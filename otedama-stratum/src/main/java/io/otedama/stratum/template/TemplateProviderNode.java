@@ -64,15 +64,15 @@ public final class TemplateProviderNode implements CoinNode {
         this.client = new TemplateProviderClient(config, clock, errors, relay);
         this.submitters = Stream.concat(Stream.of(client.submitter()), node.submitters().stream())
                 .toList();
-        node.templates().subscribe(this::onNode);
+        node.templates().subscribe(this::onNodeTemplate);
     }
 
     /**
      * Handles a template from the wrapped node. On a quiet chain the provider sends nothing for hours, so its last
      * template is redelivered as long as the node agrees with it.
      */
-    private void onNode(TemplateUpdate update) {
-        relay.onNode(update);
+    private void onNodeTemplate(TemplateUpdate update) {
+        relay.onNodeTemplate(update);
         if (relay.isConfirmed()) {
             client.refresh();
         }
@@ -153,16 +153,17 @@ public final class TemplateProviderNode implements CoinNode {
     /** Returns the combined health of the provider and the wrapped node, which is never better than the node's. */
     @Override
     public ComponentHealth health() {
-        ComponentHealth inner = node.health();
-        String trouble = relay.trouble();
-        if (trouble.isEmpty()) {
+        ComponentHealth nodeHealth = node.health();
+        String problem = relay.problem();
+        if (problem.isEmpty()) {
             String work = "work of height " + relay.height() + " from " + config.name() + "; ";
-            return inner.saying(inner.status(), work + inner.detail());
+            return nodeHealth.saying(nodeHealth.status(), work + nodeHealth.detail());
         }
-        String detail = trouble + "; " + inner.detail();
-        return inner.status() != Status.UP
-                ? inner.saying(inner.status(), detail)
-                : inner.saying(Status.DEGRADED, detail)
+        String detail = problem + "; " + nodeHealth.detail();
+        return nodeHealth.status() != Status.UP
+                ? nodeHealth.saying(nodeHealth.status(), detail)
+                : nodeHealth
+                        .saying(Status.DEGRADED, detail)
                         .because(
                                 "the Template Provider is not delivering templates",
                                 "Check that it is running, and its address and key. The node supplies templates meanwhile.");

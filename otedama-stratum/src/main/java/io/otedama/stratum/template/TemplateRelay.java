@@ -38,13 +38,13 @@ final class TemplateRelay implements TemplateSource {
     }
 
     private final String provider;
-    private final long patienceNs;
+    private final long failoverTimeoutNs;
     private final PoolClock clock;
     private final ErrorHandler errors;
-    private final Runnable refreshing;
+    private final Runnable refreshAction;
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
 
-    private Origin inCharge = Origin.PROVIDER;
+    private Origin activeSource = Origin.PROVIDER;
     private @Nullable Origin deliveredBy;
     private int deliveredHeight;
     private @Nullable TemplateUpdate nodeLatest;
@@ -52,17 +52,17 @@ final class TemplateRelay implements TemplateSource {
     private Hash256 providerTip = Hash256.ZERO;
     private boolean providerUsable;
     private @Nullable Long behindSinceNs;
-    private String trouble = "not connected yet";
+    private String problem = "not connected yet";
     private boolean stuck;
     private boolean closed;
 
-    /** @param refreshing requests a fresh template from both sources, without blocking */
-    TemplateRelay(TemplateProviderConfig config, PoolClock clock, ErrorHandler errors, Runnable refreshing) {
+    /** @param refreshAction requests a fresh template from both sources, without blocking */
+    TemplateRelay(TemplateProviderConfig config, PoolClock clock, ErrorHandler errors, Runnable refreshAction) {
         this.provider = config.name();
-        this.patienceNs = config.patience().toNanos();
+        this.failoverTimeoutNs = config.patience().toNanos();
         this.clock = clock;
         this.errors = errors;
-        this.refreshing = refreshing;
+        this.refreshAction = refreshAction;
     }
 
     @Override
@@ -72,13 +72,13 @@ final class TemplateRelay implements TemplateSource {
 
     @Override
     public void refresh() {
-        refreshing.run();
+        refreshAction.run();
     }
 
     /** Handles a template from the node. */
-    synchronized void onNode(TemplateUpdate update) {
+    synchronized void onNodeTemplate(TemplateUpdate update) {
         nodeLatest = update;
-        if (inCharge == Origin.NODE) {
+        if (activeSource == Origin.NODE) {
             forward(update, Origin.NODE);
         } else {
             check();
@@ -86,20 +86,20 @@ final class TemplateRelay implements TemplateSource {
     }
 
     /** Handles a template from the provider. */
-    synchronized void onProvider(BlockTemplate template, boolean reorg) {
+    synchronized void onProviderTemplate(BlockTemplate template, boolean reorg) {
         providerUsable = true;
         providerHeight = template.height();
         providerTip = template.previousBlock();
-        if (inCharge == Origin.NODE && isElsewhere()) {
+        if (activeSource == Origin.NODE && isOnDifferentTip()) {
             LOG.debug("Deferred {} from {}: the node is on a different tip", template, provider);
             check();
             return;
         }
-        TemplateUpdate update = new TemplateUpdate(sinceNodesTime(template), reorg, provider);
-        boolean passed = forward(update, Origin.PROVIDER);
-        if (passed && inCharge == Origin.NODE) {
+        TemplateUpdate update = new TemplateUpdate(withNodeMinTime(template), reorg, provider);
+        boolean forwarded = forward(update, Origin.PROVIDER);
+        if (forwarded && activeSource == Origin.NODE) {
             LOG.info("Mining on templates from {} again, height {}", provider, template.height());
-            inCharge = Origin.PROVIDER;
+            activeSource = Origin.PROVIDER;
         }
         check();
     }
@@ -108,7 +108,7 @@ final class TemplateRelay implements TemplateSource {
      * Applies the node's earliest legal time if the node is on the same tip. The provider reports only its own start
      * time, which is later on each new connection, so jobs that a miner declared earlier would be rejected.
      */
-    private BlockTemplate sinceNodesTime(BlockTemplate template) {
+    private BlockTemplate withNodeMinTime(BlockTemplate template) {
         BlockTemplate fromNode = nodeLatest == null ? null : nodeLatest.template();
         return fromNode != null && fromNode.previousBlock().equals(template.previousBlock())
                 ? template.withMinTime(fromNode.minTime())
@@ -116,9 +116,9 @@ final class TemplateRelay implements TemplateSource {
     }
 
     /** Records that the provider no longer has a template for its tip. */
-    synchronized void onProviderLost(String why) {
+    synchronized void onProviderLost(String reason) {
         providerUsable = false;
-        trouble = why;
+        problem = reason;
         check();
     }
 
@@ -128,7 +128,7 @@ final class TemplateRelay implements TemplateSource {
      */
     synchronized void check() {
         TemplateUpdate fromNode = nodeLatest;
-        boolean behind = (fromNode != null && fromNode.template().height() > providerHeight) || isElsewhere();
+        boolean behind = (fromNode != null && fromNode.template().height() > providerHeight) || isOnDifferentTip();
         if (providerUsable && !behind) {
             behindSinceNs = null;
             return;
@@ -136,20 +136,20 @@ final class TemplateRelay implements TemplateSource {
         if (behindSinceNs == null) {
             behindSinceNs = clock.nanoTime();
         }
-        boolean over = clock.nanoTime() - behindSinceNs >= patienceNs;
-        if (over && inCharge == Origin.PROVIDER && fromNode != null && forward(fromNode, Origin.NODE)) {
+        boolean timedOut = clock.nanoTime() - behindSinceNs >= failoverTimeoutNs;
+        if (timedOut && activeSource == Origin.PROVIDER && fromNode != null && forward(fromNode, Origin.NODE)) {
             LOG.warn(
                     "Switched to templates from {}: {} {}",
                     fromNode.source(),
                     provider,
-                    providerUsable ? standing() : "provides no templates (" + trouble + ")");
-            inCharge = Origin.NODE;
+                    providerUsable ? describeLag() : "provides no templates (" + problem + ")");
+            activeSource = Origin.NODE;
             stuck = providerUsable;
         }
     }
 
     /** Returns whether the provider is at the node's height but on a different tip. */
-    private boolean isElsewhere() {
+    private boolean isOnDifferentTip() {
         return nodeLatest != null
                 && nodeLatest.template().height() == providerHeight
                 && !nodeLatest.template().previousBlock().equals(providerTip);
@@ -157,7 +157,7 @@ final class TemplateRelay implements TemplateSource {
 
     /** Returns whether the provider is the active source and the node's latest template confirms its tip. */
     synchronized boolean isConfirmed() {
-        return inCharge == Origin.PROVIDER && providerUsable && behindSinceNs == null && nodeLatest != null;
+        return activeSource == Origin.PROVIDER && providerUsable && behindSinceNs == null && nodeLatest != null;
     }
 
     /**
@@ -165,9 +165,9 @@ final class TemplateRelay implements TemplateSource {
      * may have died unnoticed and should be reopened.
      */
     synchronized boolean takeStuck() {
-        boolean was = stuck;
+        boolean wasStuck = stuck;
         stuck = false;
-        return was;
+        return wasStuck;
     }
 
     /** Stops delivering templates. */
@@ -193,28 +193,28 @@ final class TemplateRelay implements TemplateSource {
         }
         deliveredBy = origin;
         deliveredHeight = height;
-        TemplateUpdate passed = new TemplateUpdate(update.template(), reorg, update.source());
+        TemplateUpdate forwarded = new TemplateUpdate(update.template(), reorg, update.source());
         for (TemplateListener listener : listeners) {
-            errors.guard("template listener", () -> listener.onTemplate(passed));
+            errors.guard("template listener", () -> listener.onTemplate(forwarded));
         }
         return true;
     }
 
-    private String standing() {
-        return isElsewhere()
+    private String describeLag() {
+        return isOnDifferentTip()
                 ? "is on a different tip from the node, " + providerTip
                 : "is behind, at height " + providerHeight;
     }
 
     /** Describes the current problem in one sentence, or returns an empty string while the provider is healthy. */
-    synchronized String trouble() {
+    synchronized String problem() {
         if (providerUsable && behindSinceNs == null) {
             return "";
         }
-        String who = inCharge == Origin.NODE ? "using the node's templates: " : "no new work: ";
-        String what = providerUsable ? standing() : trouble;
+        String prefix = activeSource == Origin.NODE ? "using the node's templates: " : "no new work: ";
+        String detail = providerUsable ? describeLag() : problem;
         long seconds = behindSinceNs == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - behindSinceNs);
-        return who + provider + " (for " + seconds + " s) " + what;
+        return prefix + provider + " (for " + seconds + " s) " + detail;
     }
 
     /** Returns the height of the last delivered template. */

@@ -16,10 +16,10 @@ public final class ClientChecks {
 
     /** Checks a client's server address and event loop group. The builder adds its own checks to the result. */
     public static ConfigChecks of(@Nullable InetSocketAddress server, @Nullable EventLoopGroup group) {
-        boolean named = server != null && server.getPort() != 0;
+        boolean hasServer = server != null && server.getPort() != 0;
         boolean nio = !(group instanceof IoEventLoopGroup io) || io.isIoType(NioIoHandler.class);
         return new ConfigChecks("")
-                .require(named, "server", "is missing or has port 0", "Name the pool's host and port.")
+                .require(hasServer, "server", "is missing or has port 0", "Name the pool's host and port.")
                 .require(nio, "group", "has no NIO handlers", "Create it with NioIoHandler.newFactory().");
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * separate total, so that a flood cannot lock the operator out. Thread-safe.
  */
 public final class ConnectionGate {
-    private final AddressCounter others;
+    private final AddressCounter regular;
     private final AddressCounter exempt;
     private final List<AddressRange> exemptNetworks;
 
@@ -22,7 +22,7 @@ public final class ConnectionGate {
     }
 
     private ConnectionGate(int maxPerAddress, int maxTotal, List<AddressRange> exemptNetworks) {
-        this.others = new AddressCounter(maxPerAddress, maxTotal);
+        this.regular = new AddressCounter(maxPerAddress, maxTotal);
         this.exempt = new AddressCounter(maxTotal, maxTotal);
         this.exemptNetworks = exemptNetworks;
     }
@@ -31,7 +31,7 @@ public final class ConnectionGate {
      * Returns a new gate with the same exempt networks and its own counters, for resources within connections, such as
      * channels.
      */
-    public ConnectionGate inside(int maxPerAddress, int maxTotal) {
+    public ConnectionGate newNestedGate(int maxPerAddress, int maxTotal) {
         return new ConnectionGate(maxPerAddress, maxTotal, exemptNetworks);
     }
 
@@ -42,7 +42,7 @@ public final class ConnectionGate {
 
     /** Logs and closes a connection that is not admitted. */
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
-    public static void refuse(Channel channel, InetAddress address, String reason, RepeatLog log) {
+    public static void reject(Channel channel, InetAddress address, String reason, RepeatLog log) {
         String from = address.getHostAddress();
         log.warn(from + reason, "blocked a connection from " + from + ": " + reason);
         channel.close();
@@ -59,11 +59,11 @@ public final class ConnectionGate {
     }
 
     /** Returns the number of open connections. */
-    public int open() {
-        return others.total() + exempt.total();
+    public int openCount() {
+        return regular.total() + exempt.total();
     }
 
     private AddressCounter counterOf(InetAddress address) {
-        return exemptNetworks.stream().anyMatch(network -> network.contains(address)) ? exempt : others;
+        return exemptNetworks.stream().anyMatch(network -> network.contains(address)) ? exempt : regular;
     }
 }

@@ -85,7 +85,7 @@ public final class EventLoops implements AutoCloseable {
     /** Stops the threads and waits for them to finish. Must not be called from one of them. */
     @Override
     public void close() {
-        acceptors.end(CLOSE_SECONDS);
-        workers.end(CLOSE_SECONDS);
+        acceptors.shutdownAndWait(CLOSE_SECONDS);
+        workers.shutdownAndWait(CLOSE_SECONDS);
     }
 }

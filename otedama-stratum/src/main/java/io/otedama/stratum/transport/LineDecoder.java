@@ -27,7 +27,7 @@ public final class LineDecoder {
     private final int maxPendingBytes;
     private final byte[] line;
     private @Nullable ByteBuf pending;
-    private int scanned;
+    private int scannedBytes;
 
     /** @param line a buffer for the longest allowed line; may be shared by the connections of one event loop */
     public LineDecoder(int maxLineBytes, int maxPendingBytes, byte[] line) {
@@ -44,12 +44,12 @@ public final class LineDecoder {
      */
     public Outcome feed(ByteBuf in, LineSink sink) {
         try {
-            ByteBuf waiting = pending;
-            if (waiting != null) {
-                if (waiting.readableBytes() + in.readableBytes() > maxPendingBytes) {
+            ByteBuf buffered = pending;
+            if (buffered != null) {
+                if (buffered.readableBytes() + in.readableBytes() > maxPendingBytes) {
                     return Outcome.TOO_MUCH_PENDING;
                 }
-                waiting.writeBytes(in);
+                buffered.writeBytes(in);
                 return resume(sink);
             }
             Outcome outcome = decode(in, sink);
@@ -67,13 +67,13 @@ public final class LineDecoder {
 
     /** Resumes decoding the pending bytes. */
     public Outcome resume(LineSink sink) {
-        ByteBuf waiting = pending;
-        if (waiting == null) {
+        ByteBuf buffered = pending;
+        if (buffered == null) {
             return Outcome.OK;
         }
-        Outcome outcome = decode(waiting, sink);
-        if (waiting.isReadable()) {
-            waiting.discardSomeReadBytes();
+        Outcome outcome = decode(buffered, sink);
+        if (buffered.isReadable()) {
+            buffered.discardSomeReadBytes();
         } else {
             release();
         }
@@ -91,18 +91,18 @@ public final class LineDecoder {
             pending.release();
             pending = null;
         }
-        scanned = 0;
+        scannedBytes = 0;
     }
 
     private Outcome decode(ByteBuf in, LineSink sink) {
         while (sink.isReady()) {
             int start = in.readerIndex();
-            int end = in.indexOf(start + scanned, in.writerIndex(), LF);
+            int end = in.indexOf(start + scannedBytes, in.writerIndex(), LF);
             if (end < 0) {
-                scanned = in.readableBytes();
-                return scanned > maxLineBytes ? Outcome.LINE_TOO_LONG : Outcome.OK;
+                scannedBytes = in.readableBytes();
+                return scannedBytes > maxLineBytes ? Outcome.LINE_TOO_LONG : Outcome.OK;
             }
-            scanned = 0;
+            scannedBytes = 0;
             int length = end - start;
             if (length > maxLineBytes) {
                 return Outcome.LINE_TOO_LONG;

@@ -28,20 +28,20 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
      */
     private static final long MAX_TASKS_MS = 2;
 
-    private final NotedThreads threads;
+    private final TrackingThreadFactory threadFactory;
 
     /** @param name prefix of the thread names */
     public LoopGroup(String name, int loops, IoHandlerFactory io) {
-        this(new NotedThreads(name), loops, io);
+        this(new TrackingThreadFactory(name), loops, io);
     }
 
-    private LoopGroup(NotedThreads threads, int loops, IoHandlerFactory io) {
-        super(loops, threads, io);
-        this.threads = threads;
+    private LoopGroup(TrackingThreadFactory threadFactory, int loops, IoHandlerFactory io) {
+        super(loops, threadFactory, io);
+        this.threadFactory = threadFactory;
     }
 
     @Override
-    protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... more) {
+    protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... args) {
         return new SingleThreadIoEventLoop(
                 this, executor, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
             private final RegistrationQueue accepted = new RegistrationQueue(this);
@@ -69,10 +69,10 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
      * @param waitSeconds how long to wait for each loop; 0 only initiates the shutdown, which is required when called
      *     from one of the loops
      */
-    public void end(long waitSeconds) {
+    public void shutdownAndWait(long waitSeconds) {
         shutdownGracefully(0, waitSeconds, TimeUnit.SECONDS).awaitUninterruptibly(waitSeconds, TimeUnit.SECONDS);
         if (waitSeconds != 0) {
-            Threads.joinAll(threads.all, TimeUnit.SECONDS.toMillis(waitSeconds));
+            Threads.joinAll(threadFactory.created, TimeUnit.SECONDS.toMillis(waitSeconds));
         }
     }
 
@@ -80,17 +80,17 @@ public final class LoopGroup extends MultiThreadIoEventLoopGroup {
      * Records the event loops' threads so that they can be joined: a loop reports termination slightly before its
      * thread exits.
      */
-    private static final class NotedThreads extends DefaultThreadFactory {
-        private final Queue<Thread> all = new ConcurrentLinkedQueue<>();
+    private static final class TrackingThreadFactory extends DefaultThreadFactory {
+        private final Queue<Thread> created = new ConcurrentLinkedQueue<>();
 
-        private NotedThreads(String name) {
+        private TrackingThreadFactory(String name) {
             super(name, true);
         }
 
         @Override
         public Thread newThread(Runnable task) {
             Thread thread = super.newThread(task);
-            all.add(thread);
+            created.add(thread);
             return thread;
         }
     }

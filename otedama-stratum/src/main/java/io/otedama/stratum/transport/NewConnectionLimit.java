@@ -22,35 +22,35 @@ public final class NewConnectionLimit {
     /** The maximum number of new connections that start being read in one event loop turn. */
     public static final int PER_TURN = 8;
 
-    private final IdentityHashMap<EventLoop, Line> lines = new IdentityHashMap<>();
+    private final IdentityHashMap<EventLoop, AdmissionQueue> queues = new IdentityHashMap<>();
 
     public NewConnectionLimit(List<? extends EventLoop> loops) {
-        loops.forEach(loop -> lines.put(loop, new Line(loop)));
+        loops.forEach(loop -> queues.put(loop, new AdmissionQueue(loop)));
     }
 
     /** Suspends reading from a new connection until its turn comes. Call on its event loop. */
-    public void enter(Channel newcomer) {
-        Line line = lines.get(newcomer.eventLoop());
-        if (line == null) {
+    public void enter(Channel channel) {
+        AdmissionQueue queue = queues.get(channel.eventLoop());
+        if (queue == null) {
             throw new IllegalArgumentException(
-                    newcomer + " is registered with an event loop that this server does not own");
+                    channel + " is registered with an event loop that this server does not own");
         }
-        line.enter(newcomer);
+        queue.enter(channel);
     }
 
-    private static final class Line {
+    private static final class AdmissionQueue {
         private final EventLoop loop;
         private final Queue<Channel> waiting = new ArrayDeque<>();
 
-        Line(EventLoop loop) {
+        AdmissionQueue(EventLoop loop) {
             this.loop = loop;
         }
 
-        void enter(Channel newcomer) {
-            newcomer.config().setAutoRead(false);
-            waiting.add(newcomer);
+        void enter(Channel channel) {
+            channel.config().setAutoRead(false);
+            waiting.add(channel);
             if (waiting.size() == 1) {
-                nextTurn();
+                scheduleNextBatch();
             }
         }
 
@@ -58,19 +58,19 @@ public final class NewConnectionLimit {
          * Schedules the next batch. {@code execute()} would run it in this turn; a scheduled task runs in the next
          * turn, after I/O.
          */
-        private void nextTurn() {
-            var unused = loop.schedule(this::turn, 1, TimeUnit.NANOSECONDS);
+        private void scheduleNextBatch() {
+            var unused = loop.schedule(this::admitBatch, 1, TimeUnit.NANOSECONDS);
         }
 
-        private void turn() {
+        private void admitBatch() {
             for (int i = 0; i < PER_TURN && !waiting.isEmpty(); i++) {
-                Channel newcomer = waiting.remove();
-                if (newcomer.isOpen()) {
-                    newcomer.config().setAutoRead(true);
+                Channel channel = waiting.remove();
+                if (channel.isOpen()) {
+                    channel.config().setAutoRead(true);
                 }
             }
             if (!waiting.isEmpty()) {
-                nextTurn();
+                scheduleNextBatch();
             }
         }
     }

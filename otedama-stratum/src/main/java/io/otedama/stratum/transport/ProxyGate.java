@@ -52,7 +52,7 @@ public final class ProxyGate {
     private final int headerMillis;
     private final AtomicInteger waiting = new AtomicInteger();
     private final Counter accepted;
-    private final Counter refused;
+    private final Counter rejected;
 
     public ProxyGate(List<AddressRange> proxies, int maxWaiting, int headerMillis, MetricsSink metrics) {
         this.proxies = List.copyOf(proxies);
@@ -60,7 +60,7 @@ public final class ProxyGate {
         this.headerMillis = headerMillis;
         this.accepted = metrics.counter(
                 "stratum.proxy.accepted", "Connections that sent a PROXY protocol header from a trusted proxy");
-        this.refused = metrics.counter(
+        this.rejected = metrics.counter(
                 "stratum.proxy.refused",
                 "Connections of configured proxies closed because the PROXY header was missing or invalid");
     }
@@ -74,17 +74,18 @@ public final class ProxyGate {
      * Waits for the header of a new connection. Call on its event loop.
      *
      * @param proxy the proxy's address
-     * @param known called with the client's address after the header has been consumed
+     * @param onResolved called with the client's address after the header has been consumed
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
-    public void await(Channel channel, InetAddress proxy, BiConsumer<Channel, InetAddress> known) {
+    public void await(Channel channel, InetAddress proxy, BiConsumer<Channel, InetAddress> onResolved) {
         if (waiting.incrementAndGet() > maxWaiting) {
             waiting.decrementAndGet();
-            refused.increment();
+            rejected.increment();
             channel.close();
             return;
         }
-        channel.pipeline().addLast(new HAProxyMessageDecoder(MAX_TLV_BYTES, true), new HeaderWait(proxy, known));
+        channel.pipeline()
+                .addLast(new HAProxyMessageDecoder(MAX_TLV_BYTES, true), new HeaderHandler(proxy, onResolved));
     }
 
     /** Returns the number of connections that are waiting for their header. */
@@ -111,20 +112,20 @@ public final class ProxyGate {
     }
 
     /** Handles one connection until its PROXY header has been read. */
-    private final class HeaderWait extends SimpleChannelInboundHandler<HAProxyMessage> {
+    private final class HeaderHandler extends SimpleChannelInboundHandler<HAProxyMessage> {
         private final InetAddress proxy;
-        private final BiConsumer<Channel, InetAddress> known;
+        private final BiConsumer<Channel, InetAddress> onResolved;
         private @Nullable ScheduledFuture<?> timeout;
         private boolean decided;
 
-        HeaderWait(InetAddress proxy, BiConsumer<Channel, InetAddress> known) {
+        HeaderHandler(InetAddress proxy, BiConsumer<Channel, InetAddress> onResolved) {
             this.proxy = proxy;
-            this.known = known;
+            this.onResolved = onResolved;
         }
 
         @Override
         public void handlerAdded(ChannelHandlerContext ctx) {
-            timeout = ctx.executor().schedule(() -> refuse(ctx, "no header"), headerMillis, TimeUnit.MILLISECONDS);
+            timeout = ctx.executor().schedule(() -> reject(ctx, "no header"), headerMillis, TimeUnit.MILLISECONDS);
         }
 
         @Override
@@ -139,13 +140,13 @@ public final class ProxyGate {
         protected void channelRead0(ChannelHandlerContext ctx, HAProxyMessage header) {
             InetAddress source = source(header, proxy);
             if (source == null) {
-                refuse(ctx, "no TCP connection");
+                reject(ctx, "no TCP connection");
             } else {
                 decided = true;
                 accepted.increment();
                 ctx.pipeline().remove(this);
                 // The bytes after the header arrive once the decoder has removed itself.
-                known.accept(ctx.channel(), source);
+                onResolved.accept(ctx.channel(), source);
             }
         }
 
@@ -155,19 +156,19 @@ public final class ProxyGate {
             if (cause instanceof IOException) { // A load balancer's health check ends with a TCP reset.
                 ctx.close();
             } else {
-                refuse(ctx, String.valueOf(cause.getMessage()));
+                reject(ctx, String.valueOf(cause.getMessage()));
             }
         }
 
         @SuppressWarnings("FutureReturnValueIgnored") // handlerRemoved handles the close.
-        private void refuse(ChannelHandlerContext ctx, String why) {
+        private void reject(ChannelHandlerContext ctx, String reason) {
             if (!decided) {
                 decided = true;
-                refused.increment();
+                rejected.increment();
                 String from = proxy.getHostAddress();
                 log.warn(
                         from,
-                        "rejected a connection from " + from + ", which is listed in proxies: " + why
+                        "rejected a connection from " + from + ", which is listed in proxies: " + reason
                                 + ". Make it send a PROXY header (HAProxy: send-proxy), or remove it from proxies");
                 ctx.close(); // The decoder may have closed it already.
             }

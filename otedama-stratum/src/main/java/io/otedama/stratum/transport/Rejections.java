@@ -11,11 +11,11 @@ public final class Rejections {
     private Rejections() {}
 
     /**
-     * @param what what was rejected, such as "a connection"
+     * @param subject what was rejected, such as "a connection"
      * @param reason the cause and, where there is one, the remedy; may quote the peer
      */
-    public static void log(RepeatLog log, String what, InetAddress peer, String reason) {
-        String line = "rejected " + what + " from " + peer.getHostAddress() + ": " + RepeatLog.clean(reason);
+    public static void log(RepeatLog log, String subject, InetAddress peer, String reason) {
+        String line = "rejected " + subject + " from " + peer.getHostAddress() + ": " + RepeatLog.clean(reason);
         log.info(line, line);
     }
 }

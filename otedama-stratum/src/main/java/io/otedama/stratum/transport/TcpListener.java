@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
  */
 public final class TcpListener implements AutoCloseable {
     private static final int MIN_READ_BYTES = 256;
-    private static final int FIRST_READ_BYTES = 2_048;
+    private static final int INITIAL_READ_BYTES = 2_048;
 
     private final EventLoops loops;
     private final StratumLimits limits;
@@ -101,7 +101,7 @@ public final class TcpListener implements AutoCloseable {
     private ServerBootstrap bootstrap(ChannelHandler initializer, boolean sharedPort) {
         // Cap the read size, because the limit on pending bytes assumes this maximum.
         AdaptiveRecvByteBufAllocator readSizes =
-                new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, StratumLimits.MAX_READ_BYTES);
+                new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, INITIAL_READ_BYTES, StratumLimits.MAX_READ_BYTES);
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TlsHandshakes implements AutoCloseable {
     /** The default limit on concurrent handshakes. */
-    public static final int MAX_UNDER_WAY = 2_048;
+    public static final int MAX_IN_PROGRESS = 2_048;
 
     /** The upper bound of the handshake timeout. */
     public static final int HANDSHAKE_MILLIS = 10_000;
@@ -41,15 +41,15 @@ public final class TlsHandshakes implements AutoCloseable {
     /** How long closing a connection waits for a client that is not reading. */
     private static final int CLOSE_NOTIFY_MILLIS = 1_000;
 
-    private static final long CLOSE_MS = 5_000;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(TlsHandshakes.class);
 
     private final SslContext context;
-    private final int maxUnderWay;
+    private final int maxInProgress;
     private final int handshakeMillis;
-    private final AtomicInteger underWay = new AtomicInteger();
-    private final ThreadPoolExecutor desk;
-    private final Counter done;
+    private final AtomicInteger inProgress = new AtomicInteger();
+    private final ThreadPoolExecutor executor;
+    private final Counter succeeded;
     private final Counter failed;
 
     /**
@@ -58,7 +58,7 @@ public final class TlsHandshakes implements AutoCloseable {
      * @param handshakeMillis the handshake timeout, capped at {@value #HANDSHAKE_MILLIS}
      * @throws PoolException if this JVM does not support TLS
      */
-    public TlsHandshakes(String name, KeyManager keys, int maxUnderWay, int handshakeMillis, MetricsSink metrics) {
+    public TlsHandshakes(String name, KeyManager keys, int maxInProgress, int handshakeMillis, MetricsSink metrics) {
         try {
             context = SslContextBuilder.forServer(keys)
                     .sslProvider(SslProvider.JDK)
@@ -68,12 +68,12 @@ public final class TlsHandshakes implements AutoCloseable {
         } catch (SSLException e) {
             throw new PoolException("TLS cannot be used: " + e.getMessage(), e);
         }
-        this.maxUnderWay = maxUnderWay;
+        this.maxInProgress = maxInProgress;
         this.handshakeMillis = Math.min(handshakeMillis, HANDSHAKE_MILLIS);
-        this.done = metrics.counter("stratum.tls.handshakes", "TLS handshakes that succeeded");
+        this.succeeded = metrics.counter("stratum.tls.handshakes", "TLS handshakes that succeeded");
         this.failed =
                 metrics.counter("stratum.tls.failed", "TLS handshakes that failed or exceeded the concurrency limit");
-        this.desk = Threads.pool(name + "-tls", 1, maxUnderWay);
+        this.executor = Threads.pool(name + "-tls", 1, maxInProgress);
     }
 
     /**
@@ -82,19 +82,19 @@ public final class TlsHandshakes implements AutoCloseable {
      * @return null if too many handshakes are in progress
      */
     public @Nullable SslHandler handler(ByteBufAllocator allocator) {
-        if (underWay.incrementAndGet() > maxUnderWay) {
-            underWay.decrementAndGet();
+        if (inProgress.incrementAndGet() > maxInProgress) {
+            inProgress.decrementAndGet();
             failed.increment();
             return null;
         }
-        SslHandler handler = context.newHandler(allocator, desk);
+        SslHandler handler = context.newHandler(allocator, executor);
         handler.setHandshakeTimeoutMillis(handshakeMillis);
         handler.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_MILLIS);
-        handler.handshakeFuture().addListener(end -> {
-            underWay.decrementAndGet();
-            (end.isSuccess() ? done : failed).increment();
-            if (end.isSuccess()) {
-                refuseRenegotiation(handler.engine());
+        handler.handshakeFuture().addListener(result -> {
+            inProgress.decrementAndGet();
+            (result.isSuccess() ? succeeded : failed).increment();
+            if (result.isSuccess()) {
+                disableRenegotiation(handler.engine());
             }
         });
         return handler;
@@ -104,19 +104,19 @@ public final class TlsHandshakes implements AutoCloseable {
      * Disables TLS 1.2 renegotiation. TLS 1.3 is unaffected: its session tickets and key updates use the negotiated
      * cipher suite, not this list.
      */
-    private static void refuseRenegotiation(SSLEngine engine) {
+    private static void disableRenegotiation(SSLEngine engine) {
         engine.setEnabledCipherSuites(new String[0]);
     }
 
     /** Returns the number of handshakes in progress. */
-    int underWay() {
-        return underWay.get();
+    int inProgress() {
+        return inProgress.get();
     }
 
     @Override
     public void close() {
-        desk.shutdownNow();
-        if (!Threads.shutdownAndWait(desk, CLOSE_MS)) {
+        executor.shutdownNow();
+        if (!Threads.shutdownAndWait(executor, CLOSE_TIMEOUT_MS)) {
             LOG.warn("a TLS handshake was still running at shutdown");
         }
     }

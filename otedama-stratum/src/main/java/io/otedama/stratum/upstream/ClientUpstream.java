@@ -14,7 +14,7 @@ import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.SubmitOutcome;
 import io.otedama.stratum.client.SubmitReply;
-import io.otedama.stratum.v1.Refusal;
+import io.otedama.stratum.v1.ErrorResponse;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -33,7 +33,7 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
      */
     static final int MAX_OUTSTANDING = 4_096;
 
-    static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
     static final ReconnectPolicy RECONNECT =
             ReconnectPolicy.exponential(Duration.ofMillis(500), Duration.ofSeconds(15));
 
@@ -47,7 +47,7 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     final StratumUpstream settings;
     private @Nullable C client;
     private @Nullable BigInteger hashrate;
-    private Target easiest = Target.MAX;
+    private Target maxTarget = Target.MAX;
     private boolean closed;
 
     /** Event loop only. */
@@ -61,10 +61,10 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     abstract C newClient(Request request, Listener listener);
 
     /** Reports the hashrate and the maximum target to the upstream. Called under this object's lock. */
-    abstract void announce(C started, BigInteger hashesPerSecond, Target easiest);
+    abstract void announce(C activeClient, BigInteger hashesPerSecond, Target maxTarget);
 
     /** Returns the verdict for a share whose response timed out. */
-    abstract UpstreamVerdict timeout();
+    abstract UpstreamVerdict timeoutVerdict();
 
     @Override
     public final String address() {
@@ -78,11 +78,11 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
             throw new IllegalStateException("an upstream connection can be started only once");
         }
         if (!closed) {
-            C made = newClient(request, listener);
-            made.ignoreRedirectsToOtherHosts();
-            client = made;
+            C created = newClient(request, listener);
+            created.ignoreRedirectsToOtherHosts();
+            client = created;
             announceAgain();
-            var unused = made.start();
+            var unused = created.start();
         }
     }
 
@@ -92,16 +92,16 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     }
 
     @Override
-    public final synchronized void announceHashrate(BigInteger hashesPerSecond, Target easiestTarget) {
+    public final synchronized void announceHashrate(BigInteger hashesPerSecond, Target maxTarget) {
         hashrate = hashesPerSecond;
-        easiest = easiestTarget;
+        this.maxTarget = maxTarget;
         announceAgain();
     }
 
     /** Repeats the last announcement, if there was one. */
     final synchronized void announceAgain() {
         if (client != null && hashrate != null) {
-            announce(client, hashrate, easiest);
+            announce(client, hashrate, maxTarget);
         }
     }
 
@@ -114,18 +114,18 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
 
     @Override
     public final void close() {
-        C started;
+        C activeClient;
         synchronized (this) {
             closed = true;
-            started = client;
+            activeClient = client;
         }
-        if (started != null) {
-            started.close();
+        if (activeClient != null) {
+            activeClient.close();
         }
     }
 
     /** Translates a job. A new extranonce invalidates the earlier jobs, as a clean job does. Event loop only. */
-    final UpstreamJob translate(C from, ReceivedJob job, boolean clean, Listener listener) {
+    final UpstreamJob translate(C source, ReceivedJob job, boolean clean, Listener listener) {
         byte[] frame = job.coinbaseFrame();
         int offset = job.extranonceOffset();
         boolean newExtranonce = !job.extranonce().equals(lastExtranonce);
@@ -139,7 +139,7 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
                 job.versionMask(),
                 job.target(),
                 clean || newExtranonce,
-                (extranonce2, version, time, nonce, verdict) -> from.submit(
+                (extranonce2, version, time, nonce, verdict) -> source.submit(
                         0,
                         job,
                         extranonce2,
@@ -148,7 +148,7 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
                         version & job.versionMask(),
                         (token, outcome, code, message) -> {
                             if (outcome == SubmitOutcome.REJECTED) {
-                                listener.onRejection(printable((code + " " + message).strip()));
+                                listener.onRejection(sanitize((code + " " + message).strip()));
                             }
                             verdict.accept(verdictOf(outcome, code, message));
                         }));
@@ -178,9 +178,9 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
             case REJECTED -> {
                 // Fall back to the message, because some pools number their errors differently.
                 UpstreamVerdict byCode = rejection(code);
-                yield byCode == UpstreamVerdict.REJECTED ? rejection(Refusal.codeOf(message)) : byCode;
+                yield byCode == UpstreamVerdict.REJECTED ? rejection(ErrorResponse.codeOf(message)) : byCode;
             }
-            case TIMED_OUT -> timeout();
+            case TIMED_OUT -> timeoutVerdict();
             case CONNECTION_LOST -> UpstreamVerdict.UNCONFIRMED;
             case NOT_SENT -> UpstreamVerdict.DROPPED;
         };
@@ -196,13 +196,13 @@ abstract class ClientUpstream<C extends ReconnectingClient<?, ?>> implements Ups
     }
 
     /** Makes a reason safe for a log. It may quote the upstream, which may in turn quote the password. */
-    final String printable(String reason) {
-        String masked = withoutPassword(reason, settings.password());
+    final String sanitize(String reason) {
+        String masked = maskPassword(reason, settings.password());
         return masked.substring(0, Math.min(masked.length(), MAX_REASON_CHARS)).replaceAll("[^ -~]", "?");
     }
 
     /** Masks every long fragment of the password, because a quotation of it may have been cut off or escaped. */
-    private static String withoutPassword(String text, String password) {
+    private static String maskPassword(String text, String password) {
         if (password.length() < MIN_SECRET_CHARS) {
             return text;
         }

@@ -16,13 +16,13 @@ final class FirstJobGate {
 
     private final UpstreamPool.Listener listener;
     private final int versionMask;
-    private final Target assumed;
+    private final Target defaultTarget;
     private final Executor afterGrace;
     private Connection connection = new Connection();
 
     /** The state of the current connection. */
     private static final class Connection {
-        private @Nullable UpstreamJob newest;
+        private @Nullable UpstreamJob latestJob;
         private @Nullable Target target;
         private boolean waiting;
         private boolean open;
@@ -32,7 +32,7 @@ final class FirstJobGate {
     FirstJobGate(UpstreamPool.Request request, UpstreamPool.Listener listener, Executor afterGrace) {
         this.listener = listener;
         this.versionMask = request.versionMask();
-        this.assumed = Difficulty.ONE.toTarget(request.shareMultiplier());
+        this.defaultTarget = Difficulty.ONE.toTarget(request.shareMultiplier());
         this.afterGrace = afterGrace;
     }
 
@@ -52,8 +52,8 @@ final class FirstJobGate {
         boolean first = connection.target == null;
         connection.target = target;
         listener.onTarget(target);
-        if (first && connection.newest != null) {
-            offer(connection.newest.withTarget(target));
+        if (first && connection.latestJob != null) {
+            offer(connection.latestJob.withTarget(target));
         }
     }
 
@@ -68,12 +68,14 @@ final class FirstJobGate {
 
     private UpstreamJob withStatedTarget(UpstreamJob job) {
         Target stated = connection.target;
-        return stated != null && !stated.equals(assumed) && job.target().equals(assumed) ? job.withTarget(stated) : job;
+        return stated != null && !stated.equals(defaultTarget) && job.target().equals(defaultTarget)
+                ? job.withTarget(stated)
+                : job;
     }
 
     private void offer(UpstreamJob job) {
         Connection current = connection;
-        current.newest = job;
+        current.latestJob = job;
         current.open |= current.target != null && (versionMask & ~job.versionMask()) == 0;
         if (current.open) {
             listener.onJob(job);
@@ -83,10 +85,10 @@ final class FirstJobGate {
         }
     }
 
-    private synchronized void release(Connection waiting) {
-        if (waiting.equals(connection) && !waiting.open && waiting.newest != null) {
-            waiting.open = true;
-            listener.onJob(waiting.newest);
+    private synchronized void release(Connection held) {
+        if (held.equals(connection) && !held.open && held.latestJob != null) {
+            held.open = true;
+            listener.onJob(held.latestJob);
         }
     }
 }

@@ -59,8 +59,8 @@ public record StratumUpstream(
                 .toList();
         new ConfigChecks("")
                 .addAll(urlProblems(url))
-                .require(!user.isEmpty() && fits(user), "user", "is empty or too long", "Use 1 to 255 bytes")
-                .require(fits(password), "password", "is too long", "Use at most 255 bytes")
+                .require(!user.isEmpty() && isValidText(user), "user", "is empty or too long", "Use 1 to 255 bytes")
+                .require(isValidText(password), "password", "is too long", "Use at most 255 bytes")
                 .require(sizes.contains(coinbaseBytes), "coinbaseBytes", "is " + coinbaseBytes, "Use one of " + sizes)
                 .throwIfAny();
     }
@@ -91,9 +91,9 @@ public record StratumUpstream(
      * Normalises the URL forms that pools publish: a scheme in any case, a scheme alias, no scheme, a trailing slash,
      * and cgminer's suffixes. {@code #xnsub} can be dropped because the pool always subscribes to extranonce changes.
      */
-    private static String normalised(String written) {
+    private static String normalised(String rawUrl) {
         String url =
-                written.strip().replaceAll("(?i)#(xnsub|skipcbcheck)\\b", "").replaceFirst("/$", "");
+                rawUrl.strip().replaceAll("(?i)#(xnsub|skipcbcheck)\\b", "").replaceFirst("/$", "");
         int end = url.indexOf("://");
         if (end < 0) {
             return url.indexOf('/') < 0 ? V1_PLAIN + url : url;
@@ -155,7 +155,7 @@ public record StratumUpstream(
         return InetSocketAddress.createUnresolved(host, port);
     }
 
-    private static boolean fits(String text) {
+    private static boolean isValidText(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length <= MAX_TEXT_BYTES
                 && text.chars().noneMatch(Character::isISOControl);
     }

@@ -26,10 +26,10 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
     private volatile long shareMultiplier = 1;
 
     /** The last target that the upstream set on this connection. */
-    private volatile @Nullable Target granted;
+    private volatile @Nullable Target upstreamTarget;
 
     /** The minimum difficulty that was sent on this connection. Guarded by this object's lock. */
-    private @Nullable Difficulty boundTo;
+    private @Nullable Difficulty sentMinimum;
 
     V1Upstream(StratumUpstream settings) {
         super(settings);
@@ -48,10 +48,10 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
                 .shareMultiplier(request.shareMultiplier())
                 .maxOutstanding(MAX_OUTSTANDING)
                 .reconnect(RECONNECT)
-                .timeouts(ClientTimeouts.DEFAULT.withReply(MAX_RESPONSE_TIME).withIdle(MAX_SILENCE));
-        SSLContext trust = settings.tls();
+                .timeouts(ClientTimeouts.DEFAULT.withReply(MAX_RESPONSE_TIME).withIdle(IDLE_TIMEOUT));
+        SSLContext sslContext = settings.tls();
         if (settings.usesTls()) {
-            builder = trust == null ? builder.tls() : builder.tls(trust);
+            builder = sslContext == null ? builder.tls() : builder.tls(sslContext);
         }
         StratumClient client = builder.build();
         FirstJobGate gate = new FirstJobGate(request, listener, Timeouts.after(FIRST_JOB_GRACE.toMillis()));
@@ -80,56 +80,57 @@ final class V1Upstream extends ClientUpstream<StratumClient> {
             @Override
             public void onDifficulty(Difficulty difficulty) {
                 Target target = difficulty.toTarget(request.shareMultiplier());
-                granted = target;
+                upstreamTarget = target;
                 gate.onTarget(target);
             }
 
             @Override
             public void onMessage(String text) {
-                gate.onMessage(printable(text));
+                gate.onMessage(sanitize(text));
             }
 
             @Override
             public void onDisconnected(DisconnectReason reason, String detail) {
-                forgetConnection();
-                gate.onDisconnected(failureOf(reason, loggedIn, Failure.CERTIFICATE), printable(detail));
+                resetConnectionState();
+                gate.onDisconnected(failureOf(reason, loggedIn, Failure.CERTIFICATE), sanitize(detail));
                 loggedIn = false;
             }
         });
         return client;
     }
 
-    private synchronized void forgetConnection() {
-        granted = null;
-        boundTo = null;
+    private synchronized void resetConnectionState() {
+        upstreamTarget = null;
+        sentMinimum = null;
     }
 
     @Override
-    void announce(StratumClient started, BigInteger hashesPerSecond, Target easiest) {
-        Target fitting = Target.ofExpectedHashes(hashesPerSecond.multiply(BigInteger.valueOf(SECONDS_PER_SHARE)));
-        Difficulty rounded =
-                Difficulty.ofTarget(fitting, shareMultiplier).max(Difficulty.powerOfTwoFor(fitting, shareMultiplier));
-        Difficulty minimum = whole(Difficulty.notEasierThan(easiest, shareMultiplier), RoundingMode.UP);
-        started.suggestDifficulty(whole(rounded, RoundingMode.DOWN).max(minimum));
+    void announce(StratumClient activeClient, BigInteger hashesPerSecond, Target maxTarget) {
+        Target idealTarget = Target.ofExpectedHashes(hashesPerSecond.multiply(BigInteger.valueOf(SECONDS_PER_SHARE)));
+        Difficulty rounded = Difficulty.ofTarget(idealTarget, shareMultiplier)
+                .max(Difficulty.powerOfTwoFor(idealTarget, shareMultiplier));
+        Difficulty minimum = roundToInteger(Difficulty.notEasierThan(maxTarget, shareMultiplier), RoundingMode.UP);
+        activeClient.suggestDifficulty(
+                roundToInteger(rounded, RoundingMode.DOWN).max(minimum));
         // A suggestion only sets the starting point of vardiff. A minimum is binding, but some pools then disable
         // vardiff, so it is sent only to an upstream that has gone below it.
-        Target current = granted;
-        boolean tooEasy = current != null && current.compareTo(easiest) > 0;
-        if (boundTo == null ? tooEasy : !boundTo.equals(minimum)) {
-            boundTo = minimum;
-            started.requestMinimumDifficulty(minimum);
+        Target current = upstreamTarget;
+        boolean tooEasy = current != null && current.compareTo(maxTarget) > 0;
+        if (sentMinimum == null ? tooEasy : !sentMinimum.equals(minimum)) {
+            sentMinimum = minimum;
+            activeClient.requestMinimumDifficulty(minimum);
         }
     }
 
     /** Rounds a difficulty of 1 or more to an integer, because many pools parse it as one. */
-    private static Difficulty whole(Difficulty difficulty, RoundingMode rounding) {
+    private static Difficulty roundToInteger(Difficulty difficulty, RoundingMode rounding) {
         return difficulty.compareTo(Difficulty.ONE) < 0
                 ? difficulty
                 : Difficulty.of(difficulty.toBigDecimal().setScale(0, rounding));
     }
 
     @Override
-    UpstreamVerdict timeout() {
+    UpstreamVerdict timeoutVerdict() {
         return UpstreamVerdict.TIMED_OUT;
     }
 }

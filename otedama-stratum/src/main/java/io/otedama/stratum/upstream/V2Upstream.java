@@ -19,7 +19,7 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
     private static final String MAX_TARGET_ERROR = "max-target-out-of-range";
 
     /** Guarded by this object's lock. */
-    private boolean takesMaxTarget = true;
+    private boolean acceptsMaxTarget = true;
 
     V2Upstream(StratumUpstream settings) {
         super(settings);
@@ -36,7 +36,7 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
                 .versionMask(request.versionMask())
                 .maxOutstanding(MAX_OUTSTANDING)
                 .reconnect(RECONNECT)
-                .timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(MAX_SILENCE))
+                .timeouts(Sv2ClientBuilder.TIMEOUTS.withIdle(IDLE_TIMEOUT))
                 .build();
         client.addListener(new Sv2Listener() {
             private boolean clean;
@@ -49,7 +49,7 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
 
             @Override
             public void onUpdateRefused(String errorCode) {
-                listener.onMessage(printable("it rejects the requested hashrate or difficulty: " + errorCode));
+                listener.onMessage(sanitize("it rejects the requested hashrate or difficulty: " + errorCode));
                 withdrawMaxTargetIfRejected(errorCode);
             }
 
@@ -78,7 +78,7 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
                         ? Failure.EXTRANONCE
                         : failureOf(reason, opened, Failure.AUTHORITY_KEY);
                 opened = false;
-                listener.onDisconnected(failure, printable(detail));
+                listener.onDisconnected(failure, sanitize(detail));
             }
         });
         return client;
@@ -89,16 +89,16 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
      * itself. Only the hashrate is announced from then on.
      */
     private synchronized void withdrawMaxTargetIfRejected(String error) {
-        if (takesMaxTarget && error.contains(MAX_TARGET_ERROR)) {
-            takesMaxTarget = false;
+        if (acceptsMaxTarget && error.contains(MAX_TARGET_ERROR)) {
+            acceptsMaxTarget = false;
             announceAgain();
         }
     }
 
     @Override
-    void announce(Sv2Client started, BigInteger hashesPerSecond, Target easiest) {
-        started.updateChannel(
-                Math.min(Float.MAX_VALUE, hashesPerSecond.floatValue()), takesMaxTarget ? easiest : Target.MAX);
+    void announce(Sv2Client activeClient, BigInteger hashesPerSecond, Target maxTarget) {
+        activeClient.updateChannel(
+                Math.min(Float.MAX_VALUE, hashesPerSecond.floatValue()), acceptsMaxTarget ? maxTarget : Target.MAX);
     }
 
     /**
@@ -106,7 +106,7 @@ final class V2Upstream extends ClientUpstream<Sv2Client> {
      * never be acknowledged.
      */
     @Override
-    UpstreamVerdict timeout() {
+    UpstreamVerdict timeoutVerdict() {
         return UpstreamVerdict.UNCONFIRMED;
     }
 }

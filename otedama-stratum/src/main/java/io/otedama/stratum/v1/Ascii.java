@@ -63,8 +63,8 @@ public final class Ascii {
      * @param value greater than {@code Long.MIN_VALUE}
      * @return the position after it
      */
-    static int decimal(long value, byte[] target, int at) {
-        int start = at;
+    static int writeDecimal(long value, byte[] target, int offset) {
+        int start = offset;
         long rest = value;
         if (rest < 0) {
             target[start++] = '-';
@@ -80,10 +80,10 @@ public final class Ascii {
 
     /** Parses one to eight hex digits. Returns null for any other text. */
     public static @Nullable Integer hexWord(String text) {
-        boolean fits = !text.isEmpty()
+        boolean valid = !text.isEmpty()
                 && text.length() <= 2 * Integer.BYTES
                 && text.chars().allMatch(HexFormat::isHexDigit);
-        return fits ? HexFormat.fromHexDigits(text) : null;
+        return valid ? HexFormat.fromHexDigits(text) : null;
     }
 
     /** Returns the value of a hex digit in either case, or -1 for any other byte. */

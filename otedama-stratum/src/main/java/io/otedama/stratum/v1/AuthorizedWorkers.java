@@ -16,15 +16,15 @@ final class AuthorizedWorkers {
     private record Entry(byte[] name, Worker worker, GuardedWorker guarded) {}
 
     private final List<Entry> entries = new ArrayList<>(1);
-    private int last;
+    private int lastFound;
 
     /**
      * Adds a newly authorized worker.
      *
      * @param user the name as the miner sent it, which its shares use even if the pool's name for the worker differs
      */
-    void add(String user, Worker worker, GuardedWorker hand) {
-        entries.add(new Entry(user.getBytes(StandardCharsets.UTF_8), worker, hand));
+    void add(String user, Worker worker, GuardedWorker guarded) {
+        entries.add(new Entry(user.getBytes(StandardCharsets.UTF_8), worker, guarded));
     }
 
     /**
@@ -35,10 +35,10 @@ final class AuthorizedWorkers {
     Worker find(byte[] bytes, int from, int to) {
         int count = entries.size();
         for (int i = 0; i < count; i++) {
-            int candidate = last + i < count ? last + i : last + i - count;
+            int candidate = lastFound + i < count ? lastFound + i : lastFound + i - count;
             byte[] name = entries.get(candidate).name;
             if (Arrays.equals(name, 0, name.length, bytes, from, to)) {
-                last = candidate;
+                lastFound = candidate;
                 return entries.get(candidate).worker;
             }
         }
@@ -46,16 +46,16 @@ final class AuthorizedWorkers {
     }
 
     /** Returns the index of the most recently found worker. An index is stable for the life of the connection. */
-    int place() {
-        return last;
+    int lastFoundIndex() {
+        return lastFound;
     }
 
     /** Returns the guard's handle for the worker at the given index. */
-    GuardedWorker guarded(int place) {
-        return entries.get(place).guarded;
+    GuardedWorker guarded(int index) {
+        return entries.get(index).guarded;
     }
 
-    boolean knows(String name) {
+    boolean contains(String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         return find(bytes, 0, bytes.length) != null;
     }

@@ -19,8 +19,8 @@ final class EncodedJob extends LoopJob {
 
     private final ByteBufAllocator allocator;
     private final int maxLines;
-    private final Map<JobVariant, ByteBuf> plain = new ConcurrentHashMap<>();
-    private final Map<JobVariant, ByteBuf> clean = new ConcurrentHashMap<>();
+    private final Map<JobVariant, ByteBuf> plainLines = new ConcurrentHashMap<>();
+    private final Map<JobVariant, ByteBuf> cleanLines = new ConcurrentHashMap<>();
 
     EncodedJob(MiningJob job, ByteBufAllocator allocator, int maxLines) {
         super(job);
@@ -34,7 +34,7 @@ final class EncodedJob extends LoopJob {
 
     /** Returns a retained view of the line. Writing it to a socket releases it. */
     ByteBuf line(JobVariant variant, boolean isClean) {
-        Map<JobVariant, ByteBuf> lines = isClean ? clean : plain;
+        Map<JobVariant, ByteBuf> lines = isClean ? cleanLines : plainLines;
         ByteBuf line = lines.get(variant);
         if (line == null) {
             if (lines.size() >= maxLines) {
@@ -52,7 +52,7 @@ final class EncodedJob extends LoopJob {
 
     @Override
     protected void deallocate() {
-        plain.values().forEach(ByteBuf::release);
-        clean.values().forEach(ByteBuf::release);
+        plainLines.values().forEach(ByteBuf::release);
+        cleanLines.values().forEach(ByteBuf::release);
     }
 }

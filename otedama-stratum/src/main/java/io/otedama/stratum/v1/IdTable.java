@@ -39,7 +39,7 @@ final class IdTable {
 
     /** Returns the token for an id. Call {@link #release} once the response has been written. */
     long token(RequestId id, byte[] line) {
-        return id.odd ? keep(line, id.from, id.to) : id.value;
+        return id.opaque ? store(line, id.from, id.to) : id.value;
     }
 
     /**
@@ -47,26 +47,26 @@ final class IdTable {
      *
      * @return the position after it
      */
-    int write(long token, byte[] target, int at) {
-        if (!isKept(token)) {
-            return Ascii.decimal(token, target, at);
+    int write(long token, byte[] target, int offset) {
+        if (!isStored(token)) {
+            return Ascii.writeDecimal(token, target, offset);
         }
         Slot slot = slots.get((int) (token - FIRST_SLOT));
-        System.arraycopy(slot.id, 0, target, at, slot.length);
-        return at + slot.length;
+        System.arraycopy(slot.id, 0, target, offset, slot.length);
+        return offset + slot.length;
     }
 
     void release(long token) {
-        if (isKept(token)) {
+        if (isStored(token)) {
             free.addInt((int) (token - FIRST_SLOT));
         }
     }
 
-    private boolean isKept(long token) {
+    private boolean isStored(long token) {
         return token >= FIRST_SLOT && token < FIRST_SLOT + slots.size();
     }
 
-    private long keep(byte[] line, int from, int to) {
+    private long store(byte[] line, int from, int to) {
         if (isFull()) {
             throw new IllegalStateException("id table is full");
         }
@@ -74,13 +74,13 @@ final class IdTable {
             free.addInt(slots.size());
             slots.add(new Slot());
         }
-        int place = free.popInt();
-        Slot slot = slots.get(place);
+        int index = free.popInt();
+        Slot slot = slots.get(index);
         slot.length = to - from;
         if (slot.id.length < slot.length) {
             slot.id = new byte[slot.length];
         }
         System.arraycopy(line, from, slot.id, 0, slot.length);
-        return FIRST_SLOT + place;
+        return FIRST_SLOT + index;
     }
 }

@@ -16,20 +16,20 @@ final class RequestId {
      */
     long value = IdTable.NO_ID;
 
-    boolean odd;
+    boolean opaque;
     int from;
     int to;
 
     void clear() {
         value = IdTable.NO_ID;
-        odd = false;
+        opaque = false;
     }
 
     /** Reads the id, a JSON number or string, from the range [start, end) of the line. */
     void set(byte[] line, int start, int end) {
         from = start;
         to = end;
-        odd = !isPlain(line);
+        opaque = !isPlain(line);
     }
 
     private boolean isPlain(byte[] line) {

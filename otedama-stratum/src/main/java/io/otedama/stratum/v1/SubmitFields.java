@@ -25,20 +25,20 @@ final class SubmitFields {
     static final int NONCE = 4;
     static final int VERSION = 5;
 
-    static final int MIN = 5;
-    static final int MAX = 6;
+    static final int MIN_PARAMS = 5;
+    static final int MAX_PARAMS = 6;
 
     private static final int UINT32_DIGITS = 8;
     private static final int MAX_EXTRANONCE2_BYTES = 8;
     private static final int MAX_JOB_DIGITS = 15;
 
-    private static final byte[] BAD_EXTRANONCE2 = V1Replies.other("extranonce2 must be 1 to 8 bytes of hex");
-    private static final byte[] BAD_NTIME = V1Replies.other("ntime must be 8 hex digits");
-    private static final byte[] BAD_NONCE = V1Replies.other("nonce must be 1 to 8 hex digits");
-    private static final byte[] BAD_VERSION = V1Replies.other("version bits must be 8 hex digits");
+    private static final byte[] BAD_EXTRANONCE2 = V1Replies.otherError("extranonce2 must be 1 to 8 bytes of hex");
+    private static final byte[] BAD_NTIME = V1Replies.otherError("ntime must be 8 hex digits");
+    private static final byte[] BAD_NONCE = V1Replies.otherError("nonce must be 1 to 8 hex digits");
+    private static final byte[] BAD_VERSION = V1Replies.otherError("version bits must be 8 hex digits");
 
-    private final int[] from = new int[MAX];
-    private final int[] to = new int[MAX];
+    private final int[] from = new int[MAX_PARAMS];
+    private final int[] to = new int[MAX_PARAMS];
     private byte[] bytes = new byte[0];
     int count;
 
@@ -105,12 +105,12 @@ final class SubmitFields {
         return number;
     }
 
-    private boolean isHex(int field, int leastDigits, int mostDigits) {
-        boolean fits = length(field) >= leastDigits && length(field) <= mostDigits;
-        for (int i = from[field]; fits && i < to[field]; i++) {
-            fits = Ascii.hexDigit(bytes[i]) >= 0;
+    private boolean isHex(int field, int minDigits, int maxDigits) {
+        boolean valid = length(field) >= minDigits && length(field) <= maxDigits;
+        for (int i = from[field]; valid && i < to[field]; i++) {
+            valid = Ascii.hexDigit(bytes[i]) >= 0;
         }
-        return fits;
+        return valid;
     }
 
     private long hex(int field) {

@@ -22,8 +22,8 @@ final class SubmitScanner {
     private final int maxIdBytes;
     private byte[] line = new byte[0];
     private int length;
-    private int at;
-    private int seen;
+    private int position;
+    private int seenKeys;
 
     SubmitScanner(int maxIdBytes) {
         this.maxIdBytes = maxIdBytes;
@@ -38,96 +38,97 @@ final class SubmitScanner {
     boolean scan(byte[] bytes, int size, RequestId id, SubmitFields fields) {
         line = bytes;
         length = size;
-        at = 0;
-        seen = 0;
+        position = 0;
+        seenKeys = 0;
         id.clear();
         fields.clear(bytes);
-        if (!take('{')) {
+        if (!consume('{')) {
             return false;
         }
         do {
-            if (!member(id, fields)) {
+            if (!scanMember(id, fields)) {
                 return false;
             }
-        } while (take(','));
-        if (!take('}')) {
+        } while (consume(','));
+        if (!consume('}')) {
             return false;
         }
         skipSpace();
-        return at == length && (seen & (SEEN_METHOD | SEEN_PARAMS)) == (SEEN_METHOD | SEEN_PARAMS);
+        return position == length && (seenKeys & (SEEN_METHOD | SEEN_PARAMS)) == (SEEN_METHOD | SEEN_PARAMS);
     }
 
-    private boolean member(RequestId id, SubmitFields fields) {
-        int key = string();
-        int keyEnd = at - 1;
-        if (key < 0 || !take(':')) {
+    private boolean scanMember(RequestId id, SubmitFields fields) {
+        int key = scanString();
+        int keyEnd = position - 1;
+        if (key < 0 || !consume(':')) {
             return false;
         }
-        if (is(key, keyEnd, PARAMS)) {
-            return once(SEEN_PARAMS) && params(fields);
+        if (rangeEquals(key, keyEnd, PARAMS)) {
+            return markSeen(SEEN_PARAMS) && scanParams(fields);
         }
-        if (is(key, keyEnd, ID)) {
-            return once(SEEN_ID) && id(id);
+        if (rangeEquals(key, keyEnd, ID)) {
+            return markSeen(SEEN_ID) && scanId(id);
         }
-        int value = string();
-        if (is(key, keyEnd, METHOD)) {
-            return once(SEEN_METHOD) && value >= 0 && is(value, at - 1, SUBMIT);
+        int value = scanString();
+        if (rangeEquals(key, keyEnd, METHOD)) {
+            return markSeen(SEEN_METHOD) && value >= 0 && rangeEquals(value, position - 1, SUBMIT);
         }
         return value >= 0;
     }
 
-    private boolean once(int bit) {
-        boolean first = (seen & bit) == 0;
-        seen |= bit;
+    private boolean markSeen(int bit) {
+        boolean first = (seenKeys & bit) == 0;
+        seenKeys |= bit;
         return first;
     }
 
-    private boolean params(SubmitFields fields) {
-        if (!take('[')) {
+    private boolean scanParams(SubmitFields fields) {
+        if (!consume('[')) {
             return false;
         }
         do {
-            int start = string();
-            if (start < 0 || fields.count == SubmitFields.MAX) {
+            int start = scanString();
+            if (start < 0 || fields.count == SubmitFields.MAX_PARAMS) {
                 return false;
             }
-            fields.add(start, at - 1);
-        } while (take(','));
-        return take(']') && fields.count >= SubmitFields.MIN;
+            fields.add(start, position - 1);
+        } while (consume(','));
+        return consume(']') && fields.count >= SubmitFields.MIN_PARAMS;
     }
 
-    private boolean id(RequestId id) {
+    private boolean scanId(RequestId id) {
         skipSpace();
-        int start = at;
-        if (at < length && line[at] == '"') {
-            if (string() < 0) {
+        int start = position;
+        if (position < length && line[position] == '"') {
+            if (scanString() < 0) {
                 return false;
             }
-        } else if (at < length && line[at] == 'n') {
-            at = Math.min(length, at + NULL.length);
-            return is(start, at, NULL);
-        } else if (!integer()) {
+        } else if (position < length && line[position] == 'n') {
+            position = Math.min(length, position + NULL.length);
+            return rangeEquals(start, position, NULL);
+        } else if (!scanInteger()) {
             return false;
         }
-        if (at - start > maxIdBytes) {
+        if (position - start > maxIdBytes) {
             return false;
         }
-        id.set(line, start, at);
+        id.set(line, start, position);
         return true;
     }
 
-    private boolean integer() {
-        int start = at;
-        if (at < length && line[at] == '-') {
-            at++;
+    private boolean scanInteger() {
+        int start = position;
+        if (position < length && line[position] == '-') {
+            position++;
         }
-        int first = at;
-        while (at < length && line[at] >= '0' && line[at] <= '9') {
-            at++;
+        int first = position;
+        while (position < length && line[position] >= '0' && line[position] <= '9') {
+            position++;
         }
-        boolean ended = at < length && (line[at] == ',' || line[at] == '}' || line[at] == ' ' || line[at] == '\t');
-        boolean leadingZero = at - first > 1 && line[first] == '0';
-        return ended && at > first && !leadingZero && at - start <= RequestId.MAX_PLAIN_DIGITS + 1;
+        boolean terminated = position < length
+                && (line[position] == ',' || line[position] == '}' || line[position] == ' ' || line[position] == '\t');
+        boolean leadingZero = position - first > 1 && line[first] == '0';
+        return terminated && position > first && !leadingZero && position - start <= RequestId.MAX_PLAIN_DIGITS + 1;
     }
 
     /**
@@ -135,13 +136,13 @@ final class SubmitScanner {
      *
      * @return the offset of its text, or -1 if there is no such string
      */
-    private int string() {
-        if (!take('"')) {
+    private int scanString() {
+        if (!consume('"')) {
             return -1;
         }
-        int start = at;
-        while (at < length) {
-            byte c = line[at++];
+        int start = position;
+        while (position < length) {
+            byte c = line[position++];
             if (c == '"') {
                 return start;
             }
@@ -152,22 +153,22 @@ final class SubmitScanner {
         return -1;
     }
 
-    private boolean take(char expected) {
+    private boolean consume(char expected) {
         skipSpace();
-        if (at < length && line[at] == expected) {
-            at++;
+        if (position < length && line[position] == expected) {
+            position++;
             return true;
         }
         return false;
     }
 
     private void skipSpace() {
-        while (at < length && (line[at] == ' ' || line[at] == '\t')) {
-            at++;
+        while (position < length && (line[position] == ' ' || line[position] == '\t')) {
+            position++;
         }
     }
 
-    private boolean is(int start, int end, byte[] word) {
+    private boolean rangeEquals(int start, int end, byte[] word) {
         return Arrays.equals(line, start, end, word, 0, word.length);
     }
 }

@@ -46,19 +46,19 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     /** The engine's session for this miner; null until a request needs it. */
     private @Nullable MinerSession session;
 
-    private boolean understood;
+    private boolean sawValidRequest;
     private boolean subscribed;
     private boolean started;
     private String remark = "";
     private String lastUser = "";
-    private long lastJob = -1;
+    private long lastJobNumber = -1;
 
     V1Connection(V1Loop loop, Channel channel, InetAddress address, PortDifficulty port, V1Outbound out) {
         super(loop, channel, address, out);
-        StratumLimits limits = loop.terms().limits();
+        StratumLimits limits = loop.context().limits();
         this.loop = loop;
         this.out = out;
-        this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.line);
+        this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.lineBuffer);
         this.port = port;
         this.shares = new V1Shares(loop, out, workers, this);
     }
@@ -70,8 +70,8 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         LineDecoder.Outcome outcome = bytes == null ? decoder.resume(this) : decoder.feed(bytes, this);
         if (outcome != LineDecoder.Outcome.OK && !isClosing()) {
             guard().logRejection("a request exceeds maxLineBytes or maxPendingInboundBytes");
-            guard().misbehaved(Misbehaviour.OVERSIZED);
-            malformed(
+            guard().reportMisbehaviour(Misbehaviour.OVERSIZED);
+            rejectMalformed(
                     IdTable.NO_ID, outcome == LineDecoder.Outcome.LINE_TOO_LONG ? "line is too long" : "too much data");
             drop();
         }
@@ -98,10 +98,10 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
             }
         }
         if (problem != null) {
-            malformed(token, problem);
+            rejectMalformed(token, problem);
         } else {
-            understood = true;
-            if (!request.isAnswer()) {
+            sawValidRequest = true;
+            if (!request.isResponse()) {
                 handle(request, token);
             }
         }
@@ -109,20 +109,20 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     private void submit(long token) {
-        understood = true;
+        sawValidRequest = true;
         shares.submit(subscribed ? session : null, token);
     }
 
-    private void malformed(long token, String problem) {
-        byte[] reply = V1Replies.other(problem);
+    private void rejectMalformed(long token, String problem) {
+        byte[] reply = V1Replies.otherError(problem);
         if (token == IdTable.NO_ID) {
             out.replyWithoutId(reply);
         } else {
             out.reply(token, reply);
         }
-        if (!understood && problem.equals(V1RequestParser.NOT_AN_OBJECT)) {
+        if (!sawValidRequest && problem.equals(V1RequestParser.NOT_AN_OBJECT)) {
             // This is a misconfigured miner, which protocol detection has already logged. The guard does not count it.
-            loop.terms().metrics().malformed.increment();
+            loop.context().metrics().malformed.increment();
             drop();
         } else {
             guard().strike();
@@ -155,7 +155,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
      * its jobs.
      */
     @Override
-    protected boolean mayBeSilent() {
+    protected boolean mayBeIdle() {
         return started;
     }
 
@@ -173,7 +173,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     @Override
     public void onVerdictsDelivered() {
-        settle();
+        flushAndResume();
     }
 
     // ---- methods
@@ -181,11 +181,14 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     private void handle(V1Request request, long token) {
         String method = request.method();
         switch (method) {
-            case "mining.configure" -> withSession(token, opened -> configure(opened, request.params(), token));
-            case "mining.subscribe" -> withSession(token, opened -> subscribe(opened, request, token));
-            case "mining.authorize" -> withSession(token, opened -> authorize(opened, request, token));
+            case "mining.configure" ->
+                withSession(token, activeSession -> configure(activeSession, request.params(), token));
+            case "mining.subscribe" -> withSession(token, activeSession -> subscribe(activeSession, request, token));
+            case "mining.authorize" -> withSession(token, activeSession -> authorize(activeSession, request, token));
             case "mining.suggest_difficulty" ->
-                withSession(token, opened -> suggest(opened, request.params().path(0), token));
+                withSession(
+                        token,
+                        activeSession -> suggest(activeSession, request.params().path(0), token));
             case "mining.extranonce.subscribe" -> out.reply(token, V1Replies.TRUE);
             case "mining.get_transactions" ->
                 out.reply(token, isBlockEmpty() ? V1Replies.EMPTY_LIST : V1Replies.NOT_LISTED);
@@ -193,7 +196,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
             default -> {
                 if (method.startsWith(SUGGEST_PREFIX) && method.endsWith(")")) {
                     String value = method.substring(SUGGEST_PREFIX.length(), method.length() - 1);
-                    withSession(token, opened -> suggest(opened, TextNode.valueOf(value.trim()), token));
+                    withSession(token, activeSession -> suggest(activeSession, TextNode.valueOf(value.trim()), token));
                 } else {
                     out.reply(token, V1Replies.NO_SUCH_METHOD);
                 }
@@ -205,87 +208,88 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
      * Runs a request handler with the engine's session, opening it on first use. Closes the connection if the pool
      * accepts no more sessions.
      */
-    private void withSession(long token, Consumer<MinerSession> method) {
+    private void withSession(long token, Consumer<MinerSession> handler) {
         if (session == null) {
             session = loop.lane().connect(this, port);
         }
         if (session == null) {
             guard().logRejection("the pool is stopping or has no free extranonce1");
             out.reply(token, V1Replies.POOL_FULL);
-            loop.terms().metrics().refused.increment();
+            loop.context().metrics().rejected.increment();
             drop();
         } else {
-            method.accept(session);
+            handler.accept(session);
         }
     }
 
-    private void configure(MinerSession opened, JsonNode params, long token) {
+    private void configure(MinerSession activeSession, JsonNode params, long token) {
         if (!params.path(0).isArray()) {
-            out.reply(token, V1Replies.other("configure needs a list of extensions"));
+            out.reply(token, V1Replies.otherError("configure needs a list of extensions"));
             guard().strike();
             return;
         }
-        V1Extensions extensions = new V1Extensions(opened);
-        out.reply(token, V1Replies.result(extensions.agree(params.path(0), params.path(1))));
+        V1Extensions extensions = new V1Extensions(activeSession);
+        out.reply(token, V1Replies.result(extensions.negotiate(params.path(0), params.path(1))));
         if (extensions.versionMask() != 0) {
-            out.line(NotifyEncoder.versionMask(extensions.versionMask()));
+            out.write(NotifyEncoder.versionMask(extensions.versionMask()));
         }
     }
 
-    private void subscribe(MinerSession opened, V1Request request, long token) {
-        opened.identify(request.text(0));
-        int extranonce2Size = opened.firmware().extranonce2Bytes(opened.extranonce2Size());
-        String extranonce1 = HexFormat.of().toHexDigits(opened.extranonce1(), 2 * opened.extranonce1Size())
-                + "00".repeat(opened.extranonce2Size() - extranonce2Size);
+    private void subscribe(MinerSession activeSession, V1Request request, long token) {
+        activeSession.identify(request.text(0));
+        int extranonce2Size = activeSession.firmware().extranonce2Bytes(activeSession.extranonce2Size());
+        String extranonce1 =
+                HexFormat.of().toHexDigits(activeSession.extranonce1(), 2 * activeSession.extranonce1Size())
+                        + "00".repeat(activeSession.extranonce2Size() - extranonce2Size);
         out.reply(token, V1Replies.subscribed(extranonce1, extranonce2Size));
         subscribed = true;
         startIfReady();
     }
 
-    private void authorize(MinerSession opened, V1Request request, long token) {
-        String refusal = login(opened, request.text(0), request.text(1));
-        out.reply(token, refusal == null ? V1Replies.TRUE : V1Replies.workerRefused(refusal));
-        if (refusal == null) {
+    private void authorize(MinerSession activeSession, V1Request request, long token) {
+        String rejection = login(activeSession, request.text(0), request.text(1));
+        out.reply(token, rejection == null ? V1Replies.TRUE : V1Replies.loginRejected(rejection));
+        if (rejection == null) {
             startIfReady();
         }
     }
 
     /** Logs a worker in. Returns the reason for rejecting it, or null on success. */
-    private @Nullable String login(MinerSession opened, String user, String password) {
+    private @Nullable String login(MinerSession activeSession, String user, String password) {
         PeerGuard guard = guard();
-        int maxWorkers = loop.terms().limits().maxWorkers();
-        if (workers.count() >= maxWorkers && !workers.knows(user)) {
-            return logged(user, "more than " + maxWorkers + " workers on one connection");
+        int maxWorkers = loop.context().limits().maxWorkers();
+        if (workers.count() >= maxWorkers && !workers.contains(user)) {
+            return logRejectedLogin(user, "more than " + maxWorkers + " workers on one connection");
         }
-        PeerGuard.Login login = guard.login(opened, user, password);
+        PeerGuard.Login login = guard.login(activeSession, user, password);
         if (!(login instanceof PeerGuard.Admitted admitted)) {
-            return ((PeerGuard.Refused) login).reason();
+            return ((PeerGuard.Rejected) login).reason();
         }
         EncodedJob job = loop.currentJob();
-        String tooLarge = subscribed && job != null ? opened.refusalOf(job.job()) : null;
-        if (tooLarge != null || workers.knows(user)) {
+        String tooLarge = subscribed && job != null ? activeSession.refusalOf(job.job()) : null;
+        if (tooLarge != null || workers.contains(user)) {
             guard.forget(admitted.guarded());
-            return tooLarge == null ? null : logged(user, tooLarge);
+            return tooLarge == null ? null : logRejectedLogin(user, tooLarge);
         }
         workers.add(user, admitted.worker(), admitted.guarded());
         lastUser = user;
-        remark = opened.remark();
+        remark = activeSession.remark();
         return null;
     }
 
-    private String logged(String user, String refusal) {
-        guard().logRefusal(user, refusal);
-        return refusal;
+    private String logRejectedLogin(String user, String rejection) {
+        guard().logRejectedLogin(user, rejection);
+        return rejection;
     }
 
-    private void suggest(MinerSession opened, JsonNode value, long token) {
+    private void suggest(MinerSession activeSession, JsonNode value, long token) {
         Difficulty suggested = V1Request.difficulty(value);
         if (suggested == null) {
-            out.reply(token, V1Replies.other("difficulty must be a number greater than 0"));
+            out.reply(token, V1Replies.otherError("difficulty must be a number greater than 0"));
             guard().strike();
             return;
         }
-        opened.suggestDifficulty(suggested);
+        activeSession.suggestDifficulty(suggested);
         out.reply(token, V1Replies.TRUE);
     }
 
@@ -303,7 +307,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
      */
     private void sendRemark() {
         if (started && !remark.isEmpty()) {
-            out.line(NotifyEncoder.message(remark));
+            out.write(NotifyEncoder.message(remark));
             remark = "";
         }
     }
@@ -316,11 +320,11 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
      * for the job after that, so it would start the next job with the old difficulty.
      */
     @Override
-    protected void breakSilence() {
+    protected void sendKeepAlive() {
         ShareTarget target = session == null ? null : session.currentTarget();
         if (session != null && target != null) {
             int mask = session.versionMask();
-            out.line(mask == 0 ? NotifyEncoder.difficulty(target.difficulty()) : NotifyEncoder.versionMask(mask));
+            out.write(mask == 0 ? NotifyEncoder.difficulty(target.difficulty()) : NotifyEncoder.versionMask(mask));
         }
     }
 
@@ -338,7 +342,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     @Override
     protected boolean wants(EncodedJob job) {
-        return started && session != null && job.isWantedBy(session, lastJob);
+        return started && session != null && job.isWantedBy(session, lastJobNumber);
     }
 
     @Override
@@ -349,30 +353,30 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         MiningJob job = encoded.job();
         String tooLarge = session.refusalOf(job);
         if (tooLarge != null) {
-            out.line(NotifyEncoder.message(tooLarge));
-            guard().logRefusal(lastUser, tooLarge);
+            out.write(NotifyEncoder.message(tooLarge));
+            guard().logRejectedLogin(lastUser, tooLarge);
             drop();
             return;
         }
-        boolean clean = lastJob < 0 || newBlock;
-        if (lastJob < 0 && session.versionMask() != 0) {
+        boolean clean = lastJobNumber < 0 || newBlock;
+        if (lastJobNumber < 0 && session.versionMask() != 0) {
             // Some firmware needs this notification in addition to the mining.configure response.
-            out.line(NotifyEncoder.versionMask(session.versionMask()));
+            out.write(NotifyEncoder.versionMask(session.versionMask()));
         }
         boolean changed = session.assign(job);
         ShareTarget target = session.currentTarget();
         if (changed && target != null) {
-            out.line(NotifyEncoder.difficulty(target.difficulty()));
+            out.write(NotifyEncoder.difficulty(target.difficulty()));
         }
-        out.shared(encoded.line(job.variant(session.clientClass(), session.owner()), clean));
-        lastJob = job.number();
+        out.writeShared(encoded.line(job.variant(session.clientClass(), session.owner()), clean));
+        lastJobNumber = job.number();
     }
 
     // ---- the guard
 
     @Override
     protected void reconnect(@Nullable GuardedWorker culprit) {
-        out.line(NotifyEncoder.reconnect());
+        out.write(NotifyEncoder.reconnect());
         if (session != null && !session.reconnectsWhenAsked()) {
             drop();
         }
@@ -380,7 +384,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     @Override
     protected void warn() {
-        out.line(NotifyEncoder.message(PeerGuard.WARNING));
+        out.write(NotifyEncoder.message(PeerGuard.WARNING));
     }
 
     @Override
@@ -397,7 +401,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     @Override
-    protected boolean isAmidMessage() {
+    protected boolean hasPartialMessage() {
         return decoder.pendingBytes() > 0;
     }
 

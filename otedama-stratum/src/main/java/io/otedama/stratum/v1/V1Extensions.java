@@ -35,11 +35,11 @@ final class V1Extensions {
      * @param options their parameters
      * @return the result as JSON
      */
-    String agree(JsonNode names, JsonNode options) {
+    String negotiate(JsonNode names, JsonNode options) {
         for (int i = 0; i < names.size() && i < MAX_EXTENSIONS; i++) {
             String name = names.get(i).asText("");
             if (name.length() <= MAX_NAME_CHARS) {
-                agree(name, options);
+                negotiate(name, options);
             }
         }
         return Ascii.json(result);
@@ -54,16 +54,16 @@ final class V1Extensions {
         return session.currentTarget() == null ? 0 : versionMask;
     }
 
-    private void agree(String name, JsonNode options) {
+    private void negotiate(String name, JsonNode options) {
         switch (name) {
-            case "version-rolling" -> versionRolling(options.path("version-rolling.mask"));
-            case "minimum-difficulty" -> minimumDifficulty(options.path("minimum-difficulty.value"));
+            case "version-rolling" -> negotiateVersionRolling(options.path("version-rolling.mask"));
+            case "minimum-difficulty" -> negotiateMinimumDifficulty(options.path("minimum-difficulty.value"));
             case "subscribe-extranonce", "info" -> result.put(name, true);
             default -> result.put(name, false);
         }
     }
 
-    private void versionRolling(JsonNode mask) {
+    private void negotiateVersionRolling(JsonNode mask) {
         String text = mask.asText("");
         Integer minerMask = text.isEmpty() ? Integer.valueOf(ALL_BITS) : Ascii.hexWord(text);
         if (minerMask == null) {
@@ -78,7 +78,7 @@ final class V1Extensions {
         }
     }
 
-    private void minimumDifficulty(JsonNode value) {
+    private void negotiateMinimumDifficulty(JsonNode value) {
         if (V1Request.number(value) == null) {
             result.put("minimum-difficulty", "value must be a number");
             return;

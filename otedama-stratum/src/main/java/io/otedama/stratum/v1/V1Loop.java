@@ -8,7 +8,7 @@ import io.otedama.stratum.transport.StratumLimits;
 
 /** The Stratum V1 state of one event loop, including the decoding buffers that its connections share. */
 final class V1Loop extends MinerLoop<EncodedJob> {
-    final byte[] line;
+    final byte[] lineBuffer;
     final byte[] replyHead;
     final RequestId id = new RequestId();
     final SubmitFields fields = new SubmitFields();
@@ -16,10 +16,10 @@ final class V1Loop extends MinerLoop<EncodedJob> {
     final SubmitScanner scanner;
     final V1RequestParser parser;
 
-    V1Loop(EventLoop eventLoop, ServerContext terms) {
-        super(eventLoop, terms);
-        StratumLimits limits = terms.limits();
-        line = new byte[limits.maxLineBytes()];
+    V1Loop(EventLoop eventLoop, ServerContext context) {
+        super(eventLoop, context);
+        StratumLimits limits = context.limits();
+        lineBuffer = new byte[limits.maxLineBytes()];
         replyHead = new byte[V1Replies.HEAD.length + Math.max(limits.maxIdBytes(), Long.BYTES * 3)];
         scanner = new SubmitScanner(limits.maxIdBytes());
         parser = new V1RequestParser(limits.maxIdBytes());

@@ -10,7 +10,7 @@ final class V1Outbound extends Outbound {
     private final byte[] scratch;
 
     V1Outbound(Channel channel, V1Loop loop) {
-        this(channel, new IdTable(loop.terms().limits().maxOddIds()), loop.replyHead);
+        this(channel, new IdTable(loop.context().limits().maxOddIds()), loop.replyHead);
     }
 
     V1Outbound(Channel channel, IdTable ids, byte[] scratch) {
@@ -36,20 +36,20 @@ final class V1Outbound extends Outbound {
         byte[] head = V1Replies.HEAD;
         System.arraycopy(head, 0, scratch, 0, head.length);
         int length = ids.write(token, scratch, head.length);
-        ByteBuf out = gathered();
+        ByteBuf out = buffer();
         out.writeBytes(scratch, 0, length);
         out.writeBytes(rest);
     }
 
     /** Writes the response to a line whose id could not be parsed. */
     void replyWithoutId(byte[] rest) {
-        line(V1Replies.HEAD);
-        line(V1Replies.NULL_ID);
-        line(rest);
+        write(V1Replies.HEAD);
+        write(V1Replies.NULL_ID);
+        write(rest);
     }
 
     /** Appends the bytes unchanged. */
-    void line(byte[] bytes) {
-        gathered().writeBytes(bytes);
+    void write(byte[] bytes) {
+        buffer().writeBytes(bytes);
     }
 }

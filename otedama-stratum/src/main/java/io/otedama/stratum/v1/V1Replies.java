@@ -26,11 +26,11 @@ public final class V1Replies {
      * Sent instead of an empty list if the block has transactions: bfgminer checks the list against the merkle branch
      * and would treat it as false.
      */
-    static final byte[] NOT_LISTED = other("transactions are not listed");
+    static final byte[] NOT_LISTED = otherError("transactions are not listed");
 
     public static final byte[] PONG = result("\"pong\"");
     public static final byte[] NO_SUCH_METHOD = error(METHOD_NOT_FOUND, "method not found");
-    static final byte[] POOL_FULL = other("pool accepts no more connections");
+    static final byte[] POOL_FULL = otherError("pool accepts no more connections");
 
     /** The maximum length of the reason sent to a rejected worker. */
     static final int MAX_REASON_CHARS = 256;
@@ -52,7 +52,7 @@ public final class V1Replies {
     }
 
     /** Encodes an error with the generic code 20. */
-    public static byte[] other(String message) {
+    public static byte[] otherError(String message) {
         return error(OTHER, message);
     }
 
@@ -63,7 +63,7 @@ public final class V1Replies {
     }
 
     /** Encodes the response to a rejected login, truncating a long reason. */
-    static byte[] workerRefused(String reason) {
+    static byte[] loginRejected(String reason) {
         boolean fits = reason.length() <= MAX_REASON_CHARS;
         return error(UNAUTHORIZED, fits ? reason : reason.substring(0, MAX_REASON_CHARS));
     }

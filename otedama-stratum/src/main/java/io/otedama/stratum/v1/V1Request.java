@@ -23,7 +23,7 @@ record V1Request(String method, JsonNode params, @Nullable String problem) {
     }
 
     /** Returns whether the line is a response. The pool sends no requests, so it ignores responses. */
-    boolean isAnswer() {
+    boolean isResponse() {
         return method.isEmpty() && problem == null;
     }
 

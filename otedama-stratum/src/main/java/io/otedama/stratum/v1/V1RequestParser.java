@@ -39,7 +39,7 @@ final class V1RequestParser {
             return V1Request.malformed(NOT_AN_OBJECT);
         }
         try (JsonParser parser = JSON.getFactory().createParser(line, 0, length)) {
-            return request(parser, line, id);
+            return parseRequest(parser, line, id);
         } catch (IOException | RuntimeException e) {
             // Jackson's message quotes the line, so it is not sent to the client.
             return V1Request.malformed("not valid JSON");
@@ -63,20 +63,20 @@ final class V1RequestParser {
         return first < length && line[first] == '{';
     }
 
-    private V1Request request(JsonParser parser, byte[] line, RequestId id) throws IOException {
+    private V1Request parseRequest(JsonParser parser, byte[] line, RequestId id) throws IOException {
         parser.nextToken();
         String method = null;
         JsonNode params = MissingNode.getInstance();
-        boolean answer = false;
+        boolean isResponse = false;
         String problem = null;
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String key = parser.currentName();
             JsonToken value = parser.nextToken();
             switch (key) {
-                case "id" -> problem = id(parser, value, line, id);
+                case "id" -> problem = parseId(parser, value, line, id);
                 case "method" -> method = value == JsonToken.VALUE_STRING ? parser.getText() : null;
                 case "params" -> params = JSON.readTree(parser);
-                case "result", "error" -> answer = true;
+                case "result", "error" -> isResponse = true;
                 default -> {}
             }
             parser.skipChildren();
@@ -88,12 +88,12 @@ final class V1RequestParser {
             return V1Request.malformed(problem);
         }
         if (method == null || method.isEmpty()) {
-            return new V1Request("", params, answer ? null : "method is missing");
+            return new V1Request("", params, isResponse ? null : "method is missing");
         }
         return new V1Request(method, params, null);
     }
 
-    private @Nullable String id(JsonParser parser, JsonToken value, byte[] line, RequestId id) throws IOException {
+    private @Nullable String parseId(JsonParser parser, JsonToken value, byte[] line, RequestId id) throws IOException {
         id.clear();
         if (value == JsonToken.VALUE_NULL) {
             return null;
@@ -117,10 +117,10 @@ final class V1RequestParser {
      * @return a description of the problem, or null if they are valid
      */
     static @Nullable String submitFields(JsonNode params, SubmitFields fields) {
-        if (!params.isArray() || params.size() < SubmitFields.MIN) {
+        if (!params.isArray() || params.size() < SubmitFields.MIN_PARAMS) {
             return "submit needs worker, job id, extranonce2, ntime and nonce";
         }
-        byte[][] values = new byte[Math.min(params.size(), SubmitFields.MAX)][];
+        byte[][] values = new byte[Math.min(params.size(), SubmitFields.MAX_PARAMS)][];
 
         for (int i = 0; i < values.length; i++) {
             JsonNode value = params.get(i);
@@ -131,10 +131,10 @@ final class V1RequestParser {
             values[i] = absent ? new byte[0] : value.textValue().getBytes(StandardCharsets.UTF_8);
         }
         fields.clear(ByteArrays.concat(values));
-        int at = 0;
+        int offset = 0;
         for (byte[] value : values) {
-            fields.add(at, at + value.length);
-            at += value.length;
+            fields.add(offset, offset + value.length);
+            offset += value.length;
         }
         return null;
     }

@@ -13,8 +13,8 @@ import java.util.List;
 /** Serves Stratum V1 connections on a set of event loops. */
 public final class V1Service extends LineService<EncodedJob, V1Loop> {
     /** Opens a lane into the engine for each loop. */
-    public V1Service(ServerContext terms, List<EventLoop> eventLoops) {
-        super(terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
+    public V1Service(ServerContext context, List<EventLoop> eventLoops) {
+        super(context, eventLoops, eventLoop -> new V1Loop(eventLoop, context));
     }
 
     @Override

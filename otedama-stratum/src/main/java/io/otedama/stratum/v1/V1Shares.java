@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class V1Shares {
     /** The worker index for a name that is not authorized on this connection. */
-    private static final int NOBODY = -1;
+    private static final int NO_WORKER = -1;
 
     private final V1Loop loop;
     private final V1Outbound out;
@@ -52,9 +52,9 @@ final class V1Shares {
             out.ids().release(token);
             guard.strike();
         } else if (session == null) {
-            answer(token, ShareVerdict.NOT_SUBSCRIBED);
+            respond(token, ShareVerdict.NOT_SUBSCRIBED);
         } else if (workers.count() == 0) {
-            answer(token, ShareVerdict.UNAUTHORIZED);
+            respond(token, ShareVerdict.UNAUTHORIZED);
         } else {
             submit(session, submission, token);
         }
@@ -65,12 +65,12 @@ final class V1Shares {
             // Include the zero bytes that were sent to the miner as part of extranonce1.
             submission.extranonce2Size = session.extranonce2Size();
         }
-        int place = submission.worker == null ? NOBODY : workers.place();
-        GuardedWorker worker = place == NOBODY ? null : workers.guarded(place);
+        int workerIndex = submission.worker == null ? NO_WORKER : workers.lastFoundIndex();
+        GuardedWorker worker = workerIndex == NO_WORKER ? null : workers.guarded(workerIndex);
         if (worker != null && worker.isBanned()) {
             worker.onShare(loop.nowNs());
             loop.lane().tryAsBlock(session, submission);
-            answer(token, ShareVerdict.UNAUTHORIZED);
+            respond(token, ShareVerdict.UNAUTHORIZED);
             return;
         }
         submission.token = token;
@@ -80,32 +80,32 @@ final class V1Shares {
         }
         if (verdict == ShareVerdict.PENDING) {
             inFlight.addLong(loop.nowNs());
-            inFlight.addLong(place);
+            inFlight.addLong(workerIndex);
             return;
         }
-        answer(token, verdict);
-        judge(place, verdict);
+        respond(token, verdict);
+        reportToGuard(workerIndex, verdict);
     }
 
-    private void judge(int place, ShareVerdict verdict) {
-        if (place == NOBODY) {
-            guard.misbehaved(Misbehaviour.FAILED_LOGIN);
+    private void reportToGuard(int workerIndex, ShareVerdict verdict) {
+        if (workerIndex == NO_WORKER) {
+            guard.reportMisbehaviour(Misbehaviour.FAILED_LOGIN);
         } else {
-            guard.answered(workers.guarded(place), verdict);
+            guard.onVerdict(workers.guarded(workerIndex), verdict);
         }
     }
 
     /** Handles the verdict on a pending submit. */
     void onVerdict(long token, ShareVerdict verdict) {
-        connection.onAnswered(inFlight.pollLong());
-        int place = (int) inFlight.pollLong();
-        answer(token, verdict);
-        judge(place, verdict);
+        connection.onVerdictReceived(inFlight.pollLong());
+        int workerIndex = (int) inFlight.pollLong();
+        respond(token, verdict);
+        reportToGuard(workerIndex, verdict);
     }
 
-    private void answer(long token, ShareVerdict verdict) {
+    private void respond(long token, ShareVerdict verdict) {
         out.reply(token, V1Replies.verdict(verdict));
         out.ids().release(token);
-        loop.terms().metrics().answered(verdict);
+        loop.context().metrics().recordVerdict(verdict);
     }
 }

@@ -57,15 +57,15 @@ final class ChannelJobs {
     private void repeatTarget(MiningChannel channel) {
         ShareTarget target = channel.session().currentTarget();
         if (target != null) {
-            Target inForce = target.target();
-            boolean taken = inForce.compareTo(channel.easiestTarget) <= 0;
-            out.send(new SetTarget(channel.id, taken ? inForce : channel.easiestTarget));
+            Target current = target.target();
+            boolean withinMax = current.compareTo(channel.maxTarget) <= 0;
+            out.send(new SetTarget(channel.id, withinMax ? current : channel.maxTarget));
         }
     }
 
     boolean isWanted(LoopJob job) {
         for (MiningChannel channel : channels.all()) {
-            if (!channel.passesOver(job)) {
+            if (!channel.skips(job)) {
                 return true;
             }
         }
@@ -73,7 +73,7 @@ final class ChannelJobs {
     }
 
     /** Resends a target as a keep-alive, even while a new target is waiting for its job. */
-    void breakSilence() {
+    void sendKeepAlive() {
         if (!channels.isEmpty()) {
             repeatTarget(channels.first());
         }
@@ -85,7 +85,7 @@ final class ChannelJobs {
             return;
         }
         for (MiningChannel channel : channels.all()) {
-            if (!channel.passesOver(job)) {
+            if (!channel.skips(job)) {
                 assign(channel, job.job());
                 send(channel, job.job());
             }
@@ -122,11 +122,11 @@ final class ChannelJobs {
      * written.
      */
     void send(MiningChannel channel, MiningJob job) {
-        if (channel.ownWork) {
-            channel.lastJob = job.number();
+        if (channel.selectsWork) {
+            channel.lastJobNumber = job.number();
         } else {
             write(channel.id, channel, job, minNtime(channel, job));
-            told(channel, job);
+            recordSent(channel, job);
         }
         out.seal();
     }
@@ -136,9 +136,9 @@ final class ChannelJobs {
      * within a block, and only it can lower the earliest time, as a switch between upstream pools may require.
      */
     private static boolean isNewBlockFor(MiningChannel channel, MiningJob job) {
-        Hash256 told = channel.previousBlock;
-        return told == null
-                || !job.previousBlock().equals(told)
+        Hash256 sentPreviousBlock = channel.previousBlock;
+        return sentPreviousBlock == null
+                || !job.previousBlock().equals(sentPreviousBlock)
                 || job.bits() != channel.bits
                 || Integer.toUnsignedLong(channel.minTime) - job.curTime() > MAX_TIME_LEAD_SECONDS;
     }
@@ -162,7 +162,7 @@ final class ChannelJobs {
                             jobId(job),
                             minNtime,
                             job.version(),
-                            channel.rolls(),
+                            channel.allowsVersionRolling(),
                             job.merkleBranch(),
                             variant.coinbasePrefix(),
                             variant.coinbaseSuffix())
@@ -186,8 +186,8 @@ final class ChannelJobs {
                 : Math.max(job.curTime(), Integer.toUnsignedLong(channel.minTime));
     }
 
-    private static void told(MiningChannel channel, MiningJob job) {
-        channel.lastJob = job.number();
+    private static void recordSent(MiningChannel channel, MiningJob job) {
+        channel.lastJobNumber = job.number();
         if (isNewBlockFor(channel, job)) {
             boolean sameBlock = Objects.equals(job.previousBlock(), channel.previousBlock);
             // On the same tip, older shares that are still in flight remain valid.
@@ -201,12 +201,12 @@ final class ChannelJobs {
     // ---- the group
 
     private boolean isForGroup(LoopJob job) {
-        if (standardJobsOnly || channels.size() < 2 || !job.isForEverybody()) {
+        if (standardJobsOnly || channels.size() < 2 || !job.isForAllSessions()) {
             return false;
         }
         MiningChannel first = channels.first();
         for (MiningChannel channel : channels.all()) {
-            if (channel.ownWork || channel.passesOver(job) || !isLike(channel, first, job.job())) {
+            if (channel.selectsWork || channel.skips(job) || !canShareJob(channel, first, job.job())) {
                 return false;
             }
         }
@@ -215,8 +215,8 @@ final class ChannelJobs {
 
     @SuppressWarnings(
             "ReferenceEquality") // Each variant is one object; at worst, an equal copy makes the job be sent per
-                                 // channel.
-    private static boolean isLike(MiningChannel channel, MiningChannel first, MiningJob job) {
+    // channel.
+    private static boolean canShareJob(MiningChannel channel, MiningChannel first, MiningJob job) {
         return isNewBlockFor(channel, job) == isNewBlockFor(first, job)
                 && channel.variantOf(job) == first.variantOf(job);
     }
@@ -230,7 +230,7 @@ final class ChannelJobs {
         }
         write(ChannelTable.GROUP, first, job, minNtime);
         for (MiningChannel channel : channels.all()) {
-            told(channel, job);
+            recordSent(channel, job);
         }
         out.seal();
     }

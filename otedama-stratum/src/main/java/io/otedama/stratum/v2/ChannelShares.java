@@ -29,65 +29,65 @@ final class ChannelShares {
     void submit(SubmittedShare share) {
         MiningChannel channel = channels.find(share.channelId);
         if (channel == null) {
-            refuse(share.channelId, share.sequenceNumber, ErrorCodes.INVALID_CHANNEL_ID);
+            reject(share.channelId, share.sequenceNumber, ErrorCodes.INVALID_CHANNEL_ID);
         } else if (share.isExtended != channel.extended || share.extranonceSize != channel.extranonceSize()) {
-            answer(channel, share.sequenceNumber, ShareVerdict.BAD_EXTRANONCE2);
+            respond(channel, share.sequenceNumber, ShareVerdict.BAD_EXTRANONCE2);
         } else {
             submit(channel, share);
         }
     }
 
     private void submit(MiningChannel channel, SubmittedShare share) {
-        ShareSubmission s = loop.submission;
-        int high = Math.max(0, share.extranonceSize - Long.BYTES);
-        s.extranonce2High = ByteArrays.bigEndian(share.extranonce, 0, high);
-        s.extranonce2 = ByteArrays.bigEndian(share.extranonce, high, share.extranonceSize - high);
-        s.extranonce2Size =
+        ShareSubmission submission = loop.submission;
+        int highBytes = Math.max(0, share.extranonceSize - Long.BYTES);
+        submission.extranonce2High = ByteArrays.bigEndian(share.extranonce, 0, highBytes);
+        submission.extranonce2 = ByteArrays.bigEndian(share.extranonce, highBytes, share.extranonceSize - highBytes);
+        submission.extranonce2Size =
                 share.isExtended ? share.extranonceSize : channel.session().extranonce2Size();
-        s.fixedRoot = channel.fixedRoot;
-        s.jobNumber = share.jobId;
-        s.customJob = null;
-        s.nonce = share.nonce;
-        s.ntime = share.ntime;
-        s.versionBits = share.version;
-        s.hasVersionBits = true;
-        s.isWholeVersion = true;
-        s.worker = channel.worker();
-        s.minTime = channel.minTime;
-        if ((s.jobNumber & CustomWorkIntake.ID_BIT) != 0 && !findCustomJob(channel, s)) {
-            refuse(channel.id, share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);
-            connection.guard().answered(channel.guarded(), ShareVerdict.JOB_NOT_FOUND);
+        submission.fixedRoot = channel.fixedRoot;
+        submission.jobNumber = share.jobId;
+        submission.customJob = null;
+        submission.nonce = share.nonce;
+        submission.ntime = share.ntime;
+        submission.versionBits = share.version;
+        submission.hasVersionBits = true;
+        submission.isWholeVersion = true;
+        submission.worker = channel.worker();
+        submission.minTime = channel.minTime;
+        if ((submission.jobNumber & CustomWorkIntake.ID_BIT) != 0 && !findCustomJob(channel, submission)) {
+            reject(channel.id, share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);
+            connection.guard().onVerdict(channel.guarded(), ShareVerdict.JOB_NOT_FOUND);
             return;
         }
         channel.guarded().onShare(loop.nowNs());
-        s.token = (s.jobNumber << 32) | share.sequenceNumber;
-        ShareVerdict verdict = connection.submit(channel.session(), s);
+        submission.token = (submission.jobNumber << 32) | share.sequenceNumber;
+        ShareVerdict verdict = connection.submit(channel.session(), submission);
         if (verdict == ShareVerdict.PENDING) {
             channel.inFlight.addLong(loop.nowNs());
         } else {
-            answer(channel, s.token, verdict);
+            respond(channel, submission.token, verdict);
         }
     }
 
-    private static boolean findCustomJob(MiningChannel channel, ShareSubmission s) {
-        Job job = channel.customJobs.get((int) s.jobNumber);
+    private static boolean findCustomJob(MiningChannel channel, ShareSubmission submission) {
+        Job job = channel.customJobs.get((int) submission.jobNumber);
         if (job == null) {
             return false;
         }
-        s.customJob = job;
-        s.jobNumber = job.number();
-        s.minTime = 0; // The custom job's own minimum time applies.
+        submission.customJob = job;
+        submission.jobNumber = job.number();
+        submission.minTime = 0; // The custom job's own minimum time applies.
         return true;
     }
 
     /** Handles the verdict on a pending submit. */
     void onVerdict(MiningChannel channel, long token, ShareVerdict verdict) {
-        connection.onAnswered(channel.inFlight.pollLong());
-        answer(channel, token, verdict);
+        connection.onVerdictReceived(channel.inFlight.pollLong());
+        respond(channel, token, verdict);
     }
 
-    private void answer(MiningChannel channel, long token, ShareVerdict verdict) {
-        loop.terms().metrics().answered(verdict);
+    private void respond(MiningChannel channel, long token, ShareVerdict verdict) {
+        loop.context().metrics().recordVerdict(verdict);
         long sequence = token & 0xffffffffL;
         if (verdict.isAccepted()) {
             channel.acknowledgement.add(sequence, channel.session().targetFor(token >>> 32), loop.nowNs());
@@ -95,9 +95,9 @@ final class ChannelShares {
                 acknowledge(channel);
             }
         } else {
-            refuse(channel.id, sequence, errorCode(verdict, channel.rolls()));
+            reject(channel.id, sequence, errorCode(verdict, channel.allowsVersionRolling()));
         }
-        connection.guard().answered(channel.guarded(), verdict); // This may close the channel.
+        connection.guard().onVerdict(channel.guarded(), verdict); // This may close the channel.
     }
 
     /** Acknowledges the shares that have waited long enough. Called once a second. */
@@ -116,7 +116,7 @@ final class ChannelShares {
     }
 
     /** Acknowledges a closing channel's accepted shares and stops waiting for its outstanding verdicts. */
-    void forget(MiningChannel channel) {
+    void onChannelClosed(MiningChannel channel) {
         acknowledge(channel);
         connection.forgetSubmits(channel.inFlight.size());
     }
@@ -128,7 +128,7 @@ final class ChannelShares {
         }
     }
 
-    private void refuse(long channelId, long sequence, String code) {
+    private void reject(long channelId, long sequence, String code) {
         out.send(new SubmitSharesError(channelId, sequence, code));
     }
 

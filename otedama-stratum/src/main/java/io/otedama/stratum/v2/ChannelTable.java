@@ -18,16 +18,16 @@ final class ChannelTable {
     static final long WIDE_GROUP = 2;
 
     private final Long2ObjectHashMap<MiningChannel> byId = new Long2ObjectHashMap<>();
-    private final int max;
+    private final int maxChannels;
     private long nextId = WIDE_GROUP + 1;
 
     /** @param max the maximum number of open channels */
-    ChannelTable(int max) {
-        this.max = max;
+    ChannelTable(int maxChannels) {
+        this.maxChannels = maxChannels;
     }
 
     boolean isFull() {
-        return byId.size() >= max || nextId > 0xffffffffL;
+        return byId.size() >= maxChannels || nextId > 0xffffffffL;
     }
 
     long nextId() {
@@ -44,7 +44,7 @@ final class ChannelTable {
     }
 
     /** Returns the channel with this ID, or the channels of the group with this ID, as a copy. */
-    List<MiningChannel> named(long id) {
+    List<MiningChannel> resolve(long id) {
         MiningChannel channel = find(id);
         if (channel != null) {
             return List.of(channel);

@@ -32,35 +32,36 @@ final class CustomWorkIntake {
     private final ChannelJobs channelJobs;
     private final JobTokens tokens;
     private final DeclaredJobTable declared;
-    private final @Nullable CustomJobs jobs; // Null if the pool does not accept custom jobs.
-    private @Nullable Wish ahead;
-    private long made;
+    private final @Nullable CustomJobs customJobs; // Null if the pool does not accept custom jobs.
+    private @Nullable JobRequest deferred;
+    private long jobCounter;
 
     CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels, ChannelJobs channelJobs) {
         this.tokens = loop.shared.tokens();
         this.declared = loop.shared.declarations().jobs();
-        this.jobs = loop.terms().ingress().customJobs();
-        this.log = loop.terms().log();
+        this.customJobs = loop.context().ingress().customJobs();
+        this.log = loop.context().log();
         this.out = out;
         this.channels = channels;
         this.channelJobs = channelJobs;
     }
 
-    void take(SetCustomMiningJob wish, long nowNs) {
-        List<MiningChannel> named = selecting(wish.channelId());
-        if (jobs == null) {
-            refuse(wish, ErrorCodes.JD_NOT_SUPPORTED);
-        } else if (named.isEmpty()) {
-            refuse(wish, ErrorCodes.INVALID_CHANNEL_ID);
-        } else if (!tokens.isValid(wish.miningJobToken())) {
-            refuse(wish, ErrorCodes.INVALID_MINING_JOB_TOKEN);
+    void handle(SetCustomMiningJob request, long nowNs) {
+        List<MiningChannel> targets = customJobChannels(request.channelId());
+        if (customJobs == null) {
+            reject(request, ErrorCodes.JD_NOT_SUPPORTED);
+        } else if (targets.isEmpty()) {
+            reject(request, ErrorCodes.INVALID_CHANNEL_ID);
+        } else if (!tokens.isValid(request.miningJobToken())) {
+            reject(request, ErrorCodes.INVALID_MINING_JOB_TOKEN);
         } else {
-            refuseWaiting();
-            Wish whole = new Wish(wish, work(wish), declared.find(wish.miningJobToken()), nowNs);
-            if (jobs.isAhead(whole.work)) {
-                ahead = whole;
+            rejectDeferred();
+            JobRequest jobRequest =
+                    new JobRequest(request, toCustomWork(request), declared.find(request.miningJobToken()), nowNs);
+            if (customJobs.isAhead(jobRequest.work)) {
+                deferred = jobRequest;
             } else {
-                make(whole, named, jobs);
+                createJob(jobRequest, targets, customJobs);
             }
         }
     }
@@ -71,22 +72,22 @@ final class CustomWorkIntake {
      * @return true if something was written
      */
     boolean onNewBlock() {
-        Wish waiting = ahead;
-        if (waiting == null || jobs == null || jobs.isAhead(waiting.work)) {
+        JobRequest waiting = deferred;
+        if (waiting == null || customJobs == null || customJobs.isAhead(waiting.work)) {
             return false;
         }
-        ahead = null;
-        List<MiningChannel> named = selecting(waiting.message.channelId());
-        if (!named.isEmpty()) {
-            make(waiting, named, jobs);
+        deferred = null;
+        List<MiningChannel> targets = customJobChannels(waiting.message.channelId());
+        if (!targets.isEmpty()) {
+            createJob(waiting, targets, customJobs);
         }
-        return !named.isEmpty();
+        return !targets.isEmpty();
     }
 
     /** Returns the addressed channel, or the channels of the addressed group, that mine custom jobs. */
-    private List<MiningChannel> selecting(long channelId) {
-        return channels.named(channelId).stream()
-                .filter(channel -> channel.ownWork)
+    private List<MiningChannel> customJobChannels(long channelId) {
+        return channels.resolve(channelId).stream()
+                .filter(channel -> channel.selectsWork)
                 .toList();
     }
 
@@ -95,52 +96,52 @@ final class CustomWorkIntake {
      * second.
      */
     void tick(long nowNs) {
-        if (ahead != null && nowNs - ahead.sinceNs >= MAX_WAIT_NS) {
-            refuseWaiting();
+        if (deferred != null && nowNs - deferred.sinceNs >= MAX_WAIT_NS) {
+            rejectDeferred();
         }
     }
 
-    private void refuseWaiting() {
-        if (ahead != null) {
-            refuse(ahead.message, ErrorCodes.STALE_CHAIN_TIP);
-            ahead = null;
+    private void rejectDeferred() {
+        if (deferred != null) {
+            reject(deferred.message, ErrorCodes.STALE_CHAIN_TIP);
+            deferred = null;
         }
     }
 
-    private void make(Wish wish, List<MiningChannel> named, CustomJobs factory) {
+    private void createJob(JobRequest request, List<MiningChannel> targets, CustomJobs factory) {
         try {
-            Job job = factory.make(wish.work, wish.declared);
-            long id = ID_BIT | made++; // The job has the same ID on all channels.
-            for (MiningChannel channel : named) {
+            Job job = factory.make(request.work, request.declared);
+            long id = ID_BIT | jobCounter++; // The job has the same ID on all channels.
+            for (MiningChannel channel : targets) {
                 channelJobs.assignCustom(channel, job);
                 channel.customJobs.put((int) id, job);
             }
-            out.send(new SetCustomMiningJobSuccess(wish.message.channelId(), wish.message.requestId(), id));
+            out.send(new SetCustomMiningJobSuccess(request.message.channelId(), request.message.requestId(), id));
         } catch (CustomWorkException e) {
-            refuse(wish.message, e.errorCode());
+            reject(request.message, e.errorCode());
         }
     }
 
-    private static CustomWork work(SetCustomMiningJob wish) {
+    private static CustomWork toCustomWork(SetCustomMiningJob request) {
         return new CustomWork(
-                (int) wish.version(),
-                wish.prevHash(),
-                wish.minNtime(),
-                (int) wish.nbits(),
-                (int) wish.coinbaseTxVersion(),
-                wish.coinbasePrefix(),
-                (int) wish.coinbaseTxInputNSequence(),
-                wish.coinbaseTxOutputs(),
-                (int) wish.coinbaseTxLocktime(),
-                wish.merklePath());
+                (int) request.version(),
+                request.prevHash(),
+                request.minNtime(),
+                (int) request.nbits(),
+                (int) request.coinbaseTxVersion(),
+                request.coinbasePrefix(),
+                (int) request.coinbaseTxInputNSequence(),
+                request.coinbaseTxOutputs(),
+                (int) request.coinbaseTxLocktime(),
+                request.merklePath());
     }
 
-    private void refuse(SetCustomMiningJob wish, String code) {
+    private void reject(SetCustomMiningJob request, String code) {
         log.info("custom job " + code, "rejected a custom job: " + code);
-        out.send(new SetCustomMiningJobError(wish.channelId(), wish.requestId(), code));
+        out.send(new SetCustomMiningJobError(request.channelId(), request.requestId(), code));
     }
 
-    private record Wish(
+    private record JobRequest(
             SetCustomMiningJob message,
             CustomWork work,
             @Nullable DeclaredJob declared,

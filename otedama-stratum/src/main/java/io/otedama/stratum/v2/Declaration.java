@@ -31,7 +31,7 @@ final class Declaration {
     static final int MAX_TRANSACTIONS = 16_666;
 
     final long requestId;
-    private final DeclareMiningJob wish;
+    private final DeclareMiningJob request;
     private final List<Hash256> wtxids;
     private final @Nullable TemplateTransaction[] found;
 
@@ -52,13 +52,13 @@ final class Declaration {
     DeclaredJob job;
 
     /** Whether validation by the node has been requested. Event loop only. */
-    boolean isAsked;
+    boolean validationRequested;
 
     /** Whether its fees are too high to accept unless the node verifies them. Event loop only. */
-    boolean needsNode;
+    boolean requiresValidation;
 
     /** Set once the response has been sent, so that the worker threads can skip remaining work. */
-    volatile boolean answered;
+    volatile boolean responded;
 
     enum State {
         READING,
@@ -67,20 +67,20 @@ final class Declaration {
     }
 
     /** Thrown when a declared job is rejected. */
-    static final class RefusedException extends Exception {
+    static final class RejectedException extends Exception {
         private static final long serialVersionUID = 1L;
         final String code;
 
-        RefusedException(String code, String details) {
+        RejectedException(String code, String details) {
             super(details);
             this.code = code;
         }
     }
 
-    Declaration(DeclareMiningJob wish, long nowNs) {
-        requestId = wish.requestId();
-        this.wish = wish;
-        wtxids = wish.wtxidList();
+    Declaration(DeclareMiningJob request, long nowNs) {
+        requestId = request.requestId();
+        this.request = request;
+        wtxids = request.wtxidList();
         found = new @Nullable TemplateTransaction[wtxids.size()];
         sinceNs = nowNs;
     }
@@ -89,18 +89,20 @@ final class Declaration {
      * Looks up the declared transactions. Runs on a worker thread.
      *
      * @param template the template of the pool's node
-     * @param before the miner's previous job
+     * @param previousJob the miner's previous job
      * @return the complete job, or null if transactions are missing
      */
     @Nullable
-    DeclaredJob find(@Nullable BlockTemplate template, @Nullable DeclaredJob before) throws RefusedException {
+    DeclaredJob resolveTransactions(@Nullable BlockTemplate template, @Nullable DeclaredJob previousJob)
+            throws RejectedException {
         if (wtxids.size() > MAX_TRANSACTIONS) {
-            throw new RefusedException(ErrorCodes.INVALID_JOB, "more transactions than fit a block");
+            throw new RejectedException(ErrorCodes.INVALID_JOB, "more transactions than fit a block");
         }
         DeclaredCoinbase coinbase = coinbase();
         // Prefer the template's copies, so that each is stored once however many miners declare it.
         Map<Hash256, TemplateTransaction> proposed = byWtxid(template == null ? List.of() : template.transactions());
-        Map<Hash256, TemplateTransaction> declared = byWtxid(before == null ? List.of() : before.transactions());
+        Map<Hash256, TemplateTransaction> declared =
+                byWtxid(previousJob == null ? List.of() : previousJob.transactions());
         for (int i = 0; i < found.length; i++) {
             TemplateTransaction transaction = proposed.get(wtxids.get(i));
             if (transaction == null) {
@@ -112,29 +114,29 @@ final class Declaration {
             found[i] = transaction;
         }
         missing = IntStream.range(0, found.length).filter(i -> found[i] == null).toArray();
-        return missing.length == 0 ? job(coinbase) : null;
+        return missing.length == 0 ? buildJob(coinbase) : null;
     }
 
     private static Map<Hash256, TemplateTransaction> byWtxid(List<TemplateTransaction> transactions) {
-        Map<Hash256, TemplateTransaction> known = new HashMap<>();
-        transactions.forEach(transaction -> known.put(transaction.wtxid(), transaction));
-        return known;
+        Map<Hash256, TemplateTransaction> index = new HashMap<>();
+        transactions.forEach(transaction -> index.put(transaction.wtxid(), transaction));
+        return index;
     }
 
     /** Adds the missing transactions that the miner has provided. Runs on a worker thread. */
-    DeclaredJob provide(List<byte[]> transactions) throws RefusedException {
+    DeclaredJob provide(List<byte[]> transactions) throws RejectedException {
         Sha256d sha = new Sha256d();
         for (int i = 0; i < missing.length; i++) {
             int position = missing[i];
             if (i >= transactions.size()) {
-                throw new RefusedException(
+                throw new RejectedException(
                         ErrorCodes.MISSING_TXS,
                         (missing.length - i) + " of " + missing.length + " missing transactions were not provided");
             }
             byte[] data = transactions.get(i);
             TemplateTransaction transaction = read(data, position, sha);
             if (!transaction.wtxid().equals(wtxids.get(position))) {
-                throw new RefusedException(
+                throw new RejectedException(
                         ErrorCodes.MISSING_TXS,
                         "transaction " + position + " was declared as " + wtxids.get(position) + " but provided as "
                                 + transaction.wtxid());
@@ -142,29 +144,30 @@ final class Declaration {
             found[position] = transaction;
             providedBytes += data.length;
         }
-        return job(coinbase());
+        return buildJob(coinbase());
     }
 
-    private static TemplateTransaction read(byte[] data, int position, Sha256d sha) throws RefusedException {
+    private static TemplateTransaction read(byte[] data, int position, Sha256d sha) throws RejectedException {
         try {
             return RawTransaction.ofTemplate(data, sha);
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(
+            throw new RejectedException(
                     ErrorCodes.MISSING_TXS, "transaction " + position + " is malformed: " + e.getMessage());
         }
     }
 
-    private DeclaredCoinbase coinbase() throws RefusedException {
+    private DeclaredCoinbase coinbase() throws RejectedException {
         try {
-            return DeclaredCoinbase.read(wish.coinbaseTxPrefix(), wish.coinbaseTxSuffix());
+            return DeclaredCoinbase.read(request.coinbaseTxPrefix(), request.coinbaseTxSuffix());
         } catch (CustomWorkException e) {
-            throw new RefusedException(e.errorCode(), "the coinbase prefix and suffix do not form a valid transaction");
+            throw new RejectedException(
+                    e.errorCode(), "the coinbase prefix and suffix do not form a valid transaction");
         }
     }
 
-    private DeclaredJob job(DeclaredCoinbase coinbase) {
+    private DeclaredJob buildJob(DeclaredCoinbase coinbase) {
         List<TemplateTransaction> all =
                 Stream.of(found).map(Objects::requireNonNull).toList();
-        return new DeclaredJob((int) wish.version(), coinbase, all);
+        return new DeclaredJob((int) request.version(), coinbase, all);
     }
 }

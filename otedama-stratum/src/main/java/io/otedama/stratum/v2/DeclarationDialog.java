@@ -32,19 +32,19 @@ class DeclarationDialog implements Dialog {
 
     final V2Outbound out;
     final JobTokens tokens;
-    final CustomJobs jobs;
+    final CustomJobs customJobs;
     final RepeatLog log;
     private boolean hasToken;
 
-    DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs jobs) {
+    DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs customJobs) {
         this.out = out;
         this.tokens = loop.shared.tokens();
-        this.jobs = jobs;
-        this.log = loop.terms().log();
+        this.customJobs = customJobs;
+        this.log = loop.context().log();
     }
 
     @Override
-    public boolean mayBeSilent() {
+    public boolean mayBeIdle() {
         return hasToken;
     }
 
@@ -52,13 +52,14 @@ class DeclarationDialog implements Dialog {
     public boolean onMessage(MessageReader message) throws FrameException {
         switch (message.type()) {
             case ALLOCATE_MINING_JOB_TOKEN -> {
-                long request = message.read(AllocateMiningJobToken.class).requestId();
-                out.send(new AllocateMiningJobTokenSuccess(request, tokens.issue(), outputs()));
+                long requestId = message.read(AllocateMiningJobToken.class).requestId();
+                out.send(new AllocateMiningJobTokenSuccess(requestId, tokens.issue(), outputs()));
                 hasToken = true;
             }
-            case DECLARE_MINING_JOB -> declare(message.read(DeclareMiningJob.class));
-            case PROVIDE_MISSING_TRANSACTIONS_SUCCESS -> provide(message.read(ProvideMissingTransactionsSuccess.class));
-            case PUSH_SOLUTION -> solve(message.read(PushSolution.class));
+            case DECLARE_MINING_JOB -> onDeclareJob(message.read(DeclareMiningJob.class));
+            case PROVIDE_MISSING_TRANSACTIONS_SUCCESS ->
+                onMissingTransactions(message.read(ProvideMissingTransactionsSuccess.class));
+            case PUSH_SOLUTION -> onSolution(message.read(PushSolution.class));
             default -> {
                 return false;
             }
@@ -66,14 +67,14 @@ class DeclarationDialog implements Dialog {
         return true;
     }
 
-    void declare(DeclareMiningJob wish) {
-        out.send(new DeclareMiningJobError(wish.requestId(), ErrorCodes.MISSING_DECLARE_TX_DATA_FLAG, NO_DETAILS));
+    void onDeclareJob(DeclareMiningJob request) {
+        out.send(new DeclareMiningJobError(request.requestId(), ErrorCodes.MISSING_DECLARE_TX_DATA_FLAG, NO_DETAILS));
     }
 
     /** Ignores the message, because the pool never requests transactions in this mode. */
-    void provide(ProvideMissingTransactionsSuccess answer) {}
+    void onMissingTransactions(ProvideMissingTransactionsSuccess response) {}
 
-    void solve(PushSolution solution) {
+    void onSolution(PushSolution solution) {
         log.info(
                 "own work",
                 "a miner reported a block on " + solution.prevHash() + " from a custom job; its own node submits it");
@@ -81,6 +82,6 @@ class DeclarationDialog implements Dialog {
 
     /** Returns the required output, serialized with a CompactSize count of one. */
     private byte[] outputs() {
-        return ByteArrays.concat(new byte[] {1}, jobs.requiredOutput());
+        return ByteArrays.concat(new byte[] {1}, customJobs.requiredOutput());
     }
 }

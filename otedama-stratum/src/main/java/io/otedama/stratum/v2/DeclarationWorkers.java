@@ -10,16 +10,16 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class DeclarationWorkers {
     /** The maximum number of jobs, from all miners, that are queued for parsing. */
-    static final int MAX_READING = 1_024;
+    static final int MAX_QUEUED_PARSES = 1_024;
 
     /**
      * The maximum number of jobs queued for validation by the node. Beyond that, or if the node is slow, jobs with
      * ordinary fees are accepted without validation.
      */
-    static final int MAX_JUDGED = 64;
+    static final int MAX_QUEUED_VALIDATIONS = 64;
 
-    private final ThreadPoolExecutor reader = Threads.pool("otedama-declared-jobs", 1, MAX_READING);
-    private final ThreadPoolExecutor judge = Threads.pool("otedama-declared-blocks", 1, MAX_JUDGED);
+    private final ThreadPoolExecutor parser = Threads.pool("otedama-declared-jobs", 1, MAX_QUEUED_PARSES);
+    private final ThreadPoolExecutor validator = Threads.pool("otedama-declared-blocks", 1, MAX_QUEUED_VALIDATIONS);
     private final DeclaredJobTable jobs = new DeclaredJobTable();
 
     /** Returns the accepted declarations, which may be mined. */
@@ -28,18 +28,18 @@ final class DeclarationWorkers {
     }
 
     /** Queues a parsing task, which should take only milliseconds. Returns false if the queue is full. */
-    boolean read(Runnable task) {
-        return Threads.offer(reader, task);
+    boolean submitParse(Runnable task) {
+        return Threads.offer(parser, task);
     }
 
     /**
      * Queues a validation request to the node. Returns false if the queue is full. A node does nothing else while it
      * validates a block, so each request is followed by a pause of the same length.
      */
-    boolean judge(Runnable question) {
-        return Threads.offer(judge, () -> {
+    boolean submitValidation(Runnable request) {
+        return Threads.offer(validator, () -> {
             long startNs = System.nanoTime();
-            question.run();
+            request.run();
             LockSupport.parkNanos(this, System.nanoTime() - startNs);
         });
     }

@@ -23,7 +23,7 @@ final class DeclaredJobTable {
      */
     static final long MAX_BYTES = 64L << 20;
 
-    private final Map<ByteBuffer, Kept> jobs = new LinkedHashMap<>();
+    private final Map<ByteBuffer, Entry> jobs = new LinkedHashMap<>();
     private long bytes;
 
     /**
@@ -31,7 +31,7 @@ final class DeclaredJobTable {
      *
      * @param height the pool's own height at that time; a height claimed by the miner could keep the entry forever
      */
-    private record Kept(DeclaredJob job, long bytes, int height) {}
+    private record Entry(DeclaredJob job, long bytes, int height) {}
 
     /**
      * Stores a declaration and evicts old ones.
@@ -40,33 +40,33 @@ final class DeclaredJobTable {
      * @param height the height at which the pool is mining
      */
     synchronized void add(byte[] token, DeclaredJob job, long providedBytes, int height) {
-        jobs.put(ByteBuffer.wrap(token.clone()), new Kept(job, providedBytes, height));
+        jobs.put(ByteBuffer.wrap(token.clone()), new Entry(job, providedBytes, height));
         bytes += providedBytes;
-        Iterator<Kept> oldest = jobs.values().iterator();
+        Iterator<Entry> oldest = jobs.values().iterator();
         while (oldest.hasNext()) {
-            Kept kept = oldest.next();
-            if (jobs.size() <= MAX_JOBS && bytes <= MAX_BYTES && kept.height >= height - 1) {
+            Entry entry = oldest.next();
+            if (jobs.size() <= MAX_JOBS && bytes <= MAX_BYTES && entry.height >= height - 1) {
                 return;
             }
             oldest.remove();
-            letGo(kept);
+            release(entry);
         }
     }
 
     synchronized void remove(ByteBuffer token) {
-        Kept kept = jobs.remove(token);
-        if (kept != null) {
-            letGo(kept);
+        Entry entry = jobs.remove(token);
+        if (entry != null) {
+            release(entry);
         }
     }
 
-    private void letGo(Kept kept) {
-        bytes -= kept.bytes;
-        kept.job.forget();
+    private void release(Entry entry) {
+        bytes -= entry.bytes;
+        entry.job.forget();
     }
 
     synchronized @Nullable DeclaredJob find(byte[] token) {
-        Kept kept = jobs.get(ByteBuffer.wrap(token));
-        return kept == null ? null : kept.job;
+        Entry entry = jobs.get(ByteBuffer.wrap(token));
+        return entry == null ? null : entry.job;
     }
 }

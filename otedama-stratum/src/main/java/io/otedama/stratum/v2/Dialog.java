@@ -42,7 +42,7 @@ interface Dialog {
      *
      * @return true if any channel was closed
      */
-    default boolean dismissFrom(LoopJob job) {
+    default boolean closeIncompatibleChannels(LoopJob job) {
         return false;
     }
 
@@ -56,5 +56,5 @@ interface Dialog {
     default void closeAll() {}
 
     /** Returns whether the peer is exempt from the idle timeout, because it holds a channel or a token. */
-    boolean mayBeSilent();
+    boolean mayBeIdle();
 }

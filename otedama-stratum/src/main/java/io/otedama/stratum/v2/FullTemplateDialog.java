@@ -10,7 +10,7 @@ import io.otedama.job.DeclaredBlocks;
 import io.otedama.job.DeclaredJob;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.FoundBlock;
-import io.otedama.stratum.v2.Declaration.RefusedException;
+import io.otedama.stratum.v2.Declaration.RejectedException;
 import io.otedama.stratum.v2.Declaration.State;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJobError;
@@ -48,13 +48,13 @@ final class FullTemplateDialog extends DeclarationDialog {
     static final int MAX_PAYLOAD_BYTES = 4_100_000;
 
     /** The maximum number of declarations that await a response. A further one forces a decision on the oldest. */
-    static final int MAX_OPEN = 8;
+    static final int MAX_PENDING = 8;
 
     /** The number of accepted jobs that may be mined, because the client's miners may be a job or two behind. */
     private static final int MAX_ACCEPTED = 3;
 
     /** Reading pauses while this many declarations are being parsed or validated. */
-    private static final int MAX_AT_WORK = 4;
+    private static final int MAX_IN_PROGRESS = 4;
 
     /** How long to wait for the node's validation, or for a block that the miner's node received first. */
     private static final long MAX_WAIT_NS = 5_000_000_000L;
@@ -62,7 +62,7 @@ final class FullTemplateDialog extends DeclarationDialog {
     private static final long MAX_UPLOAD_NS = 30_000_000_000L;
 
     /** The burst size for validation requests to the node; after that, one per second. */
-    private static final int JUDGED_AT_ONCE = 20;
+    private static final int VALIDATION_BURST = 20;
 
     /**
      * Reject reasons of Bitcoin Core that a valid job gets when it builds on a rival block of the same height.
@@ -75,81 +75,81 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     private final DeclaredBlocks blocks;
 
-    private final DeclarationWorkers desk;
+    private final DeclarationWorkers workers;
 
     private final LongSupplier nowNs;
-    private final Executor turn;
-    private final TokenBucket pace;
-    private final Map<Long, Declaration> open = new LinkedHashMap<>();
+    private final Executor loopExecutor;
+    private final TokenBucket validationLimiter;
+    private final Map<Long, Declaration> pending = new LinkedHashMap<>();
 
     /** The latest accepted jobs, newest first. The pool also submits their blocks. */
     private final Deque<Accepted> accepted = new ArrayDeque<>();
 
     private record Accepted(ByteBuffer token, DeclaredJob job) {}
 
-    /** @param turn runs a task on the event loop and flushes its output */
-    FullTemplateDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, DeclaredBlocks blocks, Executor turn) {
+    /** @param loopExecutor runs a task on the event loop and flushes its output */
+    FullTemplateDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, DeclaredBlocks blocks, Executor loopExecutor) {
         super(loop, out, jobs);
         this.blocks = blocks;
 
-        this.desk = loop.shared.declarations();
+        this.workers = loop.shared.declarations();
 
         this.nowNs = loop::nowNs;
-        this.turn = turn;
+        this.loopExecutor = loopExecutor;
 
-        this.pace = new TokenBucket(JUDGED_AT_ONCE, 1, loop.nowNs());
+        this.validationLimiter = new TokenBucket(VALIDATION_BURST, 1, loop.nowNs());
     }
 
     /** Returns false while too many of this miner's declarations are being parsed or validated. */
     @Override
     public boolean isReady() {
-        return open.values().stream()
-                        .filter(job -> job.state == State.READING || job.isAsked)
+        return pending.values().stream()
+                        .filter(job -> job.state == State.READING || job.validationRequested)
                         .count()
-                < MAX_AT_WORK;
+                < MAX_IN_PROGRESS;
     }
 
     @Override
-    void declare(DeclareMiningJob wish) {
-        Declaration declaration = new Declaration(wish, nowNs.getAsLong());
-        if (!tokens.isValid(wish.miningJobToken())) {
-            refuse(declaration, ErrorCodes.INVALID_MINING_JOB_TOKEN, "");
+    void onDeclareJob(DeclareMiningJob request) {
+        Declaration declaration = new Declaration(request, nowNs.getAsLong());
+        if (!tokens.isValid(request.miningJobToken())) {
+            reject(declaration, ErrorCodes.INVALID_MINING_JOB_TOKEN, "");
             return;
         }
-        Declaration former = open.get(declaration.requestId);
-        if (former != null || open.size() >= MAX_OPEN) {
-            giveUp(former == null ? open.values().iterator().next() : former, "newer jobs were declared");
+        Declaration existing = pending.get(declaration.requestId);
+        if (existing != null || pending.size() >= MAX_PENDING) {
+            giveUp(existing == null ? pending.values().iterator().next() : existing, "newer jobs were declared");
         }
-        open.put(declaration.requestId, declaration);
-        BlockTemplate template = jobs.template();
-        DeclaredJob before = accepted.isEmpty() ? null : accepted.getFirst().job;
-        read(declaration, () -> declaration.find(template, before));
+        pending.put(declaration.requestId, declaration);
+        BlockTemplate template = customJobs.template();
+        DeclaredJob previousJob = accepted.isEmpty() ? null : accepted.getFirst().job;
+        parseAsync(declaration, () -> declaration.resolveTransactions(template, previousJob));
     }
 
     @Override
-    void provide(ProvideMissingTransactionsSuccess answer) {
-        Declaration declaration = open.get(answer.requestId());
+    void onMissingTransactions(ProvideMissingTransactionsSuccess response) {
+        Declaration declaration = pending.get(response.requestId());
         if (declaration == null || declaration.state != State.MISSING) {
             return; // The response came too late.
         }
         declaration.state = State.READING;
-        read(declaration, () -> declaration.provide(answer.transactionList()));
+        parseAsync(declaration, () -> declaration.provide(response.transactionList()));
     }
 
-    private void read(Declaration declaration, Callable<@Nullable DeclaredJob> task) {
-        boolean queued = desk.read(() -> {
+    private void parseAsync(Declaration declaration, Callable<@Nullable DeclaredJob> task) {
+        boolean queued = workers.submitParse(() -> {
             try {
                 DeclaredJob job = task.call();
-                answer(declaration, d -> onRead(d, job));
-            } catch (RefusedException e) {
-                answer(declaration, d -> refuse(d, e.code, String.valueOf(e.getMessage())));
+                resumeOnLoop(declaration, d -> onParsed(d, job));
+            } catch (RejectedException e) {
+                resumeOnLoop(declaration, d -> reject(d, e.code, String.valueOf(e.getMessage())));
             } catch (Exception | Error e) {
                 log.error("declared job", "failed to parse a declared job", e);
-                answer(declaration, d -> refuse(d, ErrorCodes.INTERNAL_ERROR, ""));
+                resumeOnLoop(declaration, d -> reject(d, ErrorCodes.INTERNAL_ERROR, ""));
             }
         });
         if (!queued) {
-            refuse(declaration, ErrorCodes.INTERNAL_ERROR, "too many job declarations are in progress");
+            reject(declaration, ErrorCodes.INTERNAL_ERROR, "too many job declarations are in progress");
         }
     }
 
@@ -157,15 +157,15 @@ final class FullTemplateDialog extends DeclarationDialog {
      * Continues on the event loop after a worker thread has finished. Does nothing if the miner has received a response
      * in the meantime.
      */
-    private void answer(Declaration declaration, Consumer<Declaration> step) {
-        turn.execute(() -> {
-            if (!declaration.answered) {
+    private void resumeOnLoop(Declaration declaration, Consumer<Declaration> step) {
+        loopExecutor.execute(() -> {
+            if (!declaration.responded) {
                 step.accept(declaration);
             }
         });
     }
 
-    private void onRead(Declaration declaration, @Nullable DeclaredJob job) {
+    private void onParsed(Declaration declaration, @Nullable DeclaredJob job) {
         declaration.sinceNs = nowNs.getAsLong();
         if (job == null) {
             declaration.state = State.MISSING;
@@ -173,43 +173,44 @@ final class FullTemplateDialog extends DeclarationDialog {
         } else {
             declaration.state = State.COMPLETE;
             declaration.job = job;
-            judge(declaration, job);
+            validate(declaration, job);
         }
     }
 
-    private void judge(Declaration declaration, DeclaredJob job) {
-        BlockTemplate tip = jobs.template();
+    private void validate(Declaration declaration, DeclaredJob job) {
+        BlockTemplate tip = customJobs.template();
         if (tip == null) {
             accept(declaration, job);
         } else if (job.height() < tip.height()) {
-            refuse(declaration, ErrorCodes.STALE_CHAIN_TIP, "the pool works on height " + tip.height());
+            reject(declaration, ErrorCodes.STALE_CHAIN_TIP, "the pool works on height " + tip.height());
         } else if (job.height() == tip.height()) {
-            judgeOnTip(declaration, job, tip);
+            validateOnTip(declaration, job, tip);
         } // Otherwise the miner's node received a block first, so wait for the pool's node.
     }
 
-    private void judgeOnTip(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
-        CoinbaseVerdict verdict = jobs.verdictOn(job);
+    private void validateOnTip(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
+        CoinbaseVerdict verdict = customJobs.verdictOn(job);
         if (verdict == CoinbaseVerdict.INVALID) {
-            refuse(
+            reject(
                     declaration,
                     ErrorCodes.INVALID_COINBASE_TX,
                     "the coinbase must pay the pool the subsidy and the fees, and must not claim more than the"
                             + " block's reward");
         } else if (verdict == CoinbaseVerdict.LOWER_FEES) {
-            refuseFees(declaration, "lower");
+            rejectForFees(declaration, "lower");
         } else {
-            declaration.needsNode = verdict == CoinbaseVerdict.HIGHER_FEES;
-            declaration.isAsked = true;
-            if (!pace.tryTake(1, nowNs.getAsLong()) || !desk.judge(() -> ask(declaration, job, tip))) {
+            declaration.requiresValidation = verdict == CoinbaseVerdict.HIGHER_FEES;
+            declaration.validationRequested = true;
+            if (!validationLimiter.tryTake(1, nowNs.getAsLong())
+                    || !workers.submitValidation(() -> validateWithNode(declaration, job, tip))) {
                 decideWithoutNode(declaration, job);
             }
         }
     }
 
     private void decideWithoutNode(Declaration declaration, DeclaredJob job) {
-        if (declaration.needsNode) {
-            refuseFees(declaration, "higher");
+        if (declaration.requiresValidation) {
+            rejectForFees(declaration, "higher");
         } else {
             accept(declaration, job);
         }
@@ -219,12 +220,12 @@ final class FullTemplateDialog extends DeclarationDialog {
      * Rejects a job because of its fees. Uses {@code stale-chain-tip}, after which the reference client retries; any
      * other error makes it leave the pool.
      */
-    private void refuseFees(Declaration declaration, String how) {
-        jobs.refreshTemplate();
-        refuse(
+    private void rejectForFees(Declaration declaration, String comparison) {
+        customJobs.refreshTemplate();
+        reject(
                 declaration,
                 ErrorCodes.STALE_CHAIN_TIP,
-                "the job's fees are much " + how + " than those in the pool's template");
+                "the job's fees are much " + comparison + " than those in the pool's template");
     }
 
     private static String errorCodeFor(String rejectReason) {
@@ -234,15 +235,15 @@ final class FullTemplateDialog extends DeclarationDialog {
         return rejectReason.contains(COINBASE_TOO_HIGH) ? ErrorCodes.INVALID_COINBASE_TX : ErrorCodes.INVALID_JOB;
     }
 
-    private void ask(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
-        if (declaration.answered) {
+    private void validateWithNode(Declaration declaration, DeclaredJob job, BlockTemplate tip) {
+        if (declaration.responded) {
             return;
         }
         try {
-            Optional<String> refusal = blocks.refusalOf(job.proposal(tip));
-            answer(declaration, d -> {
-                if (refusal.isPresent()) {
-                    refuse(d, errorCodeFor(refusal.get()), refusal.get());
+            Optional<String> rejection = blocks.refusalOf(job.proposal(tip));
+            resumeOnLoop(declaration, d -> {
+                if (rejection.isPresent()) {
+                    reject(d, errorCodeFor(rejection.get()), rejection.get());
                 } else {
                     job.markVerified();
                     accept(d, job);
@@ -250,18 +251,18 @@ final class FullTemplateDialog extends DeclarationDialog {
             });
         } catch (NodeException e) {
             log.warn("no judge", "cannot verify the transactions of a declared job: " + e.getMessage());
-            answer(declaration, d -> decideWithoutNode(d, job));
+            resumeOnLoop(declaration, d -> decideWithoutNode(d, job));
         }
     }
 
     private void accept(Declaration declaration, DeclaredJob job) {
-        end(declaration);
+        complete(declaration);
         byte[] token = tokens.issue();
-        BlockTemplate tip = jobs.template();
-        desk.jobs().add(token, job, declaration.providedBytes, tip == null ? 0 : tip.height());
+        BlockTemplate tip = customJobs.template();
+        workers.jobs().add(token, job, declaration.providedBytes, tip == null ? 0 : tip.height());
         accepted.addFirst(new Accepted(ByteBuffer.wrap(token), job));
         if (accepted.size() > MAX_ACCEPTED) {
-            desk.jobs().remove(accepted.removeLast().token);
+            workers.jobs().remove(accepted.removeLast().token);
         }
         out.send(new DeclareMiningJobSuccess(declaration.requestId, token));
     }
@@ -270,51 +271,51 @@ final class FullTemplateDialog extends DeclarationDialog {
      * Decides on a declaration that can wait no longer. An incomplete one is rejected; a complete one is decided
      * without the node.
      */
-    private void giveUp(Declaration declaration, String why) {
+    private void giveUp(Declaration declaration, String reason) {
         DeclaredJob job = declaration.job;
         if (job == null) {
-            refuse(declaration, ErrorCodes.MISSING_TXS, why);
+            reject(declaration, ErrorCodes.MISSING_TXS, reason);
         } else {
-            log.warn("no judge", "cannot verify the transactions of a declared job: " + why);
+            log.warn("no judge", "cannot verify the transactions of a declared job: " + reason);
             decideWithoutNode(declaration, job);
         }
     }
 
-    private void refuse(Declaration declaration, String code, String details) {
-        end(declaration);
+    private void reject(Declaration declaration, String code, String details) {
+        complete(declaration);
         log.info("declared job " + code, "rejected a declared job: " + code + " " + details);
         out.send(new DeclareMiningJobError(declaration.requestId, code, details.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private void end(Declaration declaration) {
-        declaration.answered = true;
-        open.remove(declaration.requestId, declaration);
+    private void complete(Declaration declaration) {
+        declaration.responded = true;
+        pending.remove(declaration.requestId, declaration);
     }
 
     /** Validates the declarations that were waiting for the pool to reach their height. */
     @Override
     public boolean onNewJob() {
-        BlockTemplate tip = jobs.template();
-        boolean judged = false;
-        for (Declaration declaration : new ArrayList<>(open.values())) {
+        BlockTemplate tip = customJobs.template();
+        boolean validated = false;
+        for (Declaration declaration : new ArrayList<>(pending.values())) {
             DeclaredJob job = declaration.job;
-            if (job != null && tip != null && job.height() == tip.height() && !declaration.isAsked) {
-                judge(declaration, job);
-                judged = true;
+            if (job != null && tip != null && job.height() == tip.height() && !declaration.validationRequested) {
+                validate(declaration, job);
+                validated = true;
             }
         }
-        return judged;
+        return validated;
     }
 
     /** Enforces the validation and upload timeouts. Called once a second. */
     @Override
     public void tick(long now) {
-        for (Declaration declaration : new ArrayList<>(open.values())) {
+        for (Declaration declaration : new ArrayList<>(pending.values())) {
             long waitedNs = now - declaration.sinceNs;
             if (declaration.state == State.COMPLETE && waitedNs >= MAX_WAIT_NS) {
                 giveUp(
                         declaration,
-                        declaration.isAsked
+                        declaration.validationRequested
                                 ? "the node is not responding"
                                 : "the pool's node is behind the miner's node");
             } else if (declaration.state == State.MISSING && waitedNs >= MAX_UPLOAD_NS) {
@@ -327,7 +328,7 @@ final class FullTemplateDialog extends DeclarationDialog {
 
     /** Submits the block if the solution matches one of the recent jobs. The ledger is updated by the solving share. */
     @Override
-    void solve(PushSolution solution) {
+    void onSolution(PushSolution solution) {
         byte[] extranonce = solution.extranonce();
         BlockHeader header = new BlockHeader(
                 (int) solution.version(),
@@ -336,11 +337,11 @@ final class FullTemplateDialog extends DeclarationDialog {
                 (int) solution.ntime(),
                 (int) solution.nbits(),
                 (int) solution.nonce());
-        BlockTemplate tip = jobs.template();
-        List<Accepted> last = List.copyOf(accepted);
+        BlockTemplate tip = customJobs.template();
+        List<Accepted> recent = List.copyOf(accepted);
         // The miner supplies the bits, and could claim an easy target.
-        boolean known = tip != null && tip.bits() == header.bits();
-        if (!known || !desk.read(() -> send(last, extranonce, header))) {
+        boolean bitsMatch = tip != null && tip.bits() == header.bits();
+        if (!bitsMatch || !workers.submitParse(() -> submitBlock(recent, extranonce, header))) {
             log.info(
                     "own work",
                     "a solution on " + header.previousBlock()
@@ -348,9 +349,9 @@ final class FullTemplateDialog extends DeclarationDialog {
         }
     }
 
-    private void send(List<Accepted> last, byte[] extranonce, BlockHeader header) {
-        for (Accepted each : last) {
-            FoundBlock block = each.job.solvedBy(extranonce, header);
+    private void submitBlock(List<Accepted> recent, byte[] extranonce, BlockHeader header) {
+        for (Accepted candidate : recent) {
+            FoundBlock block = candidate.job.solvedBy(extranonce, header);
             if (block != null && blocks.send(block)) {
                 log.info(
                         "own work",

@@ -40,7 +40,7 @@ final class JobTokens {
     byte[] issue() {
         ByteBuffer token = ByteBuffer.allocate(TOKEN_BYTES);
         token.putLong(random.nextLong()).putLong(clock.epochMillis() + VALID_MILLIS);
-        token.put(proof(token.array()));
+        token.put(mac(token.array()));
         return token.array();
     }
 
@@ -48,12 +48,12 @@ final class JobTokens {
         if (token.length != TOKEN_BYTES) {
             return false;
         }
-        byte[] given = Arrays.copyOfRange(token, BODY_BYTES, TOKEN_BYTES);
-        return MessageDigest.isEqual(given, proof(token))
+        byte[] receivedMac = Arrays.copyOfRange(token, BODY_BYTES, TOKEN_BYTES);
+        return MessageDigest.isEqual(receivedMac, mac(token))
                 && ByteBuffer.wrap(token).getLong(Long.BYTES) >= clock.epochMillis();
     }
 
-    private byte[] proof(byte[] token) {
+    private byte[] mac(byte[] token) {
         return Arrays.copyOf(Sha256.hmac(key, Arrays.copyOf(token, BODY_BYTES)), TOKEN_BYTES - BODY_BYTES);
     }
 }

@@ -33,7 +33,7 @@ final class MiningChannel implements MinerConnection {
     final boolean extended;
 
     /** Whether the miner selects its own work, in which case the pool sends no jobs on this channel. */
-    final boolean ownWork;
+    final boolean selectsWork;
 
     private final V2Connection connection;
 
@@ -44,19 +44,19 @@ final class MiningChannel implements MinerConnection {
     /** The decode time of each submit that awaits a verdict, in the order in which verdicts arrive. */
     final LongArrayQueue inFlight = new LongArrayQueue();
 
-    final Acknowledgement acknowledgement = new Acknowledgement();
+    final AcknowledgementBatch acknowledgement = new AcknowledgementBatch();
 
     /** The miner's most recent custom jobs, by ID. */
-    final Int2ObjectCache<Job> customJobs = new Int2ObjectCache<>(1, MAX_CUSTOM_JOBS, forgotten -> {});
+    final Int2ObjectCache<Job> customJobs = new Int2ObjectCache<>(1, MAX_CUSTOM_JOBS, evicted -> {});
 
     /** Null for an extended channel. */
     final @Nullable FixedRoot fixedRoot;
 
     /** The number of the last job sent, or -1 before the first. */
-    long lastJob = -1;
+    long lastJobNumber = -1;
 
     /** The miner's latest max_target. */
-    Target easiestTarget = Target.MAX;
+    Target maxTarget = Target.MAX;
 
     /** The previous block hash in the last SetNewPrevHash, or null before the first. */
     @Nullable
@@ -68,8 +68,8 @@ final class MiningChannel implements MinerConnection {
     /** The earliest header time according to the last SetNewPrevHash, unsigned. */
     int minTime;
 
-    MiningChannel(long id, boolean extended, boolean ownWork, V2Connection connection) {
-        this.ownWork = ownWork;
+    MiningChannel(long id, boolean extended, boolean selectsWork, V2Connection connection) {
+        this.selectsWork = selectsWork;
         this.id = id;
         this.extended = extended;
         this.fixedRoot = extended ? null : new FixedRoot();
@@ -77,8 +77,8 @@ final class MiningChannel implements MinerConnection {
     }
 
     /** Takes ownership of the session. Call once, before any other method. */
-    void open(MinerSession opened, PeerGuard.Admitted admitted) {
-        session = opened;
+    void open(MinerSession session, PeerGuard.Admitted admitted) {
+        this.session = session;
         login = admitted;
     }
 
@@ -97,14 +97,14 @@ final class MiningChannel implements MinerConnection {
 
     /** Returns the number of extranonce bytes that the miner controls; 0 for a standard channel. */
     int extranonceSize() {
-        if (ownWork || wide) {
+        if (selectsWork || wide) {
             return WideCoinbase.EXTRANONCE2_BYTES;
         }
         return extended ? session().extranonce2Size() : 0;
     }
 
     /** Returns whether the miner may roll the version. */
-    boolean rolls() {
+    boolean allowsVersionRolling() {
         return session().versionMask() != 0;
     }
 
@@ -129,22 +129,22 @@ final class MiningChannel implements MinerConnection {
      * coinbase.
      */
     @Nullable
-    String refusalOf(MiningJob job) {
-        return extended && !ownWork ? session().refusalOf(job) : null;
+    String rejectionReason(MiningJob job) {
+        return extended && !selectsWork ? session().refusalOf(job) : null;
     }
 
     /** Returns the part of the extranonce that the pool assigns, which is all of it for a standard channel. */
     byte[] extranoncePrefix() {
-        MinerSession s = session();
-        int size = s.extranonce1Size();
-        byte[] prefix = new byte[extended ? size : size + s.extranonce2Size()];
-        ByteArrays.putBigEndian(prefix, 0, size, s.extranonce1());
+        MinerSession activeSession = session();
+        int size = activeSession.extranonce1Size();
+        byte[] prefix = new byte[extended ? size : size + activeSession.extranonce2Size()];
+        ByteArrays.putBigEndian(prefix, 0, size, activeSession.extranonce1());
         return prefix;
     }
 
     /** Returns whether this channel already has the job or does not need it. */
-    boolean passesOver(LoopJob offered) {
-        return !offered.isWantedBy(session(), lastJob);
+    boolean skips(LoopJob job) {
+        return !job.isWantedBy(session(), lastJobNumber);
     }
 
     @Override
@@ -167,17 +167,17 @@ final class MiningChannel implements MinerConnection {
      * a newly configured miner is seen to work; later ones in batches, at the latest with the next block. Confined to
      * the event loop.
      */
-    static final class Acknowledgement {
+    static final class AcknowledgementBatch {
         /** The number of a channel's first shares that are acknowledged individually. */
-        static final int AT_ONCE = 10;
+        static final int UNBATCHED_SHARES = 10;
 
         private long lastSequence;
         private int count;
         private long difficultySum;
         private long sinceNs;
         private int total;
-        private @Nullable ShareTarget known;
-        private long knownDifficulty;
+        private @Nullable ShareTarget cachedTarget;
+        private long cachedDifficulty;
 
         /**
          * Adds an accepted share.
@@ -189,24 +189,24 @@ final class MiningChannel implements MinerConnection {
                 sinceNs = nowNs;
             }
             lastSequence = sequence;
-            difficultySum += whole(target);
-            total += total <= AT_ONCE ? 1 : 0;
+            difficultySum += integerDifficulty(target);
+            total += total <= UNBATCHED_SHARES ? 1 : 0;
         }
 
         /** Returns the integer part of the difficulty, because the message field cannot hold a fraction. */
         @SuppressWarnings("ReferenceEquality") // The identity check only avoids repeating the conversion.
-        private long whole(@Nullable ShareTarget target) {
-            if (target != known) {
-                known = target;
+        private long integerDifficulty(@Nullable ShareTarget target) {
+            if (target != cachedTarget) {
+                cachedTarget = target;
                 BigDecimal difficulty =
                         target == null ? BigDecimal.ZERO : target.difficulty().toBigDecimal();
-                knownDifficulty = difficulty.longValue();
+                cachedDifficulty = difficulty.longValue();
             }
-            return knownDifficulty;
+            return cachedDifficulty;
         }
 
-        boolean isFull(int batch) {
-            return count >= batch || (count > 0 && total <= AT_ONCE);
+        boolean isFull(int batchSize) {
+            return count >= batchSize || (count > 0 && total <= UNBATCHED_SHARES);
         }
 
         boolean isOverdue(long maxWaitNs, long nowNs) {

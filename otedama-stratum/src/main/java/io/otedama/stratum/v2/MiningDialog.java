@@ -46,13 +46,13 @@ final class MiningDialog implements Dialog {
     private final CustomWorkIntake customWork;
     private final SubmittedShare share = new SubmittedShare();
     private final String userAgent;
-    private final boolean ownWork;
+    private final boolean selectsWork;
 
     /**
      * @param userAgent the client's user agent, which determines its maximum coinbase size
-     * @param ownWork whether the client selects its own work
+     * @param selectsWork whether the client selects its own work
      */
-    MiningDialog(V2Connection connection, String userAgent, boolean ownWork) {
+    MiningDialog(V2Connection connection, String userAgent, boolean selectsWork) {
         this.connection = connection;
         this.loop = connection.loop;
         this.out = connection.out;
@@ -60,7 +60,7 @@ final class MiningDialog implements Dialog {
         this.jobs = connection.jobs;
         this.shares = connection.shares;
         this.userAgent = userAgent;
-        this.ownWork = ownWork;
+        this.selectsWork = selectsWork;
         this.customWork = new CustomWorkIntake(loop, out, channels, jobs);
     }
 
@@ -69,8 +69,8 @@ final class MiningDialog implements Dialog {
      * first miner, and abandon the pool permanently if they are disconnected.
      */
     @Override
-    public boolean mayBeSilent() {
-        return !channels.isEmpty() || !loop.terms().gate().isCrowded(connection.address());
+    public boolean mayBeIdle() {
+        return !channels.isEmpty() || !loop.context().gate().isCrowded(connection.address());
     }
 
     @Override
@@ -84,7 +84,7 @@ final class MiningDialog implements Dialog {
             case OPEN_EXTENDED_MINING_CHANNEL -> open(message.read(OpenExtendedMiningChannel.class));
             case UPDATE_CHANNEL -> update(message.read(UpdateChannel.class));
             case CLOSE_CHANNEL -> close(message.read(CloseChannel.class));
-            case SET_CUSTOM_MINING_JOB -> customWork.take(message.read(SetCustomMiningJob.class), loop.nowNs());
+            case SET_CUSTOM_MINING_JOB -> customWork.handle(message.read(SetCustomMiningJob.class), loop.nowNs());
             default -> {
                 return false;
             }
@@ -106,35 +106,42 @@ final class MiningDialog implements Dialog {
 
     // ---- opening
 
-    private void open(OpenStandardMiningChannel wish) {
-        if (ownWork) {
-            refuse(wish.requestId(), ErrorCodes.STANDARD_CHANNELS_NOT_SUPPORTED_FOR_CUSTOM_WORK);
+    private void open(OpenStandardMiningChannel request) {
+        if (selectsWork) {
+            reject(request.requestId(), ErrorCodes.STANDARD_CHANNELS_NOT_SUPPORTED_FOR_CUSTOM_WORK);
         } else {
-            open(wish.requestId(), false, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget(), 0);
+            open(request.requestId(), false, request.userIdentity(), request.nominalHashRate(), request.maxTarget(), 0);
         }
     }
 
-    private void open(OpenExtendedMiningChannel wish) {
+    private void open(OpenExtendedMiningChannel request) {
         if (jobs.standardJobsOnly) {
-            refuse(wish.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
+            reject(request.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
         } else {
-            int least = wish.minExtranonceSize();
-            open(wish.requestId(), true, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget(), least);
+            int minExtranonceSize = request.minExtranonceSize();
+            open(
+                    request.requestId(),
+                    true,
+                    request.userIdentity(),
+                    request.nominalHashRate(),
+                    request.maxTarget(),
+                    minExtranonceSize);
         }
     }
 
-    /** @param least the extranonce size that the client needs, in bytes */
-    private void open(long requestId, boolean extended, String user, float hashrate, Target maxTarget, int least) {
-        if (!isHashrate(hashrate)) {
-            refuse(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
+    /** @param minExtranonceSize the extranonce size that the client needs, in bytes */
+    private void open(
+            long requestId, boolean extended, String user, float hashrate, Target maxTarget, int minExtranonceSize) {
+        if (!isValidHashrate(hashrate)) {
+            reject(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
         } else if (channels.isFull()) {
-            refuse(requestId, "too-many-channels");
+            reject(requestId, "too-many-channels");
         } else {
-            MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection);
-            channel.easiestTarget = maxTarget;
+            MiningChannel channel = new MiningChannel(channels.nextId(), extended, selectsWork, connection);
+            channel.maxTarget = maxTarget;
             if (admit(requestId, channel, user)) {
                 prepare(channel.session(), hashrate, maxTarget);
-                begin(requestId, channel, least);
+                completeOpen(requestId, channel, minExtranonceSize);
             }
         }
     }
@@ -143,30 +150,30 @@ final class MiningDialog implements Dialog {
      * Returns whether the channel's extranonce is as large as the client needs, widening it if necessary and if the
      * current job's coinbase has room.
      */
-    private boolean hasExtranonce(MiningChannel channel, int least) {
+    private boolean ensureExtranonceSize(MiningChannel channel, int minExtranonceSize) {
         LoopJob job = loop.currentJob();
-        int usual = channel.extranonceSize();
-        if (least > usual
-                && least <= WideCoinbase.EXTRANONCE2_BYTES
-                && loop.terms().ingress().allowsWideExtranonces()
-                && (job == null || WideCoinbase.hasRoom(channel.variantOf(job.job()), usual))) {
+        int defaultSize = channel.extranonceSize();
+        if (minExtranonceSize > defaultSize
+                && minExtranonceSize <= WideCoinbase.EXTRANONCE2_BYTES
+                && loop.context().ingress().allowsWideExtranonces()
+                && (job == null || WideCoinbase.hasRoom(channel.variantOf(job.job()), defaultSize))) {
             channel.widen();
         }
-        return least <= channel.extranonceSize();
+        return minExtranonceSize <= channel.extranonceSize();
     }
 
     /** Gives the channel a slot, a session and a worker. On failure, responds to the request and returns false. */
     private boolean admit(long requestId, MiningChannel channel, String user) {
         AddressVerdict verdict = loop.shared.gate().enter(connection.address());
         if (verdict != AddressVerdict.ADMITTED) {
-            refuse(requestId, verdict == AddressVerdict.ADDRESS_FULL ? ADDRESS_FULL : POOL_FULL);
+            reject(requestId, verdict == AddressVerdict.ADDRESS_FULL ? ADDRESS_FULL : POOL_FULL);
             return false;
         }
-        boolean inTime = loop.terms().guard().admitChannel(connection.address());
-        MinerSession session = inTime ? loop.lane().connect(channel, connection.port) : null;
+        boolean withinRateLimit = loop.context().guard().admitChannel(connection.address());
+        MinerSession session = withinRateLimit ? loop.lane().connect(channel, connection.port) : null;
         if (session == null) {
             loop.shared.gate().leave(connection.address());
-            refuse(requestId, inTime ? POOL_FULL : "channels-opened-too-fast");
+            reject(requestId, withinRateLimit ? POOL_FULL : "channels-opened-too-fast");
             return false;
         }
         PeerGuard.Login login = connection.guard().login(session, user, "");
@@ -175,10 +182,10 @@ final class MiningDialog implements Dialog {
             return true;
         }
         disconnect(session);
-        if (((PeerGuard.Refused) login).banned()) {
-            turnAway(requestId, channel);
+        if (((PeerGuard.Rejected) login).banned()) {
+            rejectBanned(requestId, channel);
         } else {
-            refuse(requestId, ErrorCodes.UNKNOWN_USER);
+            reject(requestId, ErrorCodes.UNKNOWN_USER);
         }
         return false;
     }
@@ -188,20 +195,20 @@ final class MiningDialog implements Dialog {
      * can carry only an error code.
      */
     private boolean isTooLarge(LoopJob job, MiningChannel channel) {
-        String reason = channel.refusalOf(job.job());
+        String reason = channel.rejectionReason(job.job());
         if (reason != null) {
-            connection.guard().logRefusal(channel.worker().name(), reason);
+            connection.guard().logRejectedLogin(channel.worker().name(), reason);
         }
         return reason != null;
     }
 
     @Override
-    public boolean dismissFrom(LoopJob job) {
-        List<MiningChannel> unable = channels.all().stream()
-                .filter(channel -> !channel.passesOver(job) && isTooLarge(job, channel))
+    public boolean closeIncompatibleChannels(LoopJob job) {
+        List<MiningChannel> incompatible = channels.all().stream()
+                .filter(channel -> !channel.skips(job) && isTooLarge(job, channel))
                 .toList();
-        unable.forEach(channel -> dismiss(channel, COINBASE_TOO_LARGE));
-        return !unable.isEmpty();
+        incompatible.forEach(channel -> closeAndNotify(channel, COINBASE_TOO_LARGE));
+        return !incompatible.isEmpty();
     }
 
     /** Configures the session before its first job is assigned. */
@@ -217,21 +224,21 @@ final class MiningDialog implements Dialog {
      * once, without a session: translators leave a pool that rejects a channel and take all their miners with them, but
      * disconnect only the affected miner when a channel is closed.
      */
-    private void turnAway(long requestId, MiningChannel banned) {
+    private void rejectBanned(long requestId, MiningChannel banned) {
         if (channels.isEmpty()) {
-            refuse(requestId, WORKER_BANNED);
+            reject(requestId, WORKER_BANNED);
             return;
         }
 
-        int own = channels.first().session().extranonce1Size();
-        int rolled = WideCoinbase.EXTRANONCE2_BYTES;
-        byte[] prefix = new byte[banned.extended ? own : own + rolled];
-        confirm(requestId, banned, banned.easiestTarget, rolled, prefix, ChannelTable.WIDE_GROUP);
+        int extranonce1Size = channels.first().session().extranonce1Size();
+        int extranonce2Size = WideCoinbase.EXTRANONCE2_BYTES;
+        byte[] prefix = new byte[banned.extended ? extranonce1Size : extranonce1Size + extranonce2Size];
+        sendOpenSuccess(requestId, banned, banned.maxTarget, extranonce2Size, prefix, ChannelTable.WIDE_GROUP);
         out.send(new CloseChannel(banned.id, WORKER_BANNED));
     }
 
     /** Sends the success response for an opened channel. */
-    private void confirm(
+    private void sendOpenSuccess(
             long requestId, MiningChannel channel, Target target, int extranonceSize, byte[] prefix, long group) {
         out.send(
                 channel.extended
@@ -241,41 +248,43 @@ final class MiningDialog implements Dialog {
     }
 
     /** Opens an admitted channel with the current job, unless the coinbase or the extranonce does not fit. */
-    private void begin(long requestId, MiningChannel channel, int least) {
+    private void completeOpen(long requestId, MiningChannel channel, int minExtranonceSize) {
         LoopJob job = loop.currentJob();
         if (job != null) {
             if (isTooLarge(job, channel)) {
-                end(channel);
-                refuse(requestId, COINBASE_TOO_LARGE);
+                releaseChannel(channel);
+                reject(requestId, COINBASE_TOO_LARGE);
                 return;
             }
             channel.session().assign(job.job());
         }
-        if (!hasExtranonce(channel, least)) {
-            end(channel);
+        if (!ensureExtranonceSize(channel, minExtranonceSize)) {
+            releaseChannel(channel);
             String client = RepeatLog.clean(userAgent) + " at " + connection.remoteAddress();
-            String lack = " wants " + least + " bytes of extranonce: there is room for " + channel.extranonceSize();
-            loop.terms().log().info("extranonce", client + lack);
-            refuse(requestId, ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
+            String shortfall = " wants " + minExtranonceSize + " bytes of extranonce: there is room for "
+                    + channel.extranonceSize();
+            loop.context().log().info("extranonce", client + shortfall);
+            reject(requestId, ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
             return;
         }
         // If there is no job yet, use the miner's maximum target; the first job then sets the real one.
         ShareTarget assigned = channel.session().currentTarget();
-        Target target = assigned == null ? channel.easiestTarget : assigned.target();
-        confirm(requestId, channel, target, channel.extranonceSize(), channel.extranoncePrefix(), channel.group());
+        Target target = assigned == null ? channel.maxTarget : assigned.target();
+        sendOpenSuccess(
+                requestId, channel, target, channel.extranonceSize(), channel.extranoncePrefix(), channel.group());
         channels.add(channel);
         if (job != null) {
             jobs.send(channel, job.job()); // The target was already sent in the success response.
-            connection.spoke();
+            connection.resetKeepAlive();
         }
     }
 
-    private void refuse(long requestId, String code) {
-        Rejections.log(loop.terms().log(), "a channel", connection.address(), code);
+    private void reject(long requestId, String code) {
+        Rejections.log(loop.context().log(), "a channel", connection.address(), code);
         out.send(new OpenMiningChannelError(requestId, code));
     }
 
-    private static boolean isHashrate(float hashrate) {
+    private static boolean isValidHashrate(float hashrate) {
         return Float.isFinite(hashrate) && hashrate >= 0;
     }
 
@@ -289,23 +298,23 @@ final class MiningDialog implements Dialog {
      * Handles UpdateChannel. A changed target is sent with the next job. An unchanged one is resent immediately, for
      * clients that wait for SetTarget.
      */
-    private void update(UpdateChannel wish) {
-        MiningChannel channel = channels.find(wish.channelId());
+    private void update(UpdateChannel request) {
+        MiningChannel channel = channels.find(request.channelId());
         if (channel == null) {
-            out.send(new UpdateChannelError(wish.channelId(), ErrorCodes.INVALID_CHANNEL_ID));
-        } else if (!isHashrate(wish.nominalHashRate())) {
-            out.send(new UpdateChannelError(wish.channelId(), ErrorCodes.INVALID_NOMINAL_HASHRATE));
+            out.send(new UpdateChannelError(request.channelId(), ErrorCodes.INVALID_CHANNEL_ID));
+        } else if (!isValidHashrate(request.nominalHashRate())) {
+            out.send(new UpdateChannelError(request.channelId(), ErrorCodes.INVALID_NOMINAL_HASHRATE));
         } else {
-            channel.session().nominalHashrate(hashes(wish.nominalHashRate()));
-            channel.session().easiestTarget(wish.maximumTarget());
-            channel.easiestTarget = wish.maximumTarget();
+            channel.session().nominalHashrate(hashes(request.nominalHashRate()));
+            channel.session().easiestTarget(request.maximumTarget());
+            channel.maxTarget = request.maximumTarget();
             jobs.confirmTarget(channel);
         }
     }
 
     /** Closes a channel, or all of a group. */
-    private void close(CloseChannel wish) {
-        channels.named(wish.channelId()).forEach(this::close);
+    private void close(CloseChannel request) {
+        channels.resolve(request.channelId()).forEach(this::close);
     }
 
     @Override
@@ -314,9 +323,9 @@ final class MiningDialog implements Dialog {
     }
 
     private void close(MiningChannel channel) {
-        shares.forget(channel);
+        shares.onChannelClosed(channel);
         channels.remove(channel);
-        end(channel);
+        releaseChannel(channel);
     }
 
     private void expelBanned() {
@@ -331,28 +340,28 @@ final class MiningDialog implements Dialog {
 
     @Override
     public void expel(GuardedWorker culprit) {
-        dismissAll(culprit, WORKER_BANNED);
+        closeWorkerChannels(culprit, WORKER_BANNED);
     }
 
     @Override
     public void closeChannelsOf(GuardedWorker culprit) {
-        dismissAll(culprit, "too-many-rejected-shares");
+        closeWorkerChannels(culprit, "too-many-rejected-shares");
     }
 
-    private void dismissAll(GuardedWorker culprit, String code) {
+    private void closeWorkerChannels(GuardedWorker culprit, String code) {
         for (MiningChannel channel : channels.copy()) {
             if (channel.guarded().equals(culprit)) {
-                dismiss(channel, code);
+                closeAndNotify(channel, code);
             }
         }
     }
 
-    private void dismiss(MiningChannel channel, String code) {
+    private void closeAndNotify(MiningChannel channel, String code) {
         close(channel);
         out.send(new CloseChannel(channel.id, code));
     }
 
-    private void end(MiningChannel channel) {
+    private void releaseChannel(MiningChannel channel) {
         connection.guard().forget(channel.guarded());
         disconnect(channel.session());
     }

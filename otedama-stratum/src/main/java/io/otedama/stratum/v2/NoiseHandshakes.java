@@ -7,7 +7,7 @@ import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseResponder;
-import io.otedama.stratum.v2.noise.NoiseResponder.Answer;
+import io.otedama.stratum.v2.noise.NoiseResponder.Response;
 import io.otedama.stratum.v2.noise.ServerIdentity;
 import java.security.SecureRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,49 +25,49 @@ import org.slf4j.LoggerFactory;
  */
 public final class NoiseHandshakes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NoiseHandshakes.class);
-    private static final long CLOSE_MS = 5_000;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final NoiseResponder responder;
     private final PoolClock clock;
     private final RepeatLog log;
-    private final TokenBucket pace; // Used only on the handshake thread.
-    private final ThreadPoolExecutor desk;
+    private final TokenBucket rateLimiter; // Used only on the handshake thread.
+    private final ThreadPoolExecutor executor;
 
     public NoiseHandshakes(String name, ServerIdentity identity, Sv2Settings settings, PoolClock clock) {
         this.responder = new NoiseResponder(identity, new SecureRandom());
         this.clock = clock;
         this.log = new RepeatLog(LOG);
         int perSecond = settings.maxHandshakesPerSecond();
-        this.pace = new TokenBucket(perSecond, perSecond, clock.nanoTime());
-        this.desk = Threads.pool(name + "-handshakes", 1, settings.maxWaitingHandshakes());
+        this.rateLimiter = new TokenBucket(perSecond, perSecond, clock.nanoTime());
+        this.executor = Threads.pool(name + "-handshakes", 1, settings.maxWaitingHandshakes());
     }
 
     /**
      * Queues a handshake. May be called from any event loop.
      *
      * @param firstAct the client's first message, 64 bytes; the caller must not use the array afterwards
-     * @param agreed receives the response on the event loop; if the handshake fails, the connection is closed instead
+     * @param onComplete receives the response on the event loop; if the handshake fails, the connection is closed instead
      * @return false if the queue is full, in which case the connection should be closed
      */
-    public boolean submit(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
-        return Threads.offer(desk, () -> answer(firstAct, channel, agreed));
+    public boolean submit(byte[] firstAct, Channel channel, Consumer<Response> onComplete) {
+        return Threads.offer(executor, () -> respondWhenPermitted(firstAct, channel, onComplete));
     }
 
-    private void answer(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
-        while (channel.isActive() && !desk.isShutdown()) {
-            if (pace.tryTake(1, clock.nanoTime())) {
-                shakeHands(firstAct, channel, agreed);
+    private void respondWhenPermitted(byte[] firstAct, Channel channel, Consumer<Response> onComplete) {
+        while (channel.isActive() && !executor.isShutdown()) {
+            if (rateLimiter.tryTake(1, clock.nanoTime())) {
+                runHandshake(firstAct, channel, onComplete);
                 return;
             }
-            LockSupport.parkNanos(this, pace.waitNs(1, clock.nanoTime()));
+            LockSupport.parkNanos(this, rateLimiter.waitNs(1, clock.nanoTime()));
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The pipeline is notified of the close.
-    private void shakeHands(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
+    private void runHandshake(byte[] firstAct, Channel channel, Consumer<Response> onComplete) {
         try {
-            Answer answer = responder.respond(firstAct);
-            if (!Threads.offer(channel.eventLoop(), () -> agreed.accept(answer))) {
+            Response response = responder.respond(firstAct);
+            if (!Threads.offer(channel.eventLoop(), () -> onComplete.accept(response))) {
                 LOG.debug("Noise handshake dropped: the event loop of {} has stopped", channel);
             }
         } catch (LinkageError e) {
@@ -85,8 +85,8 @@ public final class NoiseHandshakes implements AutoCloseable {
 
     @Override
     public void close() {
-        desk.shutdownNow();
-        if (!Threads.shutdownAndWait(desk, CLOSE_MS)) {
+        executor.shutdownNow();
+        if (!Threads.shutdownAndWait(executor, CLOSE_TIMEOUT_MS)) {
             LOG.warn("a Noise handshake was still running at shutdown");
         }
     }

@@ -49,8 +49,8 @@ public record Sv2Settings(
         checks.atLeast("acknowledgedShares", acknowledgedShares, 1);
         checks.atLeast("maxHandshakesPerSecond", maxHandshakesPerSecond, 1);
         checks.atLeast("maxWaitingHandshakes", maxWaitingHandshakes, 1);
-        boolean wait = !acknowledgeWait.isNegative() && acknowledgeWait.compareTo(Duration.ofHours(1)) <= 0;
-        checks.require(wait, "acknowledgeWait", "is " + acknowledgeWait, "Use at least 0 and at most an hour");
+        boolean validWait = !acknowledgeWait.isNegative() && acknowledgeWait.compareTo(Duration.ofHours(1)) <= 0;
+        checks.require(validWait, "acknowledgeWait", "is " + acknowledgeWait, "Use at least 0 and at most an hour");
         checks.throwIfAny();
     }
 
@@ -71,8 +71,8 @@ public record Sv2Settings(
     }
 
     /** Returns a copy with these channel limits per IP address and per server. */
-    public Sv2Settings withChannelsOfAll(int perAddress, int inAll) {
-        return withAccess(plaintextAnywhere, maxChannels, perAddress, inAll);
+    public Sv2Settings withChannelsOfAll(int perAddress, int total) {
+        return withAccess(plaintextAnywhere, maxChannels, perAddress, total);
     }
 
     /**
@@ -80,11 +80,11 @@ public record Sv2Settings(
      * immediately.
      */
     public Sv2Settings withAcknowledgements(int shares, Duration wait) {
-        return withPace(shares, wait, maxHandshakesPerSecond, maxWaitingHandshakes);
+        return withThroughput(shares, wait, maxHandshakesPerSecond, maxWaitingHandshakes);
     }
 
     public Sv2Settings withHandshakes(int perSecond, int waiting) {
-        return withPace(acknowledgedShares, acknowledgeWait, perSecond, waiting);
+        return withThroughput(acknowledgedShares, acknowledgeWait, perSecond, waiting);
     }
 
     private Sv2Settings withAccess(
@@ -100,7 +100,7 @@ public record Sv2Settings(
                 maxWaitingHandshakes);
     }
 
-    private Sv2Settings withPace(
+    private Sv2Settings withThroughput(
             int acknowledgedShares, Duration acknowledgeWait, int maxHandshakesPerSecond, int maxWaitingHandshakes) {
         return new Sv2Settings(
                 plaintextAnywhere,

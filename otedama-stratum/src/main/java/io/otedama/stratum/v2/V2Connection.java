@@ -58,7 +58,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     private final FrameDecoder decoder;
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
-    private boolean owesFirstMessage;
+    private boolean awaitingFirstMessage;
     private String userAgent = "";
 
     V2Connection(
@@ -73,17 +73,17 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         this.shares = new ChannelShares(this);
         this.jobs = new ChannelJobs(loop, out, channels);
 
-        this.owesFirstMessage = in.overheadBytes() > 0; // Only an encrypted connection has cost a handshake.
+        this.awaitingFirstMessage = in.overheadBytes() > 0; // Only an encrypted connection has cost a handshake.
         this.dialog = new SetupDialog();
     }
 
     /** Runs a task on the event loop and flushes its output, unless the connection is closing. Thread-safe. */
-    private void takeTurn(Runnable task) {
+    private void runOnLoop(Runnable task) {
         loop.execute(() -> {
             if (!isClosing()) {
                 loop.beginTurn();
                 task.run();
-                settle();
+                flushAndResume();
             }
         });
     }
@@ -102,7 +102,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     @Override
     public void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length) {
         countMessage();
-        owesFirstMessage = false;
+        awaitingFirstMessage = false;
         int extension = FrameHeader.extensionId(extensionType);
         if (extension != FrameHeader.CORE && extension != ExtensionMessages.ID) {
             return; // The specification says to discard messages of an extension that was not negotiated.
@@ -111,7 +111,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             MessageType type = MessageType.require(extensionType, messageType);
             reader.wrap(type, payload, offset, length);
             if (extension == ExtensionMessages.ID) {
-                answerExtensions();
+                respondToExtensionRequest();
             } else if (!dialog.onMessage(reader)) {
                 strike("this server does not accept " + type.title() + " messages");
             }
@@ -124,23 +124,23 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
      * Responds to RequestExtensions. No other extension is supported, and a client that requests one must be notified
      * of that.
      */
-    private void answerExtensions() throws FrameException {
+    private void respondToExtensionRequest() throws FrameException {
         if (reader.type() == MessageType.REQUEST_EXTENSIONS) {
-            RequestExtensions wish = reader.read(RequestExtensions.class);
-            int[] asked = wish.requestedExtensions();
+            RequestExtensions request = reader.read(RequestExtensions.class);
+            int[] requested = request.requestedExtensions();
             out.send(
-                    asked.length == 0
-                            ? new RequestExtensionsSuccess(wish.requestId(), asked)
-                            : new RequestExtensionsError(wish.requestId(), asked, new int[0]));
+                    requested.length == 0
+                            ? new RequestExtensionsSuccess(request.requestId(), requested)
+                            : new RequestExtensionsError(request.requestId(), requested, new int[0]));
         }
     }
 
     @Override
     public void onFrameError(FrameException error) {
-        loop.terms().metrics().malformed.increment();
+        loop.context().metrics().malformed.increment();
         guard().logRejection("invalid Stratum V2 frame: " + error.getMessage());
         // Garbage sent in place of a handshake is detected only at the first frame.
-        guard().misbehaved(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
+        guard().reportMisbehaviour(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
         drop();
     }
 
@@ -164,9 +164,9 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
      */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (owesFirstMessage && !isClosing()) {
+        if (awaitingFirstMessage && !isClosing()) {
             guard().logRejection("the peer left after the Noise handshake; check its authority key and its clock");
-            loop.terms().guard().onMisbehaviour(address(), null, Misbehaviour.ABANDONED_HANDSHAKE);
+            loop.context().guard().onMisbehaviour(address(), null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         ctx.fireChannelInactive();
     }
@@ -183,8 +183,8 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
 
     /** Delegates to the dialog. The protocol has no ping, and a slow miner may send nothing for hours. */
     @Override
-    protected boolean mayBeSilent() {
-        return dialog.mayBeSilent();
+    protected boolean mayBeIdle() {
+        return dialog.mayBeIdle();
     }
 
     @Override
@@ -198,12 +198,12 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     protected void tick(long nowNs) {
         dialog.tick(nowNs);
         shares.tick(nowNs);
-        settle();
+        flushAndResume();
     }
 
     /** Called after one channel's verdicts have been delivered; those of other channels may follow immediately. */
     void onVerdictsDelivered() {
-        settle();
+        flushAndResume();
     }
 
     // ---- writing
@@ -213,10 +213,11 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         if (job.isNewBlock()) {
             shares.acknowledgeAll(); // This acknowledges the share of the miner that found the block.
         }
-        boolean dismissed = dialog.dismissFrom(job);
+        boolean channelsClosed = dialog.closeIncompatibleChannels(job);
         boolean written = super.offer(job);
-        boolean taken = dialog.onNewJob(); // A deferred custom job must follow the target that its shares have to meet.
-        return dismissed || written || taken;
+        boolean customJobHandled =
+                dialog.onNewJob(); // A deferred custom job must follow the target that its shares have to meet.
+        return channelsClosed || written || customJobHandled;
     }
 
     @Override
@@ -231,8 +232,8 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     }
 
     @Override
-    protected void breakSilence() {
-        jobs.breakSilence();
+    protected void sendKeepAlive() {
+        jobs.sendKeepAlive();
     }
 
     @Override
@@ -242,7 +243,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         } else if (culprit != null) {
             dialog.closeChannelsOf(culprit);
         } else {
-            writeLast();
+            writeFinalMessages();
             drop();
         }
     }
@@ -272,12 +273,12 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     }
 
     @Override
-    protected boolean isAmidMessage() {
-        return decoder.isAmidFrame();
+    protected boolean hasPartialMessage() {
+        return decoder.hasPartialFrame();
     }
 
     @Override
-    protected void writeLast() {
+    protected void writeFinalMessages() {
         shares.acknowledgeAll();
     }
 
@@ -292,11 +293,11 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
      * subprotocol.
      */
     private final class SetupDialog implements Dialog {
-        private final boolean versionRolling = loop.terms().ingress().allowsVersionRolling();
-        private final @Nullable CustomJobs customJobs = loop.terms().ingress().customJobs();
+        private final boolean versionRolling = loop.context().ingress().allowsVersionRolling();
+        private final @Nullable CustomJobs customJobs = loop.context().ingress().customJobs();
 
         @Override
-        public boolean mayBeSilent() {
+        public boolean mayBeIdle() {
             return false;
         }
 
@@ -309,13 +310,13 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             userAgent = setup.vendor() + "/" + setup.hardwareVersion();
 
             if (setup.minVersion() > Protocol.VERSION || setup.maxVersion() < Protocol.VERSION) {
-                refuse(0, ErrorCodes.PROTOCOL_VERSION_MISMATCH);
+                reject(0, ErrorCodes.PROTOCOL_VERSION_MISMATCH);
             } else if (setup.protocol() == Protocol.MINING) {
-                mine(setup);
+                setUpMining(setup);
             } else if (setup.protocol() == Protocol.JOB_DECLARATION && customJobs != null) {
-                declare(setup.flags(), customJobs);
+                setUpJobDeclaration(setup.flags(), customJobs);
             } else {
-                refuse(0, ErrorCodes.UNSUPPORTED_PROTOCOL);
+                reject(0, ErrorCodes.UNSUPPORTED_PROTOCOL);
             }
             return true;
         }
@@ -324,38 +325,38 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
          * Rejects the setup if a requested flag is unsupported. The error lists all unsupported flags, requested or
          * not, so that the client knows which to omit.
          */
-        private boolean supports(long asked, long known, long possible) {
-            boolean all = (asked & ~possible) == 0;
-            if (!all) {
-                refuse((asked | known) & ~possible, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
+        private boolean checkFlags(long requested, long defined, long supported) {
+            boolean allSupported = (requested & ~supported) == 0;
+            if (!allSupported) {
+                reject((requested | defined) & ~supported, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
             }
-            return all;
+            return allSupported;
         }
 
-        private void mine(SetupConnection setup) {
+        private void setUpMining(SetupConnection setup) {
             long flags = setup.flags();
-            long possible = SetupFlags.REQUIRES_STANDARD_JOBS
+            long supported = SetupFlags.REQUIRES_STANDARD_JOBS
                     | (versionRolling ? SetupFlags.REQUIRES_VERSION_ROLLING : 0)
                     | (customJobs == null ? 0 : SetupFlags.REQUIRES_WORK_SELECTION);
-            if (!supports(flags, SetupFlags.ALL_OF_MINING, possible)) {
+            if (!checkFlags(flags, SetupFlags.ALL_MINING_FLAGS, supported)) {
                 return;
             }
-            boolean ownWork = (flags & SetupFlags.REQUIRES_WORK_SELECTION) != 0;
+            boolean selectsWork = (flags & SetupFlags.REQUIRES_WORK_SELECTION) != 0;
             out.send(new SetupConnectionSuccess(
                     Protocol.VERSION,
                     (versionRolling ? 0 : SetupFlags.REQUIRES_FIXED_VERSION)
-                            | (ownWork ? SetupFlags.REQUIRES_EXTENDED_CHANNELS : 0)));
+                            | (selectsWork ? SetupFlags.REQUIRES_EXTENDED_CHANNELS : 0)));
             jobs.standardJobsOnly = (flags & SetupFlags.REQUIRES_STANDARD_JOBS) != 0;
-            dialog = new MiningDialog(V2Connection.this, userAgent, ownWork);
+            dialog = new MiningDialog(V2Connection.this, userAgent, selectsWork);
         }
 
         /**
          * Sets up job declaration. Without a node to validate transactions, only coinbase-only mode is available, and
          * it allows no flags.
          */
-        private void declare(long flags, CustomJobs custom) {
+        private void setUpJobDeclaration(long flags, CustomJobs custom) {
             DeclaredBlocks blocks = custom.declaredBlocks();
-            if (!supports(flags, SetupFlags.DECLARE_TX_DATA, blocks == null ? 0 : SetupFlags.DECLARE_TX_DATA)) {
+            if (!checkFlags(flags, SetupFlags.DECLARE_TX_DATA, blocks == null ? 0 : SetupFlags.DECLARE_TX_DATA)) {
                 return;
             }
             out.send(new SetupConnectionSuccess(Protocol.VERSION, 0));
@@ -363,11 +364,11 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
                 dialog = new DeclarationDialog(loop, out, custom);
             } else {
                 decoder.maxPayloadBytes(FullTemplateDialog.MAX_PAYLOAD_BYTES);
-                dialog = new FullTemplateDialog(loop, out, custom, blocks, V2Connection.this::takeTurn);
+                dialog = new FullTemplateDialog(loop, out, custom, blocks, V2Connection.this::runOnLoop);
             }
         }
 
-        private void refuse(long flags, String code) {
+        private void reject(long flags, String code) {
             guard().logRejection("SetupConnection failed with " + code);
             out.send(new SetupConnectionError(flags, code));
             drop();

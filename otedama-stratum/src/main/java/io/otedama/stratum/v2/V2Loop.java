@@ -33,16 +33,17 @@ final class V2Loop extends MinerLoop<LoopJob> {
     private final Sha256d sha = new Sha256d();
     private final byte[] pair = new byte[2 * Hash256.BYTES];
 
-    private V2Loop(EventLoop eventLoop, ServerContext terms, Shared shared) {
-        super(eventLoop, terms);
+    private V2Loop(EventLoop eventLoop, ServerContext context, Shared shared) {
+        super(eventLoop, context);
         this.shared = shared;
     }
 
     /** Returns a factory for the loops of one server. */
-    static Function<EventLoop, V2Loop> factory(ServerContext terms, Sv2Settings settings) {
-        ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
-        Shared shared = new Shared(settings, new JobTokens(terms.clock()), new DeclarationWorkers(), gate);
-        return eventLoop -> new V2Loop(eventLoop, terms, shared);
+    static Function<EventLoop, V2Loop> factory(ServerContext context, Sv2Settings settings) {
+        ConnectionGate gate =
+                context.gate().newNestedGate(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
+        Shared shared = new Shared(settings, new JobTokens(context.clock()), new DeclarationWorkers(), gate);
+        return eventLoop -> new V2Loop(eventLoop, context, shared);
     }
 
     /**

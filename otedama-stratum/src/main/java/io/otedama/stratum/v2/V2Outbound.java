@@ -31,7 +31,7 @@ final class V2Outbound extends Outbound {
     /** Encrypts the written frames and appends them to the write buffer. */
     void seal() {
         if (writer.length() > 0) {
-            encoder.encode(writer, gathered());
+            encoder.encode(writer, buffer());
             writer.reset();
         }
     }

@@ -14,8 +14,8 @@ import java.util.List;
 /** Serves Stratum V2 connections on a set of event loops. */
 public final class V2Service extends MinerService<LoopJob, V2Loop> {
     /** Opens a lane into the engine for each loop. */
-    public V2Service(ServerContext terms, Sv2Settings settings, List<EventLoop> eventLoops) {
-        super("v2", terms, eventLoops, V2Loop.factory(terms, settings));
+    public V2Service(ServerContext context, Sv2Settings settings, List<EventLoop> eventLoops) {
+        super("v2", context, eventLoops, V2Loop.factory(context, settings));
     }
 
     /** Encodes nothing in advance, because each connection encrypts its own copy anyway. */

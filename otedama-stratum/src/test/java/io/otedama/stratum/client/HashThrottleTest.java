@@ -10,8 +10,8 @@ class HashThrottleTest {
     @Test
     void keepsTheRateExactlyOnAClockThatOnlyMovesByParking() {
         HashThrottle throttle = new HashThrottle(1000, () -> nowNs, ns -> nowNs += Math.min(ns, 7_000_000));
-        for (int done = 0; done < 10_000; done += throttle.batch()) {
-            throttle.pace(throttle.batch());
+        for (int done = 0; done < 10_000; done += throttle.batchSize()) {
+            throttle.pace(throttle.batchSize());
         }
         assertThat(nowNs).isEqualTo(10_000_000_000L);
     }
@@ -33,7 +33,7 @@ class HashThrottleTest {
             throw new AssertionError("parked");
         });
         throttle.pace(Long.MAX_VALUE);
-        assertThat(throttle.batch()).isEqualTo(256);
-        assertThat(new HashThrottle(1, () -> nowNs, ns -> {}).batch()).isEqualTo(1);
+        assertThat(throttle.batchSize()).isEqualTo(256);
+        assertThat(new HashThrottle(1, () -> nowNs, ns -> {}).batchSize()).isEqualTo(1);
     }
 }

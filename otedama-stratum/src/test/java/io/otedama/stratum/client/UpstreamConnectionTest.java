@@ -375,7 +375,7 @@ class UpstreamConnectionTest {
                     @Override
                     public void stopped() {}
                 });
-        life.stayOnHost();
+        life.restrictRedirectsToHost();
         life.onLoop(() -> life.closedAnnounced(new Redirect(InetSocketAddress.createUnresolved(host, 4444), 0)));
 
         assertThat(next(attempts)).isEqualTo(expected);

@@ -9,7 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
 import io.otedama.chain.ShareTarget;
-import io.otedama.stratum.v1.Refusal;
+import io.otedama.stratum.v1.ErrorResponse;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,7 +74,8 @@ class WireFormatTest {
                 "{'result':null,'error':[1e999999999,'strange']} | 20 | strange"
             })
     void everyShapeOfARefusalIsUnderstood(String json, int code, String message) {
-        assertThat(Refusal.read(Vectors.json(json.replace('\'', '"')))).isEqualTo(new Refusal(code, message));
+        assertThat(ErrorResponse.read(Vectors.json(json.replace('\'', '"'))))
+                .isEqualTo(new ErrorResponse(code, message));
     }
 
     @ParameterizedTest
@@ -88,7 +89,7 @@ class WireFormatTest {
                 "{'result':[[['mining.notify','695482c0']],'4de05269',8],'id':2,'error':null}"
             })
     void everyShapeOfAYesIsUnderstood(String json) {
-        assertThat(Refusal.read(Vectors.json(json.replace('\'', '"')))).isNull();
+        assertThat(ErrorResponse.read(Vectors.json(json.replace('\'', '"')))).isNull();
     }
 
     @ParameterizedTest

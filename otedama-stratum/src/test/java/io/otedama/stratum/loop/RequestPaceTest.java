@@ -19,7 +19,7 @@ class RequestPaceTest {
      * share.
      */
     private static int read(@Nullable ShareVerdict... kinds) {
-        RequestPace pace = new RequestPace(
+        RequestRateLimiter pace = new RequestRateLimiter(
                 StratumLimits.builder()
                         .requestBurst(10)
                         .maxRequestsPerSecond(10)
@@ -56,7 +56,7 @@ class RequestPaceTest {
     @ParameterizedTest
     @EnumSource(names = {"OVERLOADED", "STALE", "JOB_NOT_FOUND"})
     void honestSharesHaveALimitToo(ShareVerdict verdict) {
-        int most = LIMIT * (1 + RequestPace.SHARE_FACTOR) + 1;
+        int most = LIMIT * (1 + RequestRateLimiter.SHARE_FACTOR) + 1;
         assertThat(read(verdict)).isBetween(most - LIMIT, most);
     }
 }

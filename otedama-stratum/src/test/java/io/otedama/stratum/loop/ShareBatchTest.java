@@ -22,12 +22,12 @@ class ShareBatchTest {
     @Test
     void thoseOfOneTurnAreOneTurnOfTheLane() {
         ShareBatch shares = new ShareBatch(lane, tasks::add);
-        shares.next();
-        shares.next();
+        shares.countShare();
+        shares.countShare();
         assertThat(calls).containsExactly("beginTurn");
         assertThat(tasks).hasSize(1);
         tasks.remove(0).run();
-        shares.next();
+        shares.countShare();
         assertThat(calls).containsExactly("beginTurn", "endTurn", "beginTurn");
     }
 
@@ -35,10 +35,10 @@ class ShareBatchTest {
     void aLongTurnPassesSomeOnInBetween() {
         ShareBatch shares = new ShareBatch(lane, tasks::add);
         for (int i = 0; i < ShareBatch.MAX_SHARES; i++) {
-            shares.next();
+            shares.countShare();
         }
         assertThat(calls).containsExactly("beginTurn", "endTurn");
-        shares.next();
+        shares.countShare();
         assertThat(calls).endsWith("beginTurn");
         assertThat(tasks).hasSize(1);
     }
@@ -46,8 +46,8 @@ class ShareBatchTest {
     @Test
     void aLoopThatTakesNoMoreTasksHoldsNothing() {
         ShareBatch shares = new ShareBatch(lane, task -> false);
-        shares.next();
-        shares.next();
+        shares.countShare();
+        shares.countShare();
         assertThat(calls).containsExactly("beginTurn", "endTurn", "beginTurn", "endTurn");
     }
 }

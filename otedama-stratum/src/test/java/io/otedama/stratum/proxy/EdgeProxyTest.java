@@ -127,7 +127,7 @@ class EdgeProxyTest {
         V2Peer peer = new V2Peer(pool.accept());
         open.add(peer);
         ServerIdentity identity = new ServerIdentity(authority, Duration.ofHours(1), PoolClock.system(), random);
-        NoiseResponder.Answer answer =
+        NoiseResponder.Response answer =
                 new NoiseResponder(identity, random).respond(peer.readRaw(NoiseResponder.ACT1_BYTES));
         peer.sendRaw(answer.act2());
         peer.encrypted(answer.keys().sending(), answer.keys().receiving());

@@ -31,8 +31,8 @@ class MinerProfileTest {
 
     @Test
     void difficultiesAreAHashRateAndATarget() {
-        MinerProfile machine = MinerProfile.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
-        assertThat(machine.easiest(1, HARD)).isEqualTo(Difficulty.of(64).toTarget(1));
+        MinerProfile machine = MinerProfile.UNKNOWN.withOptions(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
+        assertThat(machine.maxTarget(1, HARD)).isEqualTo(Difficulty.of(64).toTarget(1));
         assertThat(machine.hashrate(1))
                 .as("of a share of 8,192 each 5 s")
                 .isCloseTo(4_295_032_833f * 8_192 / 5, withinPercentage(1));
@@ -46,16 +46,16 @@ class MinerProfileTest {
     void aWishComesBackAsItWasWritten(long multiplier) {
         for (String wish : List.of("0.15", "500", "4096", "50000", "123456.7")) {
             for (MinerProfile machine : List.of(
-                    MinerProfile.UNKNOWN.suggesting(wish),
-                    MinerProfile.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=" + wish)),
+                    MinerProfile.UNKNOWN.withSuggestedDifficulty(wish),
+                    MinerProfile.UNKNOWN.withOptions(PasswordOptions.parse("farm.one", "sd=" + wish)),
                     MinerProfile.UNKNOWN
-                            .wishing(PasswordOptions.parse("farm.one", "d=" + wish))
-                            .suggesting("7"))) {
+                            .withOptions(PasswordOptions.parse("farm.one", "d=" + wish))
+                            .withSuggestedDifficulty("7"))) {
                 BigInteger hashes = new BigDecimal(Objects.requireNonNull(machine.hashrate(multiplier))).toBigInteger();
                 Difficulty pools = new PoissonVardiff(VardiffConfig.defaults())
                         .difficultyFor(hashes, multiplier)
-                        .max(Difficulty.notEasierThan(machine.easiest(multiplier, HARD), multiplier));
-                assertThat(machine.toldFor(pools.toTarget(multiplier), multiplier)
+                        .max(Difficulty.notEasierThan(machine.maxTarget(multiplier, HARD), multiplier));
+                assertThat(machine.minerTargetFor(pools.toTarget(multiplier), multiplier)
                                 .difficulty())
                         .hasToString(wish);
             }
@@ -66,10 +66,10 @@ class MinerProfileTest {
     void whatNoPoolWillHearOfIsTold() {
         List<String> log = new ArrayList<>();
         String password = "c=BTC,d=fast,doge=" + ADDRESS;
-        assertThat(MinerProfile.unclear(PasswordOptions.parse("farm.one", password), password, log::add))
+        assertThat(MinerProfile.describeIgnoredOptions(PasswordOptions.parse("farm.one", password), password, log::add))
                 .contains("'d=fast' is not a valid difficulty option", "not understood: c=; ");
         assertThat(log).hasSize(1);
-        assertThat(MinerProfile.unclear(PasswordOptions.parse("farm.one", "x"), "x", log::add))
+        assertThat(MinerProfile.describeIgnoredOptions(PasswordOptions.parse("farm.one", "x"), "x", log::add))
                 .isEmpty();
         assertThat(log).hasSize(1);
     }

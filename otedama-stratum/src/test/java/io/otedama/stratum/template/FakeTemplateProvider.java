@@ -260,7 +260,7 @@ public final class FakeTemplateProvider implements AutoCloseable {
 
     private void converse(V2Peer peer) throws IOException, HandshakeException {
         if (noise != null) {
-            NoiseResponder.Answer answer = noise.respond(peer.readRaw(NoiseResponder.ACT1_BYTES));
+            NoiseResponder.Response answer = noise.respond(peer.readRaw(NoiseResponder.ACT1_BYTES));
             peer.sendRaw(answer.act2());
             peer.encrypted(answer.keys().sending(), answer.keys().receiving());
         }

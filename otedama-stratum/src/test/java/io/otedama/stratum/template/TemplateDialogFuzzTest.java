@@ -38,7 +38,7 @@ class TemplateDialogFuzzTest {
         }
 
         @Override
-        public void refused(String why, boolean noWork) {}
+        public void onRejected(String why, boolean noWork) {}
     }
 
     private static byte[] conversation() {

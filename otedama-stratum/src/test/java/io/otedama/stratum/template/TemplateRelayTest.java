@@ -26,12 +26,12 @@ class TemplateRelayTest {
     }
 
     private void node(int height, int salt, boolean reorg) {
-        relay.onNode(new TemplateUpdate(SampleTemplates.on(height, salt), reorg, "node"));
+        relay.onNodeTemplate(new TemplateUpdate(SampleTemplates.on(height, salt), reorg, "node"));
     }
 
     private BlockTemplate provider(int height, int salt, boolean reorg) {
         BlockTemplate template = SampleTemplates.on(height, salt);
-        relay.onProvider(template, reorg);
+        relay.onProviderTemplate(template, reorg);
         return template;
     }
 
@@ -54,14 +54,14 @@ class TemplateRelayTest {
         provider(101, 1, false);
         pass(60);
         assertThat(sources()).containsExactly("p100", "p101");
-        assertThat(relay.trouble()).isEmpty();
+        assertThat(relay.problem()).isEmpty();
     }
 
     /** Miners that select their own work start from their own provider's time, which may be much earlier. */
     @Test
     void theNodeTellsTheEarliestTimeOfABlock() {
         BlockTemplate known = SampleTemplates.on(100, 1).withMinTime(1_699_990_000);
-        relay.onNode(new TemplateUpdate(known, false, "node"));
+        relay.onNodeTemplate(new TemplateUpdate(known, false, "node"));
         provider(100, 1, false);
         BlockTemplate next = provider(101, 1, false);
         assertThat(updates)
@@ -77,7 +77,7 @@ class TemplateRelayTest {
         pass(1);
         node(101, 1, false);
         assertThat(sources()).containsExactly("n100", "n101");
-        assertThat(relay.trouble()).contains("using the node's templates");
+        assertThat(relay.problem()).contains("using the node's templates");
     }
 
     @Test
@@ -101,10 +101,10 @@ class TemplateRelayTest {
         pass(5);
         provider(100, 2, true);
         assertThat(sources()).containsExactly("p100", "n101");
-        assertThat(relay.trouble()).contains("is behind, at height 100");
+        assertThat(relay.problem()).contains("is behind, at height 100");
         provider(101, 1, false);
         assertThat(sources()).containsExactly("p100", "n101", "p101");
-        assertThat(relay.trouble()).isEmpty();
+        assertThat(relay.problem()).isEmpty();
     }
 
     @Test
@@ -115,13 +115,13 @@ class TemplateRelayTest {
         assertThat(sources()).containsExactly("p100");
         pass(1);
         assertThat(sources()).containsExactly("p100", "n100");
-        assertThat(relay.trouble()).contains("is on a different tip from the node");
+        assertThat(relay.problem()).contains("is on a different tip from the node");
         provider(100, 2, false);
         assertThat(sources()).containsExactly("p100", "n100");
         node(101, 1, false);
         provider(101, 1, false);
         assertThat(sources()).containsExactly("p100", "n100", "n101", "p101");
-        assertThat(relay.trouble()).isEmpty();
+        assertThat(relay.problem()).isEmpty();
     }
 
     @Test

@@ -2,13 +2,13 @@ package io.otedama.stratum.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.stratum.transport.ConnectionTimes.Late;
+import io.otedama.stratum.transport.ConnectionTimeouts.Timeout;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTimesTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final ConnectionTimes times = new ConnectionTimes(
+    private final ConnectionTimeouts times = new ConnectionTimeouts(
             StratumLimits.builder()
                     .handshakeMillis(5_000)
                     .idleMillis(20_000)
@@ -16,46 +16,46 @@ class ConnectionTimesTest {
                     .build(),
             0);
 
-    private Late late(long nowNs, boolean amidMessage) {
-        return times.late(nowNs, true, true, amidMessage);
+    private Timeout late(long nowNs, boolean amidMessage) {
+        return times.check(nowNs, true, true, amidMessage);
     }
 
     @Test
     void whoeverDoesNotLogInIsLateHoweverMuchHeSays() {
         times.onBytes(5 * SECOND - 1);
-        assertThat(times.late(5 * SECOND - 1, false, false, false)).isEqualTo(Late.NO);
-        assertThat(times.late(5 * SECOND, false, false, false)).isEqualTo(Late.SILENT);
-        assertThat(times.late(5 * SECOND, true, false, false)).isEqualTo(Late.NO);
+        assertThat(times.check(5 * SECOND - 1, false, false, false)).isEqualTo(Timeout.NO);
+        assertThat(times.check(5 * SECOND, false, false, false)).isEqualTo(Timeout.SILENT);
+        assertThat(times.check(5 * SECOND, true, false, false)).isEqualTo(Timeout.NO);
     }
 
     @Test
     void whoeverMayBeSilentIsNeverLate() {
         times.onBytes(SECOND);
-        assertThat(times.late(21 * SECOND, true, false, false)).isEqualTo(Late.SILENT);
-        assertThat(times.late(21 * SECOND, true, true, false)).isEqualTo(Late.NO);
+        assertThat(times.check(21 * SECOND, true, false, false)).isEqualTo(Timeout.SILENT);
+        assertThat(times.check(21 * SECOND, true, true, false)).isEqualTo(Timeout.NO);
     }
 
     @Test
     void aMessageThatDoesNotEndIsStuckAtTheLimitAndNotBefore() {
-        assertThat(late(0, false)).isEqualTo(Late.NO);
-        assertThat(late(2 * SECOND - 1, true)).isEqualTo(Late.NO);
-        assertThat(late(2 * SECOND, true)).isEqualTo(Late.SLOW_MESSAGE);
+        assertThat(late(0, false)).isEqualTo(Timeout.NO);
+        assertThat(late(2 * SECOND - 1, true)).isEqualTo(Timeout.NO);
+        assertThat(late(2 * SECOND, true)).isEqualTo(Timeout.SLOW_MESSAGE);
     }
 
     @Test
     void eachMessageHasItsOwnTime() {
         for (int second = 2; second < 20; second += 2) {
             times.onMessage();
-            assertThat(late(second * SECOND, true)).isEqualTo(Late.NO);
+            assertThat(late(second * SECOND, true)).isEqualTo(Timeout.NO);
         }
-        assertThat(late(20 * SECOND, true)).isEqualTo(Late.SLOW_MESSAGE);
+        assertThat(late(20 * SECOND, true)).isEqualTo(Timeout.SLOW_MESSAGE);
     }
 
     @Test
     void silenceBetweenMessagesDoesNotCount() {
         for (int second = 2; second < 20; second += 2) {
-            assertThat(late(second * SECOND, false)).isEqualTo(Late.NO);
+            assertThat(late(second * SECOND, false)).isEqualTo(Timeout.NO);
         }
-        assertThat(late(19 * SECOND, true)).isEqualTo(Late.NO);
+        assertThat(late(19 * SECOND, true)).isEqualTo(Timeout.NO);
     }
 }

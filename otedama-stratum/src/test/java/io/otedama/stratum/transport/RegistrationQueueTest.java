@@ -29,7 +29,7 @@ class RegistrationQueueTest {
     @AfterEach
     void stop() {
         busy.complete(null);
-        group.end(EventLoops.CLOSE_SECONDS);
+        group.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         listener.unsafe().closeForcibly();
     }
 
@@ -60,7 +60,7 @@ class RegistrationQueueTest {
     void connectionsThatWaitAreClosedWhenTheLoopEnds() throws IOException {
         loop.execute(busy::join);
         acceptAll();
-        group.end(0);
+        group.shutdownAndWait(0);
         busy.complete(null);
 
         await().until(() -> accepted.stream().noneMatch(Channel::isOpen));
@@ -68,7 +68,7 @@ class RegistrationQueueTest {
 
     @Test
     void connectionsThatArriveAfterTheLoopHasEndedAreClosed() throws IOException {
-        group.end(EventLoops.CLOSE_SECONDS);
+        group.shutdownAndWait(EventLoops.CLOSE_SECONDS);
         await().until(group::isTerminated);
         acceptAll();
 

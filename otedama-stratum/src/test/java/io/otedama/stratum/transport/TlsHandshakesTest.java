@@ -27,13 +27,13 @@ class TlsHandshakesTest {
             SslHandler first = Objects.requireNonNull(desk.handler(heap));
             SslHandler second = Objects.requireNonNull(desk.handler(heap));
             assertThat(desk.handler(heap)).as("one more than may be").isNull();
-            assertThat(desk.underWay()).isEqualTo(2);
+            assertThat(desk.inProgress()).isEqualTo(2);
             new EmbeddedChannel(first).finishAndReleaseAll();
-            assertThat(desk.underWay()).as("ended without success").isEqualTo(1);
+            assertThat(desk.inProgress()).as("ended without success").isEqualTo(1);
             assertThat(metrics.snapshot().counters()).containsEntry("stratum.tls.failed", 2L);
             SslHandler third = Objects.requireNonNull(desk.handler(heap));
             new EmbeddedChannel(second, third).finishAndReleaseAll();
-            assertThat(desk.underWay()).isZero();
+            assertThat(desk.inProgress()).isZero();
         }
     }
 }

@@ -59,7 +59,7 @@ final class SubmitEquivalence {
         }
         assertThat(request.problem()).isNull();
         assertThat(request.method()).isEqualTo("mining.submit");
-        assertThat(parsedId.odd).isEqualTo(scannedId.odd);
+        assertThat(parsedId.opaque).isEqualTo(scannedId.opaque);
         assertThat(id(line, parsedId)).isEqualTo(id(line, scannedId));
         SubmitFields parsed = new SubmitFields();
         assertThat(V1RequestParser.submitFields(request.params(), parsed)).isNull();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class V1RepliesTest {
     private static String refused(String reason) {
-        return new String(V1Replies.workerRefused(reason), StandardCharsets.US_ASCII);
+        return new String(V1Replies.loginRejected(reason), StandardCharsets.US_ASCII);
     }
 
     @Test

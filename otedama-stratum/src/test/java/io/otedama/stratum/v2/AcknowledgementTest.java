@@ -2,17 +2,17 @@ package io.otedama.stratum.v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.stratum.v2.MiningChannel.Acknowledgement;
+import io.otedama.stratum.v2.MiningChannel.AcknowledgementBatch;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import org.junit.jupiter.api.Test;
 
 class AcknowledgementTest {
-    private final Acknowledgement shares = new Acknowledgement();
+    private final AcknowledgementBatch shares = new AcknowledgementBatch();
     private final FrameWriter out = new FrameWriter();
 
     @Test
     void theFirstTenAreAcknowledgedOneByOneAndThenInBatches() {
-        for (int share = 1; share <= Acknowledgement.AT_ONCE; share++) {
+        for (int share = 1; share <= AcknowledgementBatch.UNBATCHED_SHARES; share++) {
             shares.add(share, null, 0);
             assertThat(shares.isFull(10)).as("share %d", share).isTrue();
             shares.write(out, 2);

@@ -35,7 +35,7 @@ class DeclaredMemoryTest {
     @Test
     void aTransactionOfTheLastJobCountsForTheNextOneToo() throws Exception {
         Declaration again = declaration();
-        assertThat(again.find(null, job())).isNotNull();
+        assertThat(again.resolveTransactions(null, job())).isNotNull();
         assertThat(again.providedBytes).isEqualTo(STRANGE.data().length);
         BlockTemplate template = BlockTemplate.builder()
                 .height(9)
@@ -44,7 +44,7 @@ class DeclaredMemoryTest {
                 .transactions(List.of(STRANGE))
                 .build();
         Declaration known = declaration();
-        assertThat(known.find(template, job())).isNotNull();
+        assertThat(known.resolveTransactions(template, job())).isNotNull();
         assertThat(known.providedBytes).isZero();
     }
 

@@ -106,13 +106,13 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     public final @Nullable ChannelFuture write(Message message) {
         FrameWriter writer = new FrameWriter();
         message.encode(writer); // Encodes first, so that an invalid message fails whether or not there is a connection.
-        Channel open = channel();
-        return open == null ? null : open.writeAndFlush(framesOf(writer, open));
+        Channel activeChannel = channel();
+        return activeChannel == null ? null : activeChannel.writeAndFlush(framesOf(writer, activeChannel));
     }
 
     /** Copies the written frames into a heap buffer of the channel, as the encrypting handler requires. */
-    protected static ByteBuf framesOf(FrameWriter written, Channel open) {
-        return open.alloc().heapBuffer(written.length()).writeBytes(written.array(), 0, written.length());
+    protected static ByteBuf framesOf(FrameWriter written, Channel activeChannel) {
+        return activeChannel.alloc().heapBuffer(written.length()).writeBytes(written.array(), 0, written.length());
     }
 
     // ---- handshake
@@ -134,15 +134,15 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     @Override
     protected void active() {
         if (!trust.encrypted()) {
-            begin(new PlainCipher(), new PlainCipher());
+            startMessaging(new PlainCipher(), new PlainCipher());
         }
     }
 
     @Override
-    public final void agreed(NoiseKeys agreed) {
+    public final void agreed(NoiseKeys sessionKeys) {
         heard();
-        keys = agreed;
-        begin(agreed.sending(), agreed.receiving());
+        keys = sessionKeys;
+        startMessaging(sessionKeys.sending(), sessionKeys.receiving());
     }
 
     @Override
@@ -150,14 +150,15 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         end(DisconnectReason.UNTRUSTED, "handshake: " + error.getMessage());
     }
 
-    private void begin(FrameCipher out, FrameCipher in) {
-        Channel open = channel();
-        if (open != null) {
+    private void startMessaging(FrameCipher out, FrameCipher in) {
+        Channel activeChannel = channel();
+        if (activeChannel != null) {
             FrameBuffers buffers = BUFFERS.get();
             FrameDecoder frames = new FrameDecoder(in, maxFrameBytes, buffers, this);
             decoder = frames;
-            open.pipeline()
-                    .addBefore(TAIL, "sealer", new FrameSealer(out, buffers))
+            activeChannel
+                    .pipeline()
+                    .addBefore(TAIL, "sealer", new FrameEncryptor(out, buffers))
                     .addBefore(TAIL, "decoder", frames);
             begin();
         }
@@ -174,7 +175,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     }
 
     @Override
-    protected void closed(DisconnectReason why, String words) {
+    protected void closed(DisconnectReason reason, String detail) {
         if (keys != null) {
             keys.destroy();
         }
@@ -216,17 +217,17 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     /**
      * Encrypts complete plaintext frames, held in heap buffers, in the order in which they are written to the socket.
      */
-    private static final class FrameSealer extends MessageToByteEncoder<ByteBuf> {
+    private static final class FrameEncryptor extends MessageToByteEncoder<ByteBuf> {
         private final FrameEncoder encoder;
 
-        FrameSealer(FrameCipher cipher, FrameBuffers buffers) {
+        FrameEncryptor(FrameCipher cipher, FrameBuffers buffers) {
             super(ByteBuf.class);
             encoder = new FrameEncoder(cipher, buffers);
         }
 
         @Override
-        protected void encode(ChannelHandlerContext context, ByteBuf plain, ByteBuf sealed) {
-            encoder.encode(plain.array(), plain.arrayOffset() + plain.readerIndex(), plain.readableBytes(), sealed);
+        protected void encode(ChannelHandlerContext context, ByteBuf plain, ByteBuf encrypted) {
+            encoder.encode(plain.array(), plain.arrayOffset() + plain.readerIndex(), plain.readableBytes(), encrypted);
         }
     }
 }

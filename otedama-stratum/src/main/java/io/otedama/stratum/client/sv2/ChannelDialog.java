@@ -31,18 +31,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChannelDialog {
     /** The maximum number of custom jobs that await a response. */
-    static final int MAX_PROPOSED = 16;
+    static final int MAX_PENDING_CUSTOM_JOBS = 16;
 
     /** The first request ID for custom jobs. Lower IDs belong to other requests. */
-    private static final long FIRST_REQUEST = 16;
+    private static final long FIRST_REQUEST_ID = 16;
 
     private final Sv2Connection connection;
     private final Sv2Client client;
 
-    private final JobBook book;
-    private final Map<Long, Request> proposed = new HashMap<>();
-    private long nextRequest = FIRST_REQUEST;
-    private boolean left;
+    private final JobTracker jobs;
+    private final Map<Long, PendingCustomJob> pendingCustomJobs = new HashMap<>();
+    private long nextRequestId = FIRST_REQUEST_ID;
+    private boolean closedByClient;
     private volatile Sv2Channel current;
     private volatile @Nullable Sv2Job currentJob;
 
@@ -50,7 +50,7 @@ final class ChannelDialog {
         this.connection = connection;
         this.client = client;
 
-        this.book = new JobBook(granted, versionMask);
+        this.jobs = new JobTracker(granted, versionMask);
         this.current = granted;
     }
 
@@ -72,16 +72,16 @@ final class ChannelDialog {
                     connection.onAccepted(message.u32("last_sequence_number"));
                 }
             }
-            case SUBMIT_SHARES_ERROR -> onRefused(message.read(SubmitSharesError.class));
+            case SUBMIT_SHARES_ERROR -> onShareRejected(message.read(SubmitSharesError.class));
             case NEW_MINING_JOB -> onJob(message.read(NewMiningJob.class));
             case NEW_EXTENDED_MINING_JOB -> onJob(message.read(NewExtendedMiningJob.class));
             case SET_NEW_PREV_HASH -> onPrevHash(message.read(SetNewPrevHash.class));
             case SET_TARGET -> onTarget(message.read(SetTarget.class));
             case SET_EXTRANONCE_PREFIX -> onPrefix(message.read(SetExtranoncePrefix.class));
             case SET_GROUP_CHANNEL -> onGroup(message.read(SetGroupChannel.class));
-            case UPDATE_CHANNEL_ERROR -> onUpdate(message.read(UpdateChannelError.class));
-            case SET_CUSTOM_MINING_JOB_SUCCESS -> onCustom(message.read(SetCustomMiningJobSuccess.class));
-            case SET_CUSTOM_MINING_JOB_ERROR -> onCustom(message.read(SetCustomMiningJobError.class));
+            case UPDATE_CHANNEL_ERROR -> onUpdateError(message.read(UpdateChannelError.class));
+            case SET_CUSTOM_MINING_JOB_SUCCESS -> onCustomJobResponse(message.read(SetCustomMiningJobSuccess.class));
+            case SET_CUSTOM_MINING_JOB_ERROR -> onCustomJobResponse(message.read(SetCustomMiningJobError.class));
             case CLOSE_CHANNEL -> onClose(message.read(CloseChannel.class));
             default -> {
                 // Ignores messages that a server should not send, or that need no action.
@@ -89,21 +89,21 @@ final class ChannelDialog {
         }
     }
 
-    private void onRefused(SubmitSharesError error) {
+    private void onShareRejected(SubmitSharesError error) {
         if (error.channelId() == current.id()) {
-            connection.onRefused(error.sequenceNumber(), error.errorCode());
+            connection.onRejected(error.sequenceNumber(), error.errorCode());
         }
     }
 
-    private void onUpdate(UpdateChannelError error) {
+    private void onUpdateError(UpdateChannelError error) {
         if (error.channelId() == current.id()) {
-            client.tell(listener -> listener.onUpdateRefused(error.errorCode()));
+            client.notifyListeners(listener -> listener.onUpdateRefused(error.errorCode()));
         }
     }
 
     private void onClose(CloseChannel message) {
         if (current.isAddressedBy(message.channelId())) {
-            connection.channelClosed(message.reasonCode());
+            connection.onChannelClosed(message.reasonCode());
         }
     }
 
@@ -116,19 +116,19 @@ final class ChannelDialog {
         if (current.kind() == ChannelKind.EXTENDED) {
             throw new ProtocolException("received NewMiningJob " + job.jobId() + " on an extended channel");
         }
-        publish(book.add(JobNotice.of(job), job.minNtime()));
+        publish(jobs.add(JobNotice.of(job), job.minNtime()));
     }
 
     private void onJob(NewExtendedMiningJob job) {
         if (current.isAddressedBy(job.channelId())) {
-            publish(book.add(JobNotice.of(job), job.minNtime()));
+            publish(jobs.add(JobNotice.of(job), job.minNtime()));
         }
     }
 
     private void onPrevHash(SetNewPrevHash message) {
         if (current.isAddressedBy(message.channelId())) {
-            Sv2Job job = book.onPrevHash(message);
-            client.tell(Sv2Listener::onJobsInvalidated);
+            Sv2Job job = jobs.onPrevHash(message);
+            client.notifyListeners(Sv2Listener::onJobsInvalidated);
             publish(job);
         }
     }
@@ -138,72 +138,72 @@ final class ChannelDialog {
         if (job == null) {
             return;
         }
-        Sv2Job before = currentJob;
-        boolean keeps = before != null
-                && before.isCustom()
+        Sv2Job previous = currentJob;
+        boolean keepsCustomJob = previous != null
+                && previous.isCustom()
                 && !job.isCustom()
-                && before.previousBlock().equals(job.previousBlock());
-        if (!keeps) {
+                && previous.previousBlock().equals(job.previousBlock());
+        if (!keepsCustomJob) {
             currentJob = job;
         }
-        client.onJob(job, !keeps);
+        client.onJob(job, !keepsCustomJob);
     }
 
     // ---- channel updates
 
     private void onTarget(SetTarget message) {
         if (current.isAddressedBy(message.channelId())) {
-            change(current.withTarget(message.maximumTarget()));
+            applyChange(current.withTarget(message.maximumTarget()));
         }
     }
 
     private void onPrefix(SetExtranoncePrefix message) {
         if (message.channelId() == current.id()) {
             int size = current.extranonce().extranonce2Size();
-            change(current.withExtranonce(Sv2Connection.space(message.extranoncePrefix(), size)));
+            applyChange(current.withExtranonce(Sv2Connection.extranonceSpace(message.extranoncePrefix(), size)));
         }
     }
 
     private void onGroup(SetGroupChannel message) {
         if (LongStream.of(message.channelIds()).anyMatch(id -> id == current.id())) {
-            change(current.withGroup(message.groupChannelId()));
+            applyChange(current.withGroup(message.groupChannelId()));
         }
     }
 
-    private void change(Sv2Channel changed) {
+    private void applyChange(Sv2Channel changed) {
         current = changed;
-        book.change(changed);
-        client.tell(listener -> listener.onChannel(changed));
+        jobs.updateChannel(changed);
+        client.notifyListeners(listener -> listener.onChannel(changed));
     }
 
     // ---- client requests
 
-    void update(ChannelRequest demand) {
-        connection.send(new UpdateChannel(current.id(), demand.nominalHashRate(), demand.maxTarget()));
+    void update(ChannelRequest request) {
+        connection.send(new UpdateChannel(current.id(), request.nominalHashRate(), request.maxTarget()));
     }
 
-    void leave(String reasonCode) {
-        left = true;
+    void closeChannel(String reasonCode) {
+        closedByClient = true;
         connection.send(new CloseChannel(current.id(), reasonCode));
     }
 
     /** Returns whether the client has closed the channel. */
-    boolean hasLeft() {
-        return left;
+    boolean isClosedByClient() {
+        return closedByClient;
     }
 
     /** Sends a custom job to the server, or fails the future if too many are pending. */
-    void propose(byte[] token, CustomWork work, CompletableFuture<Sv2Job> result) {
-        Request request = new Request(work, result);
-        if (proposed.size() >= MAX_PROPOSED) {
+    void sendCustomJob(byte[] token, CustomWork work, CompletableFuture<Sv2Job> result) {
+        PendingCustomJob request = new PendingCustomJob(work, result);
+        if (pendingCustomJobs.size() >= MAX_PENDING_CUSTOM_JOBS) {
             request.fail(
                     CustomJobException.NOT_ANSWERED,
-                    "too many pending custom jobs: " + MAX_PROPOSED + " still await a response");
+                    "too many pending custom jobs: " + MAX_PENDING_CUSTOM_JOBS + " still await a response");
             return;
         }
         connection.send(new SetCustomMiningJob(
                 current.id(),
-                nextRequest,
+                nextRequestId,
                 token,
                 work.version(),
                 work.previousBlock(),
@@ -215,33 +215,35 @@ final class ChannelDialog {
                 work.outputs(),
                 work.lockTime(),
                 work.merkleBranch()));
-        proposed.put(nextRequest++, request);
+        pendingCustomJobs.put(nextRequestId++, request);
     }
 
-    private void onCustom(SetCustomMiningJobSuccess answer) {
-        Request request = answer.channelId() == current.id() ? proposed.remove(answer.requestId()) : null;
+    private void onCustomJobResponse(SetCustomMiningJobSuccess response) {
+        PendingCustomJob request =
+                response.channelId() == current.id() ? pendingCustomJobs.remove(response.requestId()) : null;
         if (request != null) {
-            Sv2Job job = book.custom(answer.jobId(), request.work());
+            Sv2Job job = jobs.activateCustom(response.jobId(), request.work());
             publish(job);
             request.result().complete(job);
         }
     }
 
-    private void onCustom(SetCustomMiningJobError answer) {
-        Request request = answer.channelId() == current.id() ? proposed.remove(answer.requestId()) : null;
+    private void onCustomJobResponse(SetCustomMiningJobError response) {
+        PendingCustomJob request =
+                response.channelId() == current.id() ? pendingCustomJobs.remove(response.requestId()) : null;
         if (request != null) {
-            request.fail(answer.errorCode(), "the server rejected the custom job: " + answer.errorCode());
+            request.fail(response.errorCode(), "the server rejected the custom job: " + response.errorCode());
         }
     }
 
-    void close(String words) {
-        List<Request> unanswered = new ArrayList<>(proposed.values());
-        proposed.clear();
-        unanswered.forEach(request -> request.fail(CustomJobException.NOT_ANSWERED, words));
+    void close(String detail) {
+        List<PendingCustomJob> unanswered = new ArrayList<>(pendingCustomJobs.values());
+        pendingCustomJobs.clear();
+        unanswered.forEach(request -> request.fail(CustomJobException.NOT_ANSWERED, detail));
     }
 
     /** A custom job that awaits the server's response. */
-    private record Request(CustomWork work, CompletableFuture<Sv2Job> result) {
+    private record PendingCustomJob(CustomWork work, CompletableFuture<Sv2Job> result) {
         void fail(String errorCode, String message) {
             result.completeExceptionally(new CustomJobException(errorCode, message));
         }

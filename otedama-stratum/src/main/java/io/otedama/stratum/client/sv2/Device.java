@@ -25,13 +25,13 @@ public record Device(String vendor, String hardwareVersion, String firmware, Str
     }
 
     private static void check(String name, String text) {
-        if (!isSendable(text)) {
+        if (!isValidText(text)) {
             throw new IllegalArgumentException(
                     "the " + name + " needs at most " + MAX_BYTES + " bytes of UTF-8 and no control characters");
         }
     }
 
-    static boolean isSendable(String text) {
+    static boolean isValidText(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
                 && text.chars().noneMatch(Text::isControl);
     }

@@ -27,11 +27,10 @@ record JobNotice(
         byte[] coinbasePrefix,
         byte[] coinbaseSuffix,
         boolean custom) {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     static JobNotice of(NewMiningJob job) {
-        return new JobNotice(
-                job.jobId(), (int) job.version(), true, job.merkleRoot(), List.of(), NOTHING, NOTHING, false);
+        return new JobNotice(job.jobId(), (int) job.version(), true, job.merkleRoot(), List.of(), EMPTY, EMPTY, false);
     }
 
     static JobNotice of(NewExtendedMiningJob job) {
@@ -62,7 +61,7 @@ record JobNotice(
      *
      * @param minTime the minimum header time, in epoch seconds
      */
-    JobParts on(Hash256 previousBlock, long minTime, long bits) {
+    JobParts toParts(Hash256 previousBlock, long minTime, long bits) {
         BlockHeader header = new BlockHeader(version, previousBlock, Hash256.ZERO, (int) minTime, (int) bits, 0);
         return new JobParts(header, coinbasePrefix, coinbaseSuffix, merkleBranch);
     }

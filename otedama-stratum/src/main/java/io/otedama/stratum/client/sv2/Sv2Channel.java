@@ -26,15 +26,15 @@ public record Sv2Channel(
         return channelId == id || channelId == groupId;
     }
 
-    Sv2Channel withGroup(long other) {
-        return new Sv2Channel(connection, kind, id, other, extranonce, target, setupFlags);
+    Sv2Channel withGroup(long newGroupId) {
+        return new Sv2Channel(connection, kind, id, newGroupId, extranonce, target, setupFlags);
     }
 
-    Sv2Channel withExtranonce(ExtranonceSpace other) {
-        return new Sv2Channel(connection, kind, id, groupId, other, target, setupFlags);
+    Sv2Channel withExtranonce(ExtranonceSpace newExtranonce) {
+        return new Sv2Channel(connection, kind, id, groupId, newExtranonce, target, setupFlags);
     }
 
-    Sv2Channel withTarget(Target other) {
-        return new Sv2Channel(connection, kind, id, groupId, extranonce, other, setupFlags);
+    Sv2Channel withTarget(Target newTarget) {
+        return new Sv2Channel(connection, kind, id, groupId, extranonce, newTarget, setupFlags);
     }
 }

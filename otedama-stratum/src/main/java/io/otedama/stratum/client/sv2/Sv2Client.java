@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channel> {
     private final Sv2ClientConfig config;
     private final ListenerFan<Sv2Listener> listeners = new ListenerFan<>();
-    private volatile ChannelRequest demand;
+    private volatile ChannelRequest channelRequest;
 
     Sv2Client(Sv2ClientConfig config, InetSocketAddress server, @Nullable EventLoopGroup group) {
         super(group, config.reconnect, server);
         this.config = config;
-        this.demand = new ChannelRequest(config.nominalHashRate, config.maxTarget);
+        this.channelRequest = new ChannelRequest(config.nominalHashRate, config.maxTarget);
     }
 
     public static Sv2ClientBuilder builder() {
@@ -65,12 +65,12 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
             int nonce,
             int versionBits,
             SubmitListener listener) {
-        if (!(job instanceof Sv2Job own)) {
+        if (!(job instanceof Sv2Job sv2Job)) {
             throw new IllegalArgumentException("not a Stratum V2 job: " + job);
         }
-        Sv2Connection current = linkOfJob(own.connection(), token, listener);
+        Sv2Connection current = linkOfJob(sv2Job.connection(), token, listener);
         if (current != null) {
-            current.submit(token, own, extranonce, time, nonce, versionBits, listener);
+            current.submit(token, sv2Job, extranonce, time, nonce, versionBits, listener);
         }
     }
 
@@ -84,9 +84,9 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         if (!ChannelRequest.isHashRate(nominalHashRate)) {
             throw new IllegalArgumentException("the hashrate must be positive and finite, found " + nominalHashRate);
         }
-        ChannelRequest wanted = new ChannelRequest(nominalHashRate, maxTarget);
-        demand = wanted;
-        onChannel(channel -> channel.update(wanted), () -> {});
+        ChannelRequest request = new ChannelRequest(nominalHashRate, maxTarget);
+        channelRequest = request;
+        withOpenChannel(channel -> channel.update(request), () -> {});
     }
 
     /**
@@ -100,7 +100,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         CompletableFuture<Sv2Job> result = new CompletableFuture<>();
         Runnable notSent = () -> result.completeExceptionally(
                 new CustomJobException(CustomJobException.NOT_ANSWERED, "no channel is open; wait for onOpened"));
-        onChannel(channel -> channel.propose(token, work, result), notSent);
+        withOpenChannel(channel -> channel.sendCustomJob(token, work, result), notSent);
         return result;
     }
 
@@ -112,18 +112,18 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
      * @throws IllegalArgumentException if the reason is invalid
      */
     public void closeChannel(String reasonCode) {
-        if (!Device.isSendable(reasonCode)) {
+        if (!Device.isValidText(reasonCode)) {
             throw new IllegalArgumentException("the reason code must have at most 255 bytes and no control characters");
         }
-        onChannel(channel -> channel.leave(reasonCode), () -> {});
+        withOpenChannel(channel -> channel.closeChannel(reasonCode), () -> {});
     }
 
     /**
      * Runs a task with the open channel on the event loop. Runs {@code otherwise} instead if no channel is open or the
      * loop has shut down.
      */
-    private void onChannel(Consumer<ChannelDialog> task, Runnable otherwise) {
-        if (!life().onLoop(() -> Optional.ofNullable(opened()).ifPresentOrElse(task, otherwise))) {
+    private void withOpenChannel(Consumer<ChannelDialog> task, Runnable otherwise) {
+        if (!life().onLoop(() -> Optional.ofNullable(openDialog()).ifPresentOrElse(task, otherwise))) {
             otherwise.run();
         }
     }
@@ -143,17 +143,17 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
 
     /** Returns the current state of the open channel; null unless the client is {@link ClientState#READY}. */
     public @Nullable Sv2Channel channel() {
-        ChannelDialog channel = opened();
+        ChannelDialog channel = openDialog();
         return channel == null ? null : channel.current();
     }
 
     @Override
     public @Nullable Sv2Job currentJob() {
-        ChannelDialog channel = opened();
+        ChannelDialog channel = openDialog();
         return channel == null ? null : channel.currentJob();
     }
 
-    private @Nullable ChannelDialog opened() {
+    private @Nullable ChannelDialog openDialog() {
         Sv2Connection current = life().link();
         return current == null ? null : current.channelDialog();
     }
@@ -182,11 +182,11 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     // ---- connection events, on the event loop; the client's state is updated before listeners are notified
 
     /** Returns the channel parameters that the client currently requests. */
-    ChannelRequest demand() {
-        return demand;
+    ChannelRequest channelRequest() {
+        return channelRequest;
     }
 
-    void tell(Consumer<Sv2Listener> event) {
+    void notifyListeners(Consumer<Sv2Listener> event) {
         listeners.forEach(event);
     }
 
@@ -196,7 +196,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     void onOpened(Sv2Channel channel) {
-        becomeReady(channel, () -> tell(listener -> listener.onOpened(channel)));
+        becomeReady(channel, () -> notifyListeners(listener -> listener.onOpened(channel)));
     }
 
     /**
@@ -209,7 +209,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         if (current) {
             announceWork(job);
         }
-        tell(listener -> listener.onJob(job));
+        notifyListeners(listener -> listener.onJob(job));
     }
 
     /**
@@ -218,6 +218,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
      * @param redirect the address to which the server redirected the client, or null
      */
     void onClosed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
-        becomeDisconnected(redirect, () -> tell(listener -> listener.onDisconnected(reason, detail, redirect)));
+        becomeDisconnected(
+                redirect, () -> notifyListeners(listener -> listener.onDisconnected(reason, detail, redirect)));
     }
 }

@@ -45,7 +45,7 @@ public final class Sv2ClientBuilder {
     private final Sv2ClientConfig config = new Sv2ClientConfig();
     private @Nullable InetSocketAddress server;
     private @Nullable EventLoopGroup group;
-    private boolean trustDecided;
+    private boolean trustConfigured;
     private final List<Sv2Listener> listeners = new ArrayList<>();
 
     Sv2ClientBuilder() {}
@@ -67,8 +67,8 @@ public final class Sv2ClientBuilder {
     }
 
     /** Sets a shared NIO event loop group, which the client never shuts down. Default: a private thread. */
-    public Sv2ClientBuilder group(EventLoopGroup shared) {
-        group = shared;
+    public Sv2ClientBuilder group(EventLoopGroup group) {
+        this.group = group;
         return this;
     }
 
@@ -93,9 +93,9 @@ public final class Sv2ClientBuilder {
         return trust(new Trust(false, null));
     }
 
-    private Sv2ClientBuilder trust(Trust decided) {
-        config.trust = decided;
-        trustDecided = true;
+    private Sv2ClientBuilder trust(Trust trust) {
+        config.trust = trust;
+        trustConfigured = true;
         return this;
     }
 
@@ -186,8 +186,8 @@ public final class Sv2ClientBuilder {
     }
 
     /** Sets the timeouts. Default {@link #TIMEOUTS}. */
-    public Sv2ClientBuilder timeouts(ClientTimeouts limits) {
-        config.timeouts = limits;
+    public Sv2ClientBuilder timeouts(ClientTimeouts timeouts) {
+        config.timeouts = timeouts;
         return this;
     }
 
@@ -200,22 +200,22 @@ public final class Sv2ClientBuilder {
         if (config.trust.encrypted()) {
             Libraries.requireNoise(Sv2ClientBuilder.class);
         }
-        check();
+        validate();
         Sv2Client client = new Sv2Client(config.copy(), Objects.requireNonNull(server), group);
         listeners.forEach(client::addListener);
         return client;
     }
 
-    private void check() {
+    private void validate() {
         ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
                 .require(
-                        trustDecided,
+                        trustConfigured,
                         "authority",
                         "is missing",
                         "Set the pool's authority key, or call anyAuthority() or plaintext().")
                 .require(
-                        !config.user.isEmpty() && Device.isSendable(config.user),
+                        !config.user.isEmpty() && Device.isValidText(config.user),
                         "user",
                         "is empty, too long or has control characters",
                         "Use 1 to 255 bytes.")

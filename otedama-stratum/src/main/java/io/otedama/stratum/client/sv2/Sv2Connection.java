@@ -42,16 +42,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sv2Connection extends MessageLink {
     private static final long REQUEST_ID = 1;
-    private static final long FIRST_SHARE = 1;
+    private static final long FIRST_SEQUENCE_NUMBER = 1;
     private static final long U32 = 0xffff_ffffL;
 
     private final Sv2ClientConfig config;
     private final Sv2Client client;
-    private final PendingSubmits shares;
+    private final PendingSubmits pendingSubmits;
     private final FrameWriter shareWriter = new FrameWriter();
-    private ChannelRequest demand; // The parameters last sent to the server.
+    private ChannelRequest sentRequest; // The parameters last sent to the server.
     private long setupFlags;
-    private boolean setUp;
+    private boolean setupComplete;
     private volatile @Nullable ChannelDialog dialog;
     private @Nullable Redirect redirect;
 
@@ -59,8 +59,8 @@ final class Sv2Connection extends MessageLink {
         super(number, server, config.localAddress, loop, config.timeouts, config.trust, config.maxFrameBytes);
         this.config = config;
         this.client = client;
-        this.shares = new PendingSubmits(config.maxOutstanding, FIRST_SHARE);
-        this.demand = client.demand();
+        this.pendingSubmits = new PendingSubmits(config.maxOutstanding, FIRST_SEQUENCE_NUMBER);
+        this.sentRequest = client.channelRequest();
     }
 
     /** Returns the handler of the open channel, or null before it has opened. Thread-safe. */
@@ -70,7 +70,7 @@ final class Sv2Connection extends MessageLink {
     }
 
     int outstanding() {
-        return shares.size();
+        return pendingSubmits.size();
     }
 
     // ---- shares
@@ -79,8 +79,8 @@ final class Sv2Connection extends MessageLink {
     @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection, which is reported.
     void submit(
             long token, Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
-        Channel open = channel();
-        if (open == null) {
+        Channel activeChannel = channel();
+        if (activeChannel == null) {
             listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "no connection");
             return;
         }
@@ -89,14 +89,14 @@ final class Sv2Connection extends MessageLink {
         }
         // Shares must be sent in sequence order, because an acknowledgement covers all numbers up to its own.
         synchronized (shareWriter) {
-            long number = shares.add(token, listener, replyDeadlineNs());
+            long number = pendingSubmits.add(token, listener, replyDeadlineNs());
             if (number > 0) {
                 long id = job.channel().id();
                 int version = job.rolledVersion(versionBits);
                 shareWriter.reset();
                 byte[] rolled = job.channel().kind() == ChannelKind.EXTENDED ? extranonce : null;
                 SubmittedShare.write(shareWriter, id, number, job.id(), nonce, time, version, rolled);
-                open.writeAndFlush(framesOf(shareWriter, open), open.voidPromise());
+                activeChannel.writeAndFlush(framesOf(shareWriter, activeChannel), activeChannel.voidPromise());
                 return;
             }
         }
@@ -105,23 +105,23 @@ final class Sv2Connection extends MessageLink {
 
     /** Completes every pending share up to this sequence number as accepted. */
     void onAccepted(long lastNumber) {
-        shares.acceptThrough(whole(lastNumber));
+        pendingSubmits.acceptThrough(unwrapSequenceNumber(lastNumber));
     }
 
     /** Completes a share as rejected, with the equivalent Stratum V1 error code. */
-    void onRefused(long number, String errorCode) {
+    void onRejected(long number, String errorCode) {
         int code = switch (errorCode) {
             case ErrorCodes.STALE_SHARE, ErrorCodes.INVALID_JOB_ID -> SubmitReply.JOB_NOT_FOUND;
             case ErrorCodes.DUPLICATE_SHARE -> SubmitReply.DUPLICATE_SHARE;
             case ErrorCodes.DIFFICULTY_TOO_LOW -> SubmitReply.LOW_DIFFICULTY;
             default -> SubmitReply.OTHER;
         };
-        shares.complete(whole(number), SubmitOutcome.REJECTED, code, errorCode);
+        pendingSubmits.complete(unwrapSequenceNumber(number), SubmitOutcome.REJECTED, code, errorCode);
     }
 
     /** Extends a 32-bit sequence number from a response to the latest assigned 64-bit number with the same low bits. */
-    private long whole(long number) {
-        long newest = shares.newestId();
+    private long unwrapSequenceNumber(long number) {
+        long newest = pendingSubmits.newestId();
         return newest - ((newest - number) & U32);
     }
 
@@ -155,12 +155,12 @@ final class Sv2Connection extends MessageLink {
         if (!isAgreed()) {
             return super.awaited();
         }
-        return setUp ? "the opening of a channel" : "SetupConnection";
+        return setupComplete ? "the opening of a channel" : "SetupConnection";
     }
 
     @Override
     protected void sweep(long nowNs) {
-        shares.expire(nowNs);
+        pendingSubmits.expire(nowNs);
     }
 
     /**
@@ -169,27 +169,27 @@ final class Sv2Connection extends MessageLink {
      */
     @Override
     protected void probe() {
-        ChannelDialog opened = dialog;
-        if (opened != null && !opened.hasLeft()) {
-            opened.update(client.demand());
+        ChannelDialog openDialog = dialog;
+        if (openDialog != null && !openDialog.isClosedByClient()) {
+            openDialog.update(client.channelRequest());
         }
     }
 
     @Override
-    protected void closed(DisconnectReason why, String words) {
-        shares.close(words);
-        ChannelDialog opened = dialog;
-        if (opened != null) {
-            opened.close(words);
+    protected void closed(DisconnectReason reason, String detail) {
+        pendingSubmits.close(detail);
+        ChannelDialog openDialog = dialog;
+        if (openDialog != null) {
+            openDialog.close(detail);
         }
-        super.closed(why, words);
-        client.onClosed(why, words, redirect);
+        super.closed(reason, detail);
+        client.onClosed(reason, detail, redirect);
     }
 
     @Override
     protected void fail(ProtocolException error) {
         if (!isEnded()) {
-            client.tell(listener -> listener.onError(error));
+            client.notifyListeners(listener -> listener.onError(error));
             super.fail(error);
         }
     }
@@ -199,7 +199,7 @@ final class Sv2Connection extends MessageLink {
     @Override
     protected void onMessage(MessageReader message) throws FrameException {
         switch (message.type()) {
-            case SETUP_CONNECTION_SUCCESS -> onSetUp(message.read(SetupConnectionSuccess.class));
+            case SETUP_CONNECTION_SUCCESS -> onSetupSuccess(message.read(SetupConnectionSuccess.class));
             case SETUP_CONNECTION_ERROR -> {
                 SetupConnectionError error = message.read(SetupConnectionError.class);
                 end(DisconnectReason.REFUSED, "setup: " + error.errorCode() + ", flags " + error.flags());
@@ -212,53 +212,57 @@ final class Sv2Connection extends MessageLink {
                         "channel: " + message.read(OpenMiningChannelError.class).errorCode());
             case RECONNECT -> reconnect(message.read(Reconnect.class));
             default -> {
-                ChannelDialog opened = dialog;
-                if (opened != null) {
-                    opened.onMessage(message);
+                ChannelDialog openDialog = dialog;
+                if (openDialog != null) {
+                    openDialog.onMessage(message);
                 }
             }
         }
     }
 
-    private void onSetUp(SetupConnectionSuccess success) {
-        if (setUp || success.usedVersion() != Protocol.VERSION) {
-            throw new ProtocolException(
-                    "SetupConnection.Success for version " + success.usedVersion() + (setUp ? ", once more" : ""));
+    private void onSetupSuccess(SetupConnectionSuccess success) {
+        if (setupComplete || success.usedVersion() != Protocol.VERSION) {
+            throw new ProtocolException("SetupConnection.Success for version " + success.usedVersion()
+                    + (setupComplete ? ", once more" : ""));
         }
-        setUp = true;
+        setupComplete = true;
         setupFlags = success.flags();
-        demand = client.demand();
+        sentRequest = client.channelRequest();
         boolean standard = config.kind == ChannelKind.STANDARD;
         if (standard && (setupFlags & SetupFlags.REQUIRES_EXTENDED_CHANNELS) != 0) {
             end(DisconnectReason.REFUSED, "setup: the server only supports extended channels");
             return;
         }
-        float rate = demand.nominalHashRate();
-        Target easiest = demand.maxTarget();
+        float rate = sentRequest.nominalHashRate();
+        Target maxTarget = sentRequest.maxTarget();
         send(
                 standard
-                        ? new OpenStandardMiningChannel(REQUEST_ID, config.user, rate, easiest)
+                        ? new OpenStandardMiningChannel(REQUEST_ID, config.user, rate, maxTarget)
                         : new OpenExtendedMiningChannel(
-                                REQUEST_ID, config.user, rate, easiest, config.minExtranonceSize));
+                                REQUEST_ID, config.user, rate, maxTarget, config.minExtranonceSize));
     }
 
     private void onOpened(OpenStandardMiningChannelSuccess success) {
-        requireAwaited(ChannelKind.STANDARD, success.requestId());
-        open(success.channelId(), success.groupChannelId(), space(success.extranoncePrefix(), 0), success.target());
+        requireRequested(ChannelKind.STANDARD, success.requestId());
+        openChannel(
+                success.channelId(),
+                success.groupChannelId(),
+                extranonceSpace(success.extranoncePrefix(), 0),
+                success.target());
     }
 
     private void onOpened(OpenExtendedMiningChannelSuccess success) {
-        requireAwaited(ChannelKind.EXTENDED, success.requestId());
+        requireRequested(ChannelKind.EXTENDED, success.requestId());
         if (success.extranonceSize() < config.minExtranonceSize) {
             throw new ProtocolException("the server grants " + success.extranonceSize()
                     + " bytes of extranonce, at least " + config.minExtranonceSize + " were asked for");
         }
-        ExtranonceSpace extranonce = space(success.extranoncePrefix(), success.extranonceSize());
-        open(success.channelId(), success.groupChannelId(), extranonce, success.target());
+        ExtranonceSpace extranonce = extranonceSpace(success.extranoncePrefix(), success.extranonceSize());
+        openChannel(success.channelId(), success.groupChannelId(), extranonce, success.target());
     }
 
-    private void requireAwaited(ChannelKind kind, long requestId) {
-        if (!setUp || dialog != null || config.kind != kind || requestId != REQUEST_ID) {
+    private void requireRequested(ChannelKind kind, long requestId) {
+        if (!setupComplete || dialog != null || config.kind != kind || requestId != REQUEST_ID) {
             throw new ProtocolException(
                     "the server opened a channel that was not requested (request id " + requestId + ")");
         }
@@ -269,7 +273,7 @@ final class Sv2Connection extends MessageLink {
      *
      * @throws ProtocolException if the two together exceed the maximum extranonce size
      */
-    static ExtranonceSpace space(byte[] prefix, int size) {
+    static ExtranonceSpace extranonceSpace(byte[] prefix, int size) {
         if (prefix.length + size > ExtranonceSpace.MAX_BYTES) {
             throw new ProtocolException(
                     "the server's extranonce prefix (" + prefix.length + " bytes) plus the miner's part (" + size
@@ -278,19 +282,19 @@ final class Sv2Connection extends MessageLink {
         return new ExtranonceSpace(HexFormat.of().formatHex(prefix), size);
     }
 
-    private void open(long id, long groupId, ExtranonceSpace extranonce, Target target) {
+    private void openChannel(long id, long groupId, ExtranonceSpace extranonce, Target target) {
         Sv2Channel granted = new Sv2Channel(number(), config.kind, id, groupId, extranonce, target, setupFlags);
-        ChannelDialog opened = new ChannelDialog(granted, config.versionMask, this, client);
-        dialog = opened;
-        ChannelRequest wanted = client.demand();
-        if (!wanted.equals(demand)) { // The parameters changed while the open request was in flight.
-            opened.update(wanted);
+        ChannelDialog openDialog = new ChannelDialog(granted, config.versionMask, this, client);
+        dialog = openDialog;
+        ChannelRequest currentRequest = client.channelRequest();
+        if (!currentRequest.equals(sentRequest)) { // The parameters changed while the open request was in flight.
+            openDialog.update(currentRequest);
         }
         client.onOpened(granted);
     }
 
     /** Closes the connection, which is useless once the server has closed its only channel. */
-    void channelClosed(String reasonCode) {
+    void onChannelClosed(String reasonCode) {
         end(DisconnectReason.CLOSED_BY_SERVER, "the server closed the channel: " + reasonCode);
     }
 
@@ -298,13 +302,13 @@ final class Sv2Connection extends MessageLink {
      * Handles a Reconnect. An authenticated server may redirect to any host, because the client requires the same
      * authority there.
      */
-    private void reconnect(Reconnect wish) {
-        String host = wish.newHost();
+    private void reconnect(Reconnect message) {
+        String host = message.newHost();
         boolean verified = config.trust.authority() != null;
         boolean follows = !host.isEmpty() && (verified || Redirect.sameOwner(host, server().getHostString()));
-        String to = follows ? host : server().getHostString();
-        int port = wish.newPort() == 0 ? server().getPort() : wish.newPort();
-        InetSocketAddress address = InetSocketAddress.createUnresolved(to, port);
+        String targetHost = follows ? host : server().getHostString();
+        int port = message.newPort() == 0 ? server().getPort() : message.newPort();
+        InetSocketAddress address = InetSocketAddress.createUnresolved(targetHost, port);
         redirect = new Redirect(address, 0);
         end(DisconnectReason.RECONNECT_REQUESTED, redirect.describe());
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int NO_HEADER = -1;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final FrameCipher cipher;
     private final FrameBuffers buffers;
@@ -31,13 +31,13 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private boolean borrowed;
     private boolean decoding;
 
-    private boolean ended;
+    private boolean closed;
 
     private int extensionType;
     private int messageType;
     private int length = NO_HEADER;
-    private int opened;
-    private byte[] payload = NOTHING;
+    private int decryptedBytes;
+    private byte[] payload = EMPTY;
 
     /**
      * @param cipher decrypts inbound frames
@@ -61,7 +61,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns whether a frame has been partly received. */
-    public boolean isAmidFrame() {
+    public boolean hasPartialFrame() {
         return length != NO_HEADER || pending != null;
     }
 
@@ -82,17 +82,17 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
 
     /** Decodes received bytes and takes ownership of the reference. */
     public void feed(ByteBuf in) {
-        if (ended) {
+        if (closed) {
             in.release();
             return;
         }
-        ByteBuf waiting = pending;
-        if (waiting == null) {
+        ByteBuf buffered = pending;
+        if (buffered == null) {
             pending = in;
             borrowed = true;
         } else {
             try {
-                own(waiting).writeBytes(in);
+                ensureOwned(buffered).writeBytes(in);
             } finally {
                 in.release();
             }
@@ -104,7 +104,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
      * Decodes the pending bytes as long as the sink is ready. Call on the event loop when the sink becomes ready again.
      */
     public void resume() {
-        if (decoding || ended) {
+        if (decoding || closed) {
             return; // The loop that is already running checks the sink before each frame.
         }
         decoding = true;
@@ -113,16 +113,16 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
                 // Each iteration decodes one header or chunk.
             }
         } catch (FrameException error) {
-            ended = true;
+            closed = true;
             sink.onFrameError(error);
         } finally {
             decoding = false;
-            keepTheRest();
+            retainRemainder();
         }
     }
 
     private boolean mayRead() {
-        return !ended && (length != NO_HEADER || sink.isReady());
+        return !closed && (length != NO_HEADER || sink.isReady());
     }
 
     /**
@@ -133,26 +133,26 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private boolean advance() throws FrameException {
         ByteBuf in = pending;
         boolean isHeader = length == NO_HEADER;
-        int chunk = isHeader ? FrameHeader.BYTES : Math.min(length - opened, FrameHeader.MAX_CHUNK_BYTES);
-        int piece = chunk + cipher.overheadBytes();
-        if (in == null || in.readableBytes() < piece) {
+        int chunk = isHeader ? FrameHeader.BYTES : Math.min(length - decryptedBytes, FrameHeader.MAX_CHUNK_BYTES);
+        int sealedBytes = chunk + cipher.overheadBytes();
+        if (in == null || in.readableBytes() < sealedBytes) {
             return false;
         }
-        in.readBytes(buffers.sealed, 0, piece);
+        in.readBytes(buffers.sealed, 0, sealedBytes);
         if (isHeader) {
-            open(piece, buffers.header, 0, chunk);
+            decrypt(sealedBytes, buffers.header, 0, chunk);
             onHeader();
         } else if (chunk == length) {
-            open(piece, buffers.plain, 0, chunk);
+            decrypt(sealedBytes, buffers.plain, 0, chunk);
             deliver(buffers.plain);
         } else {
-            onChunk(piece, chunk);
+            onChunk(sealedBytes, chunk);
         }
         return true;
     }
 
-    private void open(int piece, byte[] out, int at, int expected) throws FrameException {
-        int plain = cipher.open(buffers.sealed, 0, piece, out, at);
+    private void decrypt(int sealedBytes, byte[] out, int offset, int expected) throws FrameException {
+        int plain = cipher.open(buffers.sealed, 0, sealedBytes, out, offset);
         if (plain != expected) {
             throw new FrameException("expected a chunk of " + expected + " bytes, but decrypted " + plain);
         }
@@ -169,67 +169,67 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         }
         length = claimed;
         if (claimed == 0) {
-            deliver(NOTHING);
+            deliver(EMPTY);
         }
     }
 
-    private void onChunk(int piece, int chunk) throws FrameException {
-        if (payload.length < opened + chunk) {
-            payload = Arrays.copyOf(payload, Math.min(length, 2 * opened + chunk));
+    private void onChunk(int sealedBytes, int chunk) throws FrameException {
+        if (payload.length < decryptedBytes + chunk) {
+            payload = Arrays.copyOf(payload, Math.min(length, 2 * decryptedBytes + chunk));
         }
-        open(piece, payload, opened, chunk);
-        opened += chunk;
-        if (opened == length) {
-            byte[] whole = payload;
-            payload = NOTHING;
-            opened = 0;
-            deliver(whole);
+        decrypt(sealedBytes, payload, decryptedBytes, chunk);
+        decryptedBytes += chunk;
+        if (decryptedBytes == length) {
+            byte[] framePayload = payload;
+            payload = EMPTY;
+            decryptedBytes = 0;
+            deliver(framePayload);
         }
     }
 
-    private void deliver(byte[] whole) {
+    private void deliver(byte[] framePayload) {
         int bytes = length;
         length = NO_HEADER;
-        sink.onFrame(extensionType, messageType, whole, 0, bytes);
+        sink.onFrame(extensionType, messageType, framePayload, 0, bytes);
     }
 
     /** Releases the socket's buffer, first copying any undecoded bytes. */
-    private void keepTheRest() {
-        ByteBuf waiting = pending;
-        if (waiting == null) {
+    private void retainRemainder() {
+        ByteBuf buffered = pending;
+        if (buffered == null) {
             return;
         }
-        if (ended || !waiting.isReadable()) {
+        if (closed || !buffered.isReadable()) {
             pending = null;
-            waiting.release();
+            buffered.release();
         } else if (borrowed) {
-            own(waiting);
+            ensureOwned(buffered);
         } else {
-            waiting.discardSomeReadBytes();
+            buffered.discardSomeReadBytes();
         }
-        if (ended) {
-            payload = NOTHING;
+        if (closed) {
+            payload = EMPTY;
         }
     }
 
     /** Returns the pending bytes in a growable buffer that this decoder owns. */
-    private ByteBuf own(ByteBuf waiting) {
+    private ByteBuf ensureOwned(ByteBuf buffered) {
         if (!borrowed) {
-            return waiting;
+            return buffered;
         }
         borrowed = false;
-        ByteBuf own = waiting.alloc().buffer(waiting.readableBytes()).writeBytes(waiting);
-        pending = own;
-        waiting.release();
-        return own;
+        ByteBuf copy = buffered.alloc().buffer(buffered.readableBytes()).writeBytes(buffered);
+        pending = copy;
+        buffered.release();
+        return copy;
     }
 
     /** Releases the buffers. Call when the connection has closed. */
     public void close() {
-        ended = true;
+        closed = true;
         if (!decoding) {
-            keepTheRest();
+            retainRemainder();
         }
-        payload = NOTHING;
+        payload = EMPTY;
     }
 }

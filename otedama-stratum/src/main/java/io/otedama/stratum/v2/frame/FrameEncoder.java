@@ -39,20 +39,20 @@ public final class FrameEncoder {
      * @throws IllegalArgumentException if the bytes are not complete frames
      */
     public void encode(byte[] frames, int offset, int length, ByteBuf out) {
-        int at = offset;
+        int position = offset;
         int end = offset + length;
-        while (at < end) {
-            int payload = end - at < FrameHeader.BYTES ? -1 : FrameHeader.payloadBytes(frames, at);
-            if (payload < 0 || payload > end - at - FrameHeader.BYTES) {
-                throw new IllegalArgumentException("incomplete frame: " + (end - at) + " bytes are left");
+        while (position < end) {
+            int payload = end - position < FrameHeader.BYTES ? -1 : FrameHeader.payloadBytes(frames, position);
+            if (payload < 0 || payload > end - position - FrameHeader.BYTES) {
+                throw new IllegalArgumentException("incomplete frame: " + (end - position) + " bytes are left");
             }
             out.ensureWritable(sealedBytes(payload));
-            seal(frames, at, FrameHeader.BYTES, out);
-            at += FrameHeader.BYTES;
-            for (int left = payload; left > 0; left -= FrameHeader.MAX_CHUNK_BYTES) {
-                int chunk = Math.min(left, FrameHeader.MAX_CHUNK_BYTES);
-                seal(frames, at, chunk, out);
-                at += chunk;
+            seal(frames, position, FrameHeader.BYTES, out);
+            position += FrameHeader.BYTES;
+            for (int remaining = payload; remaining > 0; remaining -= FrameHeader.MAX_CHUNK_BYTES) {
+                int chunk = Math.min(remaining, FrameHeader.MAX_CHUNK_BYTES);
+                seal(frames, position, chunk, out);
+                position += chunk;
             }
         }
     }

@@ -31,18 +31,18 @@ public final class FrameHeader {
     private FrameHeader() {}
 
     /** Returns the extension type: the extension id and the channel bit. */
-    public static int extensionType(byte[] header, int at) {
-        return (header[at] & 0xff) | (header[at + 1] & 0xff) << 8;
+    public static int extensionType(byte[] header, int offset) {
+        return (header[offset] & 0xff) | (header[offset + 1] & 0xff) << 8;
     }
 
     /** Returns the message type, 0 to 255. */
-    public static int messageType(byte[] header, int at) {
-        return header[at + 2] & 0xff;
+    public static int messageType(byte[] header, int offset) {
+        return header[offset + 2] & 0xff;
     }
 
     /** Returns the plaintext length of the payload. */
-    public static int payloadBytes(byte[] header, int at) {
-        return (header[at + 3] & 0xff) | (header[at + 4] & 0xff) << 8 | (header[at + 5] & 0xff) << 16;
+    public static int payloadBytes(byte[] header, int offset) {
+        return (header[offset + 3] & 0xff) | (header[offset + 4] & 0xff) << 8 | (header[offset + 5] & 0xff) << 16;
     }
 
     /** Returns the extension type without the channel bit. */

@@ -26,7 +26,7 @@ public final class FrameWriter {
 
     private byte[] bytes = new byte[INITIAL_BYTES];
     private int end;
-    private int at;
+    private int position;
 
     // ---- frames
 
@@ -39,7 +39,7 @@ public final class FrameWriter {
         if (extensionId < 0 || extensionId >= FrameHeader.CHANNEL_BIT) {
             throw new IllegalArgumentException("an extension id has 15 bits, found " + extensionId);
         }
-        at = end;
+        position = end;
         return putU16(channelBit ? extensionId | FrameHeader.CHANNEL_BIT : extensionId)
                 .putU8(messageType)
                 .put(0, U24_BYTES);
@@ -51,7 +51,7 @@ public final class FrameWriter {
      * @throws IllegalArgumentException if its payload is too long for a frame
      */
     public void end() {
-        int payload = at - end - FrameHeader.BYTES;
+        int payload = position - end - FrameHeader.BYTES;
         if (payload < 0) {
             throw new IllegalStateException("no frame was begun");
         }
@@ -60,7 +60,7 @@ public final class FrameWriter {
                     "a payload has at most " + FrameHeader.MAX_PAYLOAD_BYTES + " bytes, this one " + payload);
         }
         set(end + FrameHeader.BYTES - U24_BYTES, payload, U24_BYTES);
-        end = at;
+        end = position;
     }
 
     /** Returns the backing array, with the frames starting at index 0. Further writes may replace the array. */
@@ -76,7 +76,7 @@ public final class FrameWriter {
     /** Discards all frames and keeps the array. */
     public void reset() {
         end = 0;
-        at = 0;
+        position = 0;
     }
 
     /** Returns a copy of the completed frames. */
@@ -113,13 +113,13 @@ public final class FrameWriter {
     }
 
     public FrameWriter putU256(Hash256 value) {
-        int start = room(U256_BYTES);
+        int start = reserve(U256_BYTES);
         value.writeTo(bytes, start);
         return this;
     }
 
     public FrameWriter putU256(Target value) {
-        int start = room(U256_BYTES);
+        int start = reserve(U256_BYTES);
         value.writeLittleEndian(bytes, start);
         return this;
     }
@@ -170,7 +170,7 @@ public final class FrameWriter {
 
     /** Writes bytes without a length prefix. */
     public FrameWriter putRaw(byte[] value, int offset, int length) {
-        int start = room(length);
+        int start = reserve(length);
         System.arraycopy(value, offset, bytes, start, length);
         return this;
     }
@@ -205,7 +205,7 @@ public final class FrameWriter {
 
     /** Writes the low {@code count} bytes of a number. */
     private FrameWriter put(long value, int count) {
-        set(room(count), value, count);
+        set(reserve(count), value, count);
         return this;
     }
 
@@ -219,15 +219,15 @@ public final class FrameWriter {
      * Reserves {@code count} bytes and returns their offset. This may replace {@code bytes}, which never grows much
      * beyond the maximum frame size.
      */
-    private int room(int count) {
-        int start = at;
+    private int reserve(int count) {
+        int start = position;
         if (count > bytes.length - start) {
             if (start - end > FrameHeader.MAX_PAYLOAD_BYTES + FrameHeader.BYTES) {
                 throw new IllegalArgumentException("a payload has at most " + FrameHeader.MAX_PAYLOAD_BYTES + " bytes");
             }
             bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(start, count), 2 * bytes.length));
         }
-        at = start + count;
+        position = start + count;
         return start;
     }
 }

@@ -58,7 +58,7 @@ enum FieldType {
                 (in, name) -> in.bytes(name, max));
     }
 
-    static FieldType usual(Class<?> javaType) {
+    static FieldType defaultFor(Class<?> javaType) {
         return Stream.of(values())
                 .filter(type -> type.javaType == javaType)
                 .findFirst()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The wire layout of a message type, derived from the components of its record. */
 final class Layout {
-    private static final Map<Class<?>, Layout> ALL =
+    private static final Map<Class<?>, Layout> BY_MESSAGE_CLASS =
             Stream.of(MessageType.values()).collect(Collectors.toMap(MessageType::message, Layout::new));
 
     private final MessageType type;
@@ -30,7 +30,7 @@ final class Layout {
             As as = component.getAnnotation(As.class);
             return new Field(
                     component.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT),
-                    as == null ? FieldType.usual(component.getType()) : as.value(),
+                    as == null ? FieldType.defaultFor(component.getType()) : as.value(),
                     component.getAccessor());
         }
     }
@@ -43,7 +43,7 @@ final class Layout {
     }
 
     static Layout of(Class<?> message) {
-        return Objects.requireNonNull(ALL.get(message), "a message record has no MessageType");
+        return Objects.requireNonNull(BY_MESSAGE_CLASS.get(message), "a message record has no MessageType");
     }
 
     void write(Message message, FrameWriter out) {

@@ -18,7 +18,7 @@ import java.util.List;
 public final class MessageReader {
     private MessageType type = MessageType.SETUP_CONNECTION;
     private byte[] payload = {};
-    private int at;
+    private int position;
     private int end;
 
     /**
@@ -29,7 +29,7 @@ public final class MessageReader {
     public MessageReader wrap(MessageType type, byte[] payload, int offset, int length) {
         this.type = type;
         this.payload = payload;
-        at = offset;
+        position = offset;
         end = offset + length;
         return this;
     }
@@ -57,19 +57,19 @@ public final class MessageReader {
     }
 
     int u8(String field) throws FrameException {
-        return payload[take(field, 1)] & 0xff;
+        return payload[consume(field, 1)] & 0xff;
     }
 
     int u16(String field) throws FrameException {
-        return (short) LittleEndian.SHORTS.get(payload, take(field, Short.BYTES)) & 0xffff;
+        return (short) LittleEndian.SHORTS.get(payload, consume(field, Short.BYTES)) & 0xffff;
     }
 
     public long u32(String field) throws FrameException {
-        return (int) LittleEndian.INTS.get(payload, take(field, Integer.BYTES)) & 0xffffffffL;
+        return (int) LittleEndian.INTS.get(payload, consume(field, Integer.BYTES)) & 0xffffffffL;
     }
 
     long u64(String field) throws FrameException {
-        return (long) LittleEndian.LONGS.get(payload, take(field, Long.BYTES));
+        return (long) LittleEndian.LONGS.get(payload, consume(field, Long.BYTES));
     }
 
     float f32(String field) throws FrameException {
@@ -82,16 +82,16 @@ public final class MessageReader {
     }
 
     Hash256 hash(String field) throws FrameException {
-        return Hash256.ofInternal(payload, take(field, Hash256.BYTES));
+        return Hash256.ofInternal(payload, consume(field, Hash256.BYTES));
     }
 
     Target target(String field) throws FrameException {
-        return Target.ofLittleEndian(payload, take(field, Hash256.BYTES));
+        return Target.ofLittleEndian(payload, consume(field, Hash256.BYTES));
     }
 
     String text(String field) throws FrameException {
         int length = u8(field);
-        return Text.decode(payload, take(field, length), length);
+        return Text.decode(payload, consume(field, length), length);
     }
 
     /** Reads a one-byte count that must not exceed {@code max}. */
@@ -107,7 +107,7 @@ public final class MessageReader {
     byte[] bytes(String field, int max) throws FrameException {
         int length =
                 max <= 0xff ? count(field, max) : max <= 0xffff ? u16(field) : u16(field) | u8(field) << Short.SIZE;
-        int start = take(field, length);
+        int start = consume(field, length);
         return Arrays.copyOfRange(payload, start, start + length);
     }
 
@@ -116,9 +116,9 @@ public final class MessageReader {
      *
      * @return the number of bytes copied
      */
-    int copyBytes(String field, byte[] to) throws FrameException {
-        int length = count(field, to.length);
-        System.arraycopy(payload, take(field, length), to, 0, length);
+    int copyBytes(String field, byte[] destination) throws FrameException {
+        int length = count(field, destination.length);
+        System.arraycopy(payload, consume(field, length), destination, 0, length);
         return length;
     }
 
@@ -149,7 +149,7 @@ public final class MessageReader {
     /** Reads a transaction list. Memory grows with the transactions actually present, not with their claimed count. */
     List<byte[]> transactions(String field) throws FrameException {
         List<byte[]> transactions = new ArrayList<>();
-        for (int left = u16(field); left > 0; left--) {
+        for (int remaining = u16(field); remaining > 0; remaining--) {
             transactions.add(bytes(field, FrameHeader.MAX_PAYLOAD_BYTES));
         }
         return transactions;
@@ -160,9 +160,9 @@ public final class MessageReader {
      *
      * @return their offset in the payload
      */
-    private int take(String field, int bytes) throws FrameException {
-        int start = at;
-        at += require(field, bytes, 1);
+    private int consume(String field, int bytes) throws FrameException {
+        int start = position;
+        position += require(field, bytes, 1);
         return start;
     }
 
@@ -172,8 +172,8 @@ public final class MessageReader {
      * @return the count
      */
     private int require(String field, int count, int elementBytes) throws FrameException {
-        if (count * elementBytes > end - at) {
-            throw malformed(field, count * elementBytes + " bytes, " + (end - at) + " are left");
+        if (count * elementBytes > end - position) {
+            throw malformed(field, count * elementBytes + " bytes, " + (end - position) + " are left");
         }
         return count;
     }

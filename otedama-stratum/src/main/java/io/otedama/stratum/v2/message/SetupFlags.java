@@ -15,7 +15,7 @@ public final class SetupFlags {
     public static final long REQUIRES_VERSION_ROLLING = 1 << 2;
 
     /** All flags that a mining client can set. */
-    public static final long ALL_OF_MINING =
+    public static final long ALL_MINING_FLAGS =
             REQUIRES_STANDARD_JOBS | REQUIRES_WORK_SELECTION | REQUIRES_VERSION_ROLLING;
 
     /** Mining, set by the server: the version must not be rolled. Never combined with REQUIRES_VERSION_ROLLING. */

@@ -31,7 +31,7 @@ public final class AuthorityKey {
      */
     public static AuthorityKey of(byte[] x) {
         Libraries.requireNoise(AuthorityKey.class);
-        if (!Curve.isX(x)) {
+        if (!Curve.isValidX(x)) {
             throw new IllegalArgumentException(
                     "these " + x.length + " bytes are not the 32-byte x coordinate of a secp256k1 public key");
         }
@@ -52,14 +52,14 @@ public final class AuthorityKey {
                             + "key, keep it only in the authority key file");
         }
         if (payload.length != VERSION_BYTES + Curve.KEY_BYTES) {
-            throw wrong(text, "it holds " + payload.length + " bytes instead of 34");
+            throw invalidKey(text, "it holds " + payload.length + " bytes instead of 34");
         }
         if (payload[0] != VERSION_LOW || payload[1] != VERSION_HIGH) {
-            throw wrong(text, "its version is not 1 (bytes 01 00)");
+            throw invalidKey(text, "its version is not 1 (bytes 01 00)");
         }
         byte[] x = Arrays.copyOfRange(payload, VERSION_BYTES, payload.length);
-        if (!Curve.isX(x)) {
-            throw wrong(text, "no public key of secp256k1 has this x coordinate");
+        if (!Curve.isValidX(x)) {
+            throw invalidKey(text, "no public key of secp256k1 has this x coordinate");
         }
         return new AuthorityKey(x);
     }
@@ -72,12 +72,12 @@ public final class AuthorityKey {
         try {
             return Base58.decodeChecked(text);
         } catch (IllegalArgumentException e) {
-            throw wrong(text, String.valueOf(e.getMessage()));
+            throw invalidKey(text, String.valueOf(e.getMessage()));
         }
     }
 
-    private static IllegalArgumentException wrong(String text, String why) {
-        return new IllegalArgumentException("authority key '" + text + "': " + why);
+    private static IllegalArgumentException invalidKey(String text, String reason) {
+        return new IllegalArgumentException("authority key '" + text + "': " + reason);
     }
 
     boolean verifies(byte[] signature, byte[] message) {

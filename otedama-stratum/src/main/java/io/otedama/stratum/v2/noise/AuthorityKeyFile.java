@@ -23,7 +23,7 @@ public final class AuthorityKeyFile {
     static final int MAX_FILE_BYTES = 256;
 
     /** The maximum number of replaced keys to keep, as {@code FILE.1} and so on. */
-    static final int MAX_KEPT = 999;
+    static final int MAX_BACKUPS = 999;
 
     private final Path file;
 
@@ -60,26 +60,26 @@ public final class AuthorityKeyFile {
      */
     public AuthorityKeyPair rotate(SecureRandom random) {
         load();
-        AuthorityKeyPair fresh = AuthorityKeyPair.generate(random);
+        AuthorityKeyPair newKey = AuthorityKeyPair.generate(random);
         try {
-            Path old = keepOld();
+            Path backup = backUpCurrentKey();
             try {
-                WholeFile.writeSecret(file, text(fresh));
+                WholeFile.writeSecret(file, serialize(newKey));
             } catch (IOException e) {
-                Files.deleteIfExists(old);
+                Files.deleteIfExists(backup);
                 throw e;
             }
-            return fresh;
+            return newKey;
         } catch (IOException e) {
             throw new PoolException("the authority key file " + file + " cannot be replaced: " + e, e);
         }
     }
 
     private AuthorityKeyPair create(SecureRandom random) {
-        AuthorityKeyPair fresh = AuthorityKeyPair.generate(random);
+        AuthorityKeyPair newKey = AuthorityKeyPair.generate(random);
         try {
-            SecretFile.create(file, text(fresh));
-            return fresh;
+            SecretFile.create(file, serialize(newKey));
+            return newKey;
         } catch (FileAlreadyExistsException e) {
             return load();
         } catch (IOException | UnsupportedOperationException e) {
@@ -103,19 +103,19 @@ public final class AuthorityKeyFile {
         }
     }
 
-    private static byte[] text(AuthorityKeyPair key) {
+    private static byte[] serialize(AuthorityKeyPair key) {
         return (key.secretText() + '\n').getBytes(StandardCharsets.US_ASCII);
     }
 
-    private Path keepOld() throws IOException {
-        for (int number = 1; number <= MAX_KEPT; number++) {
+    private Path backUpCurrentKey() throws IOException {
+        for (int number = 1; number <= MAX_BACKUPS; number++) {
             try {
                 return Files.createLink(file.resolveSibling(file.getFileName() + "." + number), file);
             } catch (FileAlreadyExistsException e) {
                 // Try the next number.
             }
         }
-        throw new IOException("there are already " + MAX_KEPT + " old keys beside it; move some elsewhere");
+        throw new IOException("there are already " + MAX_BACKUPS + " old keys beside it; move some elsewhere");
     }
 
     @Override

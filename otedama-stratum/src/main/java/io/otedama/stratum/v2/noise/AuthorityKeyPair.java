@@ -11,7 +11,7 @@ import java.util.Arrays;
  * {@link AuthorityKeyFile} has access to the private key. Thread-safe.
  */
 public final class AuthorityKeyPair {
-    private static final String SECRET = "authority secret";
+    private static final String SECRET_LABEL = "authority secret";
 
     private final byte[] secret;
     private final AuthorityKey publicKey;
@@ -34,7 +34,7 @@ public final class AuthorityKeyPair {
      */
     public static AuthorityKeyPair of(byte[] secret) {
         Libraries.requireNoise(AuthorityKeyPair.class);
-        if (!Curve.isSecret(secret)) {
+        if (!Curve.isValidSecret(secret)) {
             throw new IllegalArgumentException(
                     "not a valid secp256k1 private key: it must be 32 bytes, non-zero and below the curve order");
         }
@@ -50,7 +50,8 @@ public final class AuthorityKeyPair {
         byte[] payload = decode(text);
         try {
             if (payload.length != Curve.KEY_BYTES) {
-                throw new IllegalArgumentException(SECRET + ": it holds " + payload.length + " bytes instead of 32");
+                throw new IllegalArgumentException(
+                        SECRET_LABEL + ": it holds " + payload.length + " bytes instead of 32");
             }
             return of(payload);
         } finally {
@@ -61,12 +62,12 @@ public final class AuthorityKeyPair {
     /** Decodes the secret. Neither the exception nor its cause quotes any of the text. */
     private static byte[] decode(String text) {
         if (text.length() > AuthorityKey.MAX_TEXT_CHARS) {
-            throw new IllegalArgumentException(SECRET + ": the text is too long");
+            throw new IllegalArgumentException(SECRET_LABEL + ": the text is too long");
         }
         try {
             return Base58.decodeChecked(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(SECRET
+            throw new IllegalArgumentException(SECRET_LABEL
                     + ": the text is not base58check, a character was mistyped or lost (not shown, it is secret)");
         }
     }

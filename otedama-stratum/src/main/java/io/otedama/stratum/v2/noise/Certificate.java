@@ -47,7 +47,7 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
             throw new IllegalArgumentException("a certificate cannot be valid from " + validFrom + " to "
                     + notValidAfter + "; both are seconds since 1970, in order, at most " + MAX_EPOCH_SECONDS);
         }
-        byte[] message = message(VERSION, validFrom, notValidAfter, staticX);
+        byte[] message = signedHash(VERSION, validFrom, notValidAfter, staticX);
         return new Certificate(VERSION, validFrom, notValidAfter, authority.sign(message, random));
     }
 
@@ -65,7 +65,7 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
     }
 
     byte[] encode() {
-        return head(version, validFrom, notValidAfter, ENCODED_BYTES)
+        return encodeSignedFields(version, validFrom, notValidAfter, ENCODED_BYTES)
                 .put(signature)
                 .array();
     }
@@ -82,7 +82,7 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
             throw new HandshakeException(
                     "the server's certificate has version " + version + "; only " + VERSION + " is known");
         }
-        if (!authority.verifies(signature, message(version, validFrom, notValidAfter, staticX))) {
+        if (!authority.verifies(signature, signedHash(version, validFrom, notValidAfter, staticX))) {
             throw new HandshakeException("the server's certificate is not signed by the authority " + authority
                     + ": it is another pool's server, or the key configured here is wrong or was replaced");
         }
@@ -102,12 +102,13 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
         return "Certificate[version=" + version + ", from " + time(validFrom) + " to " + time(notValidAfter) + ']';
     }
 
-    static byte[] message(int version, long validFrom, long notValidAfter, byte[] staticX) {
-        byte[] head = head(version, validFrom, notValidAfter, SIGNED_BYTES).array();
+    static byte[] signedHash(int version, long validFrom, long notValidAfter, byte[] staticX) {
+        byte[] head = encodeSignedFields(version, validFrom, notValidAfter, SIGNED_BYTES)
+                .array();
         return Sha256.of(head, staticX);
     }
 
-    private static ByteBuffer head(int version, long validFrom, long notValidAfter, int sizeBytes) {
+    private static ByteBuffer encodeSignedFields(int version, long validFrom, long notValidAfter, int sizeBytes) {
         return LittleEndian.bytes(sizeBytes)
                 .putShort((short) version)
                 .putInt((int) validFrom)

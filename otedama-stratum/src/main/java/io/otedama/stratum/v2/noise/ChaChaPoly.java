@@ -31,7 +31,7 @@ final class ChaChaPoly {
     static final int TAG_BYTES = 16;
 
     private static final int NONCE_BYTES = 12;
-    private static final int COUNTER_AT = 4;
+    private static final int COUNTER_OFFSET = 4;
     private static final int CHACHA_BLOCK_BYTES = 64;
     private static final int POLY_BLOCK_BYTES = 16;
     private static final byte[] ZEROS = new byte[CHACHA_BLOCK_BYTES];
@@ -53,7 +53,7 @@ final class ChaChaPoly {
 
     /** Encrypts and writes {@code length} + 16 bytes: the ciphertext, then the tag over it and {@code ad}. */
     void seal(long counter, byte[] ad, byte[] plain, int offset, int length, byte[] out, int outOffset) {
-        begin(counter);
+        initMessage(counter);
         chacha.processBytes(plain, offset, length, out, outOffset);
         authenticate(ad, out, outOffset, length);
         System.arraycopy(tag, 0, out, outOffset + length, TAG_BYTES);
@@ -62,7 +62,7 @@ final class ChaChaPoly {
     /** Verifies and decrypts {@code length} bytes, including the tag. If it returns false, nothing was written. */
     boolean open(long counter, byte[] ad, byte[] sealed, int offset, int length, byte[] out, int outOffset) {
         int size = length - TAG_BYTES;
-        begin(counter);
+        initMessage(counter);
         authenticate(ad, sealed, offset, size);
         System.arraycopy(sealed, offset + size, claimedTag, 0, TAG_BYTES);
         if (!MessageDigest.isEqual(tag, claimedTag)) {
@@ -84,8 +84,8 @@ final class ChaChaPoly {
      * Initializes both engines for a message. The first block of the key stream is the one-time Poly1305 key;
      * encryption starts with the second.
      */
-    private void begin(long counter) {
-        LittleEndian.LONGS.set(nonce.getIV(), COUNTER_AT, counter);
+    private void initMessage(long counter) {
+        LittleEndian.LONGS.set(nonce.getIV(), COUNTER_OFFSET, counter);
         chacha.init(true, nonce);
         chacha.processBytes(ZEROS, 0, CHACHA_BLOCK_BYTES, firstBlock, 0);
         System.arraycopy(firstBlock, 0, polyKey.getKey(), 0, KEY_BYTES);

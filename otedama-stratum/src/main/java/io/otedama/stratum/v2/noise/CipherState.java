@@ -21,7 +21,7 @@ public final class CipherState implements FrameCipher {
 
     private static final long LAST_NONCE = -1; // Noise reserves the nonce 2^64 - 1.
     private static final byte[] NO_AD = new byte[0];
-    private static final String WORN_OUT =
+    private static final String NONCES_EXHAUSTED =
             "this direction has used all 2^64 - 1 nonces of its key; close the connection, a new handshake makes new"
                     + " keys";
 
@@ -67,7 +67,7 @@ public final class CipherState implements FrameCipher {
         Objects.checkFromIndexSize(offset, length, plain.length);
         Objects.checkFromIndexSize(outOffset, length + OVERHEAD_BYTES, out.length);
         if (nonce == LAST_NONCE) {
-            throw new IllegalStateException(WORN_OUT);
+            throw new IllegalStateException(NONCES_EXHAUSTED);
         }
         cipher.seal(nonce, ad, plain, offset, length, out, outOffset);
         nonce++;
@@ -82,7 +82,7 @@ public final class CipherState implements FrameCipher {
         Objects.checkFromIndexSize(offset, length, sealed.length);
         Objects.checkFromIndexSize(outOffset, length - OVERHEAD_BYTES, out.length);
         if (nonce == LAST_NONCE) {
-            throw new FrameException(WORN_OUT);
+            throw new FrameException(NONCES_EXHAUSTED);
         }
         if (!cipher.open(nonce, ad, sealed, offset, length, out, outOffset)) {
             throw new FrameException("sealed piece " + Long.toUnsignedString(nonce) + ", " + length

@@ -54,11 +54,11 @@ final class Curve {
         } while (!library()
                 .secKeyVerify(
                         secret)); // Retry if the value is zero or not below the group order, which has probability
-                                  // 2^-128.
+        // 2^-128.
         return secret;
     }
 
-    static boolean isSecret(byte[] secret) {
+    static boolean isValidSecret(byte[] secret) {
         return secret.length == KEY_BYTES && library().secKeyVerify(secret);
     }
 
@@ -68,7 +68,7 @@ final class Curve {
     }
 
     /** Returns whether a point on the curve has this x coordinate. */
-    static boolean isX(byte[] x) {
+    static boolean isValidX(byte[] x) {
         if (x.length != KEY_BYTES) {
             return false;
         }
@@ -96,12 +96,12 @@ final class Curve {
         byte[] minusR = library.privKeyNegate(r.clone());
         byte[] rest = library.privKeyTweakAdd(secret.clone(), minusR);
         byte[] point = compressed(x);
-        byte[] one = library.pubKeyTweakMul(point, r);
-        byte[] other = library.pubKeyTweakMul(point, rest);
-        byte[] product = library.pubKeyCombine(new byte[][] {one, other});
+        byte[] firstProduct = library.pubKeyTweakMul(point, r);
+        byte[] secondProduct = library.pubKeyTweakMul(point, rest);
+        byte[] product = library.pubKeyCombine(new byte[][] {firstProduct, secondProduct});
         byte[] shared = xOf(product);
-        for (byte[] trace : new byte[][] {r, minusR, rest, one, other, product}) {
-            Arrays.fill(trace, (byte) 0);
+        for (byte[] intermediate : new byte[][] {r, minusR, rest, firstProduct, secondProduct, product}) {
+            Arrays.fill(intermediate, (byte) 0);
         }
         return shared;
     }

@@ -134,9 +134,9 @@ final class EllSwift {
      * @param random blinds the multiplication
      */
     static byte[] sharedSecret(
-            byte[] secret, byte[] theirX, byte[] initiators, byte[] responders, SecureRandom random) {
+            byte[] secret, byte[] theirX, byte[] initiatorEncoding, byte[] responderEncoding, SecureRandom random) {
         byte[] x = Curve.sharedX(secret, theirX, random);
-        byte[] shared = Sha256.of(TAG_HASH, TAG_HASH, initiators, responders, x);
+        byte[] shared = Sha256.of(TAG_HASH, TAG_HASH, initiatorEncoding, responderEncoding, x);
         Arrays.fill(x, (byte) 0);
         return shared;
     }

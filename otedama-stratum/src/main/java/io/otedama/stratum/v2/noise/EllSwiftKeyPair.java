@@ -21,8 +21,8 @@ record EllSwiftKeyPair(byte[] secret, byte[] publicX, byte[] encoded) {
     }
 
     /** Returns the shared secret, with this side as the initiator. The caller must wipe it. */
-    byte[] sharedWithResponder(byte[] responders, SecureRandom random) {
-        return EllSwift.sharedSecret(secret, EllSwift.decode(responders), encoded, responders, random);
+    byte[] sharedWithResponder(byte[] responderEncoding, SecureRandom random) {
+        return EllSwift.sharedSecret(secret, EllSwift.decode(responderEncoding), encoded, responderEncoding, random);
     }
 
     /**
@@ -31,8 +31,8 @@ record EllSwiftKeyPair(byte[] secret, byte[] publicX, byte[] encoded) {
      * @param initiatorX the decoded {@code initiatorEncoding}, passed in because a responder needs it twice and
      *     decoding is expensive
      */
-    byte[] sharedWithInitiator(byte[] initiators, byte[] initiatorX, SecureRandom random) {
-        return EllSwift.sharedSecret(secret, initiatorX, initiators, encoded, random);
+    byte[] sharedWithInitiator(byte[] initiatorEncoding, byte[] initiatorX, SecureRandom random) {
+        return EllSwift.sharedSecret(secret, initiatorX, initiatorEncoding, encoded, random);
     }
 
     /** Returns a copy whose secret is wiped independently. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class HandshakeState {
     private static final byte[] PROTOCOL_NAME =
             "Noise_NX_Secp256k1+EllSwift_ChaChaPoly_SHA256".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     private byte[] hash;
     private byte[] chainingKey;
@@ -27,7 +27,7 @@ final class HandshakeState {
     HandshakeState() {
         chainingKey = Sha256.of(PROTOCOL_NAME); // The name is hashed because it is longer than 32 bytes.
         hash = chainingKey.clone();
-        mixHash(NOTHING); // The prologue is empty.
+        mixHash(EMPTY); // The prologue is empty.
     }
 
     void mixHash(byte[] sent) {
@@ -45,19 +45,19 @@ final class HandshakeState {
 
     /** Mixes in the empty payload of act 1. There is no key yet, so it only enters the hash. */
     void mixEmptyPayload() {
-        mixHash(NOTHING);
+        mixHash(EMPTY);
     }
 
     byte[] encryptAndHash(byte[] plain) {
         byte[] sealed = new byte[plain.length + CipherState.OVERHEAD_BYTES];
-        keyed().seal(hash, plain, 0, plain.length, sealed, 0);
+        requireCipher().seal(hash, plain, 0, plain.length, sealed, 0);
         mixHash(sealed);
         return sealed;
     }
 
     byte[] decryptAndHash(byte[] sealed) throws FrameException {
         byte[] plain = new byte[sealed.length - CipherState.OVERHEAD_BYTES];
-        keyed().open(hash, sealed, 0, sealed.length, plain, 0);
+        requireCipher().open(hash, sealed, 0, sealed.length, plain, 0);
         mixHash(sealed);
         return plain;
     }
@@ -67,7 +67,7 @@ final class HandshakeState {
      * responder.
      */
     NoiseKeys split(boolean initiator) {
-        byte[][] keys = hkdf(NOTHING);
+        byte[][] keys = hkdf(EMPTY);
         CipherState toResponder = cipherOf(keys[0]);
         CipherState toInitiator = cipherOf(keys[1]);
         destroy();
@@ -90,21 +90,21 @@ final class HandshakeState {
         return chainingKey.clone();
     }
 
-    private CipherState keyed() {
+    private CipherState requireCipher() {
         return Objects.requireNonNull(cipher, "there is no key before the first MixKey");
     }
 
     /** @param key the key, which this method wipes */
     private static CipherState cipherOf(byte[] key) {
-        CipherState made = new CipherState(key);
+        CipherState created = new CipherState(key);
         Arrays.fill(key, (byte) 0);
-        return made;
+        return created;
     }
 
     /** Returns the two HKDF outputs. */
     private byte[][] hkdf(byte[] input) {
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
-        hkdf.init(new HKDFParameters(input, chainingKey, NOTHING));
+        hkdf.init(new HKDFParameters(input, chainingKey, EMPTY));
         byte[][] keys = new byte[2][Sha256.HASH_BYTES];
         hkdf.generateBytes(keys[0], 0, Sha256.HASH_BYTES);
         hkdf.generateBytes(keys[1], 0, Sha256.HASH_BYTES);

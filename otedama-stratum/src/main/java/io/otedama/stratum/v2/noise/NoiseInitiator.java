@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * messages are not framed. Single-use and not thread-safe.
  */
 public final class NoiseInitiator {
-    private static final int STATIC_AT = EllSwift.ENCODED_BYTES;
-    private static final int CERTIFICATE_AT = STATIC_AT + EllSwift.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
+    private static final int STATIC_KEY_OFFSET = EllSwift.ENCODED_BYTES;
+    private static final int CERTIFICATE_OFFSET =
+            STATIC_KEY_OFFSET + EllSwift.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
 
     /** The size of act 2: the responder's ephemeral key, its encrypted static key and its encrypted certificate. */
-    public static final int ACT2_BYTES = CERTIFICATE_AT + Certificate.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
+    public static final int ACT2_BYTES = CERTIFICATE_OFFSET + Certificate.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
 
     private final @Nullable AuthorityKey authority;
     private final SecureRandom random;
@@ -58,20 +59,21 @@ public final class NoiseInitiator {
             if (act2.length != ACT2_BYTES) {
                 throw new HandshakeException("act 2 has " + ACT2_BYTES + " bytes, not " + act2.length);
             }
-            return keys(act2, epochSeconds);
+            return deriveKeys(act2, epochSeconds);
         } finally {
             ephemeral.destroy();
             state.destroy();
         }
     }
 
-    private NoiseKeys keys(byte[] act2, long epochSeconds) throws HandshakeException {
-        byte[] responderEphemeral = Arrays.copyOf(act2, STATIC_AT);
+    private NoiseKeys deriveKeys(byte[] act2, long epochSeconds) throws HandshakeException {
+        byte[] responderEphemeral = Arrays.copyOf(act2, STATIC_KEY_OFFSET);
         state.mixHash(responderEphemeral);
         state.mixKey(ephemeral.sharedWithResponder(responderEphemeral, random));
-        byte[] responderStatic = open(act2, STATIC_AT, CERTIFICATE_AT, "the server's static key");
+        byte[] responderStatic = decrypt(act2, STATIC_KEY_OFFSET, CERTIFICATE_OFFSET, "the server's static key");
         state.mixKey(ephemeral.sharedWithResponder(responderStatic, random));
-        Certificate received = Certificate.decode(open(act2, CERTIFICATE_AT, ACT2_BYTES, "the server's certificate"));
+        Certificate received =
+                Certificate.decode(decrypt(act2, CERTIFICATE_OFFSET, ACT2_BYTES, "the server's certificate"));
         if (authority != null) {
             received.verify(authority, EllSwift.decode(responderStatic), epochSeconds);
         }
@@ -79,11 +81,11 @@ public final class NoiseInitiator {
         return state.split(true);
     }
 
-    private byte[] open(byte[] act2, int from, int to, String what) throws HandshakeException {
+    private byte[] decrypt(byte[] act2, int from, int to, String description) throws HandshakeException {
         try {
             return state.decryptAndHash(Arrays.copyOfRange(act2, from, to));
         } catch (FrameException e) {
-            throw new HandshakeException("act 2, " + what + " (bytes " + from + " to " + (to - 1)
+            throw new HandshakeException("act 2, " + description + " (bytes " + from + " to " + (to - 1)
                     + ") cannot be decrypted: the bytes were altered in transit, or the peer is not a Stratum "
                     + "V2 server");
         }

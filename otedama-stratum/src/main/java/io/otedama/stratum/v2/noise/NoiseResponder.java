@@ -26,15 +26,16 @@ public final class NoiseResponder {
      * @param act1 {@link #ACT1_BYTES} bytes; any value is a valid key
      * @throws HandshakeException if the length is wrong
      */
-    public Answer respond(byte[] act1) throws HandshakeException {
+    public Response respond(byte[] act1) throws HandshakeException {
         if (act1.length != ACT1_BYTES) {
             throw new HandshakeException("act 1 has " + ACT1_BYTES + " bytes, not " + act1.length);
         }
-        return answer(act1, identity.current(), EllSwiftKeyPair.generate(random), random);
+        return buildResponse(act1, identity.current(), EllSwiftKeyPair.generate(random), random);
     }
 
     /** @param ephemeral the ephemeral key pair, which this method wipes */
-    static Answer answer(byte[] act1, ServerIdentity.Current identity, EllSwiftKeyPair ephemeral, SecureRandom random) {
+    static Response buildResponse(
+            byte[] act1, ServerIdentity.CertifiedKey identity, EllSwiftKeyPair ephemeral, SecureRandom random) {
         byte[] clientX = EllSwift.decode(act1);
         HandshakeState state = new HandshakeState();
         state.mixHash(act1);
@@ -45,7 +46,8 @@ public final class NoiseResponder {
         byte[] sealedStatic = state.encryptAndHash(identity.keys().encoded());
         state.mixKey(identity.keys().sharedWithInitiator(act1, clientX, random));
         byte[] sealedCertificate = state.encryptAndHash(identity.certificate().encode());
-        return new Answer(ByteArrays.concat(ephemeral.encoded(), sealedStatic, sealedCertificate), state.split(false));
+        return new Response(
+                ByteArrays.concat(ephemeral.encoded(), sealedStatic, sealedCertificate), state.split(false));
     }
 
     /**
@@ -54,5 +56,5 @@ public final class NoiseResponder {
      * @param act2 {@link NoiseInitiator#ACT2_BYTES} bytes, owned by the caller
      */
     @SuppressWarnings("ArrayRecordComponent") // The array is sent once and never compared.
-    public record Answer(byte[] act2, NoiseKeys keys) {}
+    public record Response(byte[] act2, NoiseKeys keys) {}
 }

@@ -25,13 +25,13 @@ public final class ServerIdentity {
     /** How far certificates are backdated, for miners whose clock is slow. */
     static final long BACKDATED_SECONDS = 3_600;
 
-    private static final int RENEWED_AFTER_PART = 2; // Renew after half of the validity period.
+    private static final int RENEWAL_DIVISOR = 2; // Renew after half of the validity period.
 
     private final AuthorityKeyPair authority;
     private final long validitySeconds;
     private final PoolClock clock;
     private final SecureRandom random;
-    private @Nullable Current current;
+    private @Nullable CertifiedKey current;
 
     /**
      * Creates an identity whose key and certificate are generated on first use.
@@ -51,28 +51,28 @@ public final class ServerIdentity {
     }
 
     /** Returns the key and certificate for a new handshake, which must use them throughout. */
-    synchronized Current current() {
+    synchronized CertifiedKey current() {
         long now = Math.floorDiv(clock.epochMillis(), 1_000L);
-        Current known = current;
-        if (known != null && known.serves(now)) {
-            return known;
+        CertifiedKey existing = current;
+        if (existing != null && existing.isUsableAt(now)) {
+            return existing;
         }
         EllSwiftKeyPair keys = EllSwiftKeyPair.generate(random);
         long from = Math.max(0, now - BACKDATED_SECONDS);
         Certificate certificate = Certificate.sign(authority, keys.publicX(), from, now + validitySeconds, random);
-        Current fresh = new Current(keys, certificate, now, now + validitySeconds / RENEWED_AFTER_PART);
-        current = fresh; // The old key is not wiped, because handshakes may still be using it.
-        return fresh;
+        CertifiedKey renewed = new CertifiedKey(keys, certificate, now, now + validitySeconds / RENEWAL_DIVISOR);
+        current = renewed; // The old key is not wiped, because handshakes may still be using it.
+        return renewed;
     }
 
     /** A static key and its certificate, with the period in which new handshakes use them, in epoch seconds. */
-    record Current(EllSwiftKeyPair keys, Certificate certificate, long madeAt, long renewAt) {
+    record CertifiedKey(EllSwiftKeyPair keys, Certificate certificate, long createdAt, long renewAt) {
         /**
          * Returns whether new handshakes may use this key. Also false if the clock was set back, because it may have
          * been wrong when the certificate was signed.
          */
-        boolean serves(long now) {
-            return now >= madeAt - Certificate.CLOCK_SKEW_SECONDS && now < renewAt;
+        boolean isUsableAt(long now) {
+            return now >= createdAt - Certificate.CLOCK_SKEW_SECONDS && now < renewAt;
         }
     }
 }

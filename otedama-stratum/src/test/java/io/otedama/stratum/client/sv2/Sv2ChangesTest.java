@@ -308,10 +308,10 @@ class Sv2ChangesTest {
             V2Peer peer = Sv2FakePool.extended(pool.accept());
             events.next(Sv2Recorder.Opened.class);
             List<CompletableFuture<Sv2Job>> asked = new ArrayList<>();
-            for (int i = 0; i <= ChannelDialog.MAX_PROPOSED; i++) {
+            for (int i = 0; i <= ChannelDialog.MAX_PENDING_CUSTOM_JOBS; i++) {
                 asked.add(client.setCustomJob(TOKEN, work(PREVIOUS)));
             }
-            assertThat(codeOf(asked.get(ChannelDialog.MAX_PROPOSED))).isEmpty();
+            assertThat(codeOf(asked.get(ChannelDialog.MAX_PENDING_CUSTOM_JOBS))).isEmpty();
             SetCustomMiningJob wish = peer.expect(SetCustomMiningJob.class);
             peer.send(new SetCustomMiningJobError(CHANNEL, wish.requestId(), "stale-chain-tip"));
             assertThat(codeOf(asked.get(0))).isEqualTo("stale-chain-tip");

@@ -101,7 +101,7 @@ final class Sv2FakePool implements AutoCloseable {
         SecureRandom random = new SecureRandom();
         ServerIdentity identity = new ServerIdentity(authority, Duration.ofHours(1), CLOCK, random);
         byte[] act1 = peer.readRaw(NoiseResponder.ACT1_BYTES);
-        NoiseResponder.Answer answer = new NoiseResponder(identity, random).respond(act1);
+        NoiseResponder.Response answer = new NoiseResponder(identity, random).respond(act1);
         peer.sendRaw(answer.act2());
         return peer.encrypted(answer.keys().sending(), answer.keys().receiving());
     }

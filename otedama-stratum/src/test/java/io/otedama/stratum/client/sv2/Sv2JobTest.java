@@ -52,7 +52,7 @@ class Sv2JobTest {
                 + "000054cc966c174fc21b056b994c0aa265c40126222040984f571230b9adde1f, false"
     })
     void headersHaveTheKnownHashes(String previous, int time, String bits, int nonce, String hash, boolean block) {
-        JobBook book = new JobBook(channel(ChannelKind.EXTENDED, 8), Sv2ClientBuilder.BIP323_MASK);
+        JobTracker book = new JobTracker(channel(ChannelKind.EXTENDED, 8), Sv2ClientBuilder.BIP323_MASK);
         assertThat(book.add(notice(1), FrameWriter.ABSENT)).isNull();
         Sv2Job job = book.onPrevHash(prevHash(1, previous, Long.parseLong(bits, 16)));
         assertThat(job.header(EXTRANONCE, time, nonce, 0).merkleRoot()).isEqualTo(Hash256.ofInternal(Hex.decode(ROOT)));
@@ -71,7 +71,7 @@ class Sv2JobTest {
 
     @Test
     void aUnitOfAStandardJobHasItsRoot() {
-        JobBook book = new JobBook(channel(ChannelKind.STANDARD, 0), Sv2ClientBuilder.BIP323_MASK);
+        JobTracker book = new JobTracker(channel(ChannelKind.STANDARD, 0), Sv2ClientBuilder.BIP323_MASK);
         book.add(
                 new JobNotice(1, 4, true, Hash256.ofInternal(Hex.decode(ROOT)), List.of(), PREFIX, SUFFIX, false),
                 FrameWriter.ABSENT);
@@ -91,18 +91,18 @@ class Sv2JobTest {
 
     @Test
     void atMostSoManyFutureJobsAreKeptAndTheOldestMakesRoom() {
-        JobBook book = new JobBook(channel(ChannelKind.EXTENDED, 8), 0);
-        for (int i = 0; i < JobBook.MAX_FUTURE_JOBS; i++) {
+        JobTracker book = new JobTracker(channel(ChannelKind.EXTENDED, 8), 0);
+        for (int i = 0; i < JobTracker.MAX_FUTURE_JOBS; i++) {
             book.add(notice(i), FrameWriter.ABSENT);
         }
         book.add(notice(5), FrameWriter.ABSENT); // This replaces the old job with the same ID.
-        assertThat(book.futureJobs()).isEqualTo(JobBook.MAX_FUTURE_JOBS);
+        assertThat(book.futureJobCount()).isEqualTo(JobTracker.MAX_FUTURE_JOBS);
         book.add(notice(1000), FrameWriter.ABSENT);
-        assertThat(book.futureJobs()).isEqualTo(JobBook.MAX_FUTURE_JOBS);
+        assertThat(book.futureJobCount()).isEqualTo(JobTracker.MAX_FUTURE_JOBS);
         assertThatThrownBy(() -> book.onPrevHash(prevHash(0, ROOT, 0x207fffffL)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageContaining("not among the 64 future jobs");
         assertThat(book.onPrevHash(prevHash(1, ROOT, 0x207fffffL)).id()).isEqualTo(1);
-        assertThat(book.futureJobs()).isZero();
+        assertThat(book.futureJobCount()).isZero();
     }
 }

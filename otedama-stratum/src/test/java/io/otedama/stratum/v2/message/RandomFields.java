@@ -26,7 +26,7 @@ final class RandomFields {
         Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) {
             As as = components[i].getAnnotation(As.class);
-            values[i] = value(as == null ? FieldType.usual(components[i].getType()) : as.value());
+            values[i] = value(as == null ? FieldType.defaultFor(components[i].getType()) : as.value());
         }
         return (Message) type.message().getConstructors()[0].newInstance(values);
     }

@@ -43,10 +43,11 @@ class CurveTest {
 
     @Test
     void zeroAndTheOrderAreNoSecrets() {
-        assertThat(Curve.isSecret(new byte[Curve.KEY_BYTES])).isFalse();
-        assertThat(Curve.isSecret(Hex.decode(ORDER))).isFalse();
-        assertThat(Curve.isSecret(new byte[Curve.KEY_BYTES - 1])).isFalse();
-        assertThat(Curve.isSecret(Hex.decode(ORDER.replaceFirst("41$", "40")))).isTrue();
+        assertThat(Curve.isValidSecret(new byte[Curve.KEY_BYTES])).isFalse();
+        assertThat(Curve.isValidSecret(Hex.decode(ORDER))).isFalse();
+        assertThat(Curve.isValidSecret(new byte[Curve.KEY_BYTES - 1])).isFalse();
+        assertThat(Curve.isValidSecret(Hex.decode(ORDER.replaceFirst("41$", "40"))))
+                .isTrue();
     }
 
     @Test

@@ -47,7 +47,7 @@ class HandshakeTest {
     @Test
     void bothSidesCanTalkAfterwards() throws Exception {
         NoiseInitiator initiator = initiator(AUTHORITY.publicKey());
-        NoiseResponder.Answer answer = responder.respond(initiator.act1());
+        NoiseResponder.Response answer = responder.respond(initiator.act1());
         assertThat(answer.act2()).hasSize(NoiseInitiator.ACT2_BYTES).hasSize(234);
         NoiseKeys client = initiator.finish(answer.act2(), now());
         assertThat(talks(client.sending(), answer.keys().receiving())).isTrue();
@@ -60,8 +60,8 @@ class HandshakeTest {
     @Test
     void everyHandshakeHasKeysOfItsOwn() throws Exception {
         byte[] act1 = initiator(null).act1();
-        NoiseResponder.Answer one = responder.respond(act1);
-        NoiseResponder.Answer other = responder.respond(act1);
+        NoiseResponder.Response one = responder.respond(act1);
+        NoiseResponder.Response other = responder.respond(act1);
         assertThat(one.act2()).isNotEqualTo(other.act2());
         assertThat(talks(one.keys().sending(), other.keys().sending())).isFalse();
     }
@@ -91,10 +91,10 @@ class HandshakeTest {
 
     @Test
     void aCertificateOfAnotherServerIsOfNoUse() throws Exception {
-        ServerIdentity.Current stolen = new ServerIdentity.Current(
+        ServerIdentity.CertifiedKey stolen = new ServerIdentity.CertifiedKey(
                 EllSwiftKeyPair.generate(RANDOM), IDENTITY.current().certificate(), 0, Long.MAX_VALUE);
         NoiseInitiator initiator = initiator(AUTHORITY.publicKey());
-        byte[] act2 = NoiseResponder.answer(initiator.act1(), stolen, EllSwiftKeyPair.generate(RANDOM), RANDOM)
+        byte[] act2 = NoiseResponder.buildResponse(initiator.act1(), stolen, EllSwiftKeyPair.generate(RANDOM), RANDOM)
                 .act2();
         assertThat(failure(initiator, act2, now())).contains("not signed by the authority");
     }

@@ -55,8 +55,8 @@ final class NoiseVectors {
         return Certificate.sign(authority(), bytes("responder_static_xonly"), CERTIFIED_FROM, CERTIFIED_UNTIL, zeros());
     }
 
-    static ServerIdentity.Current identity() {
-        return new ServerIdentity.Current(keyPair("responder_static"), certificate(), 0, Long.MAX_VALUE);
+    static ServerIdentity.CertifiedKey identity() {
+        return new ServerIdentity.CertifiedKey(keyPair("responder_static"), certificate(), 0, Long.MAX_VALUE);
     }
 
     /**

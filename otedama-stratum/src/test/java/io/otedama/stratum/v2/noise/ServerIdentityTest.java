@@ -33,7 +33,7 @@ class ServerIdentityTest {
 
     @Test
     void itsCertificateIsGoodNow() throws HandshakeException {
-        ServerIdentity.Current current = identity.current();
+        ServerIdentity.CertifiedKey current = identity.current();
         current.certificate().verify(authority.publicKey(), current.keys().publicX(), START);
         assertThat(current.certificate().validFrom()).isEqualTo(START - HOUR);
         assertThat(current.certificate().notValidAfter()).isEqualTo(START + 24 * HOUR);
@@ -41,11 +41,11 @@ class ServerIdentityTest {
 
     @Test
     void keyAndCertificateAreRenewedAfterHalfTheValidity() {
-        ServerIdentity.Current first = identity.current();
+        ServerIdentity.CertifiedKey first = identity.current();
         clock.epochSeconds = START + 12 * HOUR - 1;
         assertThat(identity.current()).isSameAs(first);
         clock.epochSeconds++;
-        ServerIdentity.Current second = identity.current();
+        ServerIdentity.CertifiedKey second = identity.current();
         assertThat(second.keys().publicX()).isNotEqualTo(first.keys().publicX());
         assertThat(second.certificate().notValidAfter()).isEqualTo(START + 36 * HOUR);
         assertThat(identity.current()).isSameAs(second);
@@ -55,18 +55,18 @@ class ServerIdentityTest {
     void aClockThatIsSetBackMakesANewCertificate() throws HandshakeException {
         identity.current();
         clock.epochSeconds = START - 48 * HOUR;
-        ServerIdentity.Current current = identity.current();
+        ServerIdentity.CertifiedKey current = identity.current();
         current.certificate().verify(authority.publicKey(), current.keys().publicX(), clock.epochSeconds);
     }
 
     @Test
     void aHandshakeAcrossARenewalStillWorks() throws HandshakeException {
-        ServerIdentity.Current first = identity.current();
+        ServerIdentity.CertifiedKey first = identity.current();
         NoiseInitiator initiator = new NoiseInitiator(authority.publicKey(), RANDOM);
         clock.epochSeconds += 13 * HOUR;
         identity.current();
-        NoiseResponder.Answer answer =
-                NoiseResponder.answer(initiator.act1(), first, EllSwiftKeyPair.generate(RANDOM), RANDOM);
+        NoiseResponder.Response answer =
+                NoiseResponder.buildResponse(initiator.act1(), first, EllSwiftKeyPair.generate(RANDOM), RANDOM);
         assertThat(initiator.finish(answer.act2(), clock.epochSeconds)).isNotNull();
     }
 

@@ -15,8 +15,8 @@ class TranscriptTest {
     private static final int BIG_BYTES = 131_043;
 
     private final byte[] act1 = NoiseVectors.bytes("initiator_ephemeral_ellswift");
-    private final NoiseResponder.Answer answer =
-            NoiseResponder.answer(act1, NoiseVectors.identity(), NoiseVectors.keyPair("responder_ephemeral"), RANDOM);
+    private final NoiseResponder.Response answer = NoiseResponder.buildResponse(
+            act1, NoiseVectors.identity(), NoiseVectors.keyPair("responder_ephemeral"), RANDOM);
 
     @Test
     void keysMatchTheirEncodings() {
@@ -60,7 +60,7 @@ class TranscriptTest {
 
     @Test
     void theCertificateIsSignedAndEncodedAsExpected() {
-        assertThat(Certificate.message(
+        assertThat(Certificate.signedHash(
                         Certificate.VERSION,
                         NoiseVectors.CERTIFIED_FROM,
                         NoiseVectors.CERTIFIED_UNTIL,

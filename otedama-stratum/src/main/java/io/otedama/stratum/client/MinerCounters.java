@@ -7,7 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The live counters of a miner, and the permits that bound its outstanding submits. Thread-safe. */
-final class MinerTally implements SubmitListener {
+final class MinerCounters implements SubmitListener {
     /**
      * The maximum number of distinct error codes counted separately. Further codes count as {@link SubmitReply#OTHER}.
      */
@@ -24,7 +24,7 @@ final class MinerTally implements SubmitListener {
     private final Map<Integer, LongAdder> rejected = new ConcurrentHashMap<>();
     private final Semaphore permits;
 
-    MinerTally(int maxOutstanding) {
+    MinerCounters(int maxOutstanding) {
         permits = new Semaphore(maxOutstanding);
     }
 
@@ -38,7 +38,7 @@ final class MinerTally implements SubmitListener {
     public void onReply(long token, SubmitOutcome outcome, int code, String message) {
         switch (outcome) {
             case ACCEPTED -> accepted.increment();
-            case REJECTED -> rejectedBy(code).increment();
+            case REJECTED -> rejectionCounter(code).increment();
             case CONNECTION_LOST, TIMED_OUT -> lost.increment();
             case NOT_SENT -> notSent.increment();
         }
@@ -49,13 +49,14 @@ final class MinerTally implements SubmitListener {
         Map<Integer, Long> byCode = new HashMap<>();
         rejected.forEach((code, count) -> byCode.put(code, count.sum()));
         long unsent = notSent.sum();
-        long answered = accepted.sum();
-        long unanswered = lost.sum();
-        return new MinerCounts(hashes.sum(), found.sum() - unsent, answered, byCode, unanswered, unsent, blocks.sum());
+        long acceptedCount = accepted.sum();
+        long lostCount = lost.sum();
+        return new MinerCounts(
+                hashes.sum(), found.sum() - unsent, acceptedCount, byCode, lostCount, unsent, blocks.sum());
     }
 
-    private LongAdder rejectedBy(int code) {
-        boolean known = rejected.containsKey(code) || rejected.size() < MAX_CODES;
-        return rejected.computeIfAbsent(known ? code : SubmitReply.OTHER, c -> new LongAdder());
+    private LongAdder rejectionCounter(int code) {
+        boolean hasOwnCounter = rejected.containsKey(code) || rejected.size() < MAX_CODES;
+        return rejected.computeIfAbsent(hasOwnCounter ? code : SubmitReply.OTHER, c -> new LongAdder());
     }
 }

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
  * Tracks the handshake, idle and slow-message timeouts of one connection, for the pool and the edge proxy alike.
  * Confined to the event loop.
  */
-public final class ConnectionTimes {
+public final class ConnectionTimeouts {
     /** Which timeout, if any, a connection has exceeded. */
-    public enum Late {
+    public enum Timeout {
         NO,
         /** The handshake timeout or the idle timeout. */
         SILENT,
@@ -23,7 +23,7 @@ public final class ConnectionTimes {
     private long messagesBefore;
     private long messageSinceNs;
 
-    public ConnectionTimes(StratumLimits limits, long nowNs) {
+    public ConnectionTimeouts(StratumLimits limits, long nowNs) {
         this.limits = limits;
         this.connectedNs = nowNs;
         this.lastReadNs = nowNs;
@@ -43,29 +43,29 @@ public final class ConnectionTimes {
     /**
      * Returns the timeout that has been exceeded, if any. Call once a second.
      *
-     * @param started whether the peer has logged in
-     * @param mayBeSilent whether the peer is exempt from the idle timeout
-     * @param amidMessage whether a message has been partly received
+     * @param loggedIn whether the peer has logged in
+     * @param mayBeIdle whether the peer is exempt from the idle timeout
+     * @param hasPartialMessage whether a message has been partly received
      */
-    public Late late(long nowNs, boolean started, boolean mayBeSilent, boolean amidMessage) {
-        if ((!mayBeSilent && isPast(lastReadNs, limits.idleMillis(), nowNs))
-                || (!started && isPast(connectedNs, limits.handshakeMillis(), nowNs))) {
-            return Late.SILENT;
+    public Timeout check(long nowNs, boolean loggedIn, boolean mayBeIdle, boolean hasPartialMessage) {
+        if ((!mayBeIdle && hasElapsed(lastReadNs, limits.idleMillis(), nowNs))
+                || (!loggedIn && hasElapsed(connectedNs, limits.handshakeMillis(), nowNs))) {
+            return Timeout.SILENT;
         }
-        return isStuck(amidMessage, nowNs) ? Late.SLOW_MESSAGE : Late.NO;
+        return isStuck(hasPartialMessage, nowNs) ? Timeout.SLOW_MESSAGE : Timeout.NO;
     }
 
     /** Returns whether a partial message has timed out, so that a peer cannot hold a slot by trickling bytes. */
-    private boolean isStuck(boolean amid, long nowNs) {
-        if (!amid || messages != messagesBefore) {
+    private boolean isStuck(boolean hasPartialMessage, long nowNs) {
+        if (!hasPartialMessage || messages != messagesBefore) {
             messagesBefore = messages;
             messageSinceNs = nowNs;
             return false;
         }
-        return isPast(messageSinceNs, limits.messageMillis(), nowNs);
+        return hasElapsed(messageSinceNs, limits.messageMillis(), nowNs);
     }
 
-    private static boolean isPast(long sinceNs, int millis, long nowNs) {
+    private static boolean hasElapsed(long sinceNs, int millis, long nowNs) {
         return nowNs - sinceNs >= TimeUnit.MILLISECONDS.toNanos(millis);
     }
 }

@@ -9,21 +9,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The live counters of a proxy, over all its miners. Thread-safe. */
-final class ProxyTally implements SubmitListener {
-    private static final Logger LOG = LoggerFactory.getLogger(ProxyTally.class);
+final class ProxyCounters implements SubmitListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ProxyCounters.class);
 
-    final AtomicInteger machines = new AtomicInteger();
-    final LongAdder wrong = new LongAdder();
+    final AtomicInteger miners = new AtomicInteger();
+    final LongAdder rejectedLocally = new LongAdder();
 
     /** Limits the number of logged-in miners. */
-    final Semaphore places;
+    final Semaphore minerSlots;
 
     private final LongAdder accepted = new LongAdder();
-    private final LongAdder refused = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private final LongAdder lost = new LongAdder();
 
-    ProxyTally(int maxMachines) {
-        places = new Semaphore(maxMachines);
+    ProxyCounters(int maxMiners) {
+        minerSlots = new Semaphore(maxMiners);
     }
 
     @Override
@@ -31,7 +31,7 @@ final class ProxyTally implements SubmitListener {
         switch (outcome) {
             case ACCEPTED -> accepted.increment();
             case REJECTED -> {
-                refused.increment();
+                rejected.increment();
                 LOG.debug("The upstream pool rejected a share: {}", message);
             }
             case CONNECTION_LOST, TIMED_OUT, NOT_SENT -> lost.increment();
@@ -39,6 +39,6 @@ final class ProxyTally implements SubmitListener {
     }
 
     ProxyCounts snapshot() {
-        return new ProxyCounts(machines.get(), accepted.sum(), refused.sum(), lost.sum(), wrong.sum());
+        return new ProxyCounts(miners.get(), accepted.sum(), rejected.sum(), lost.sum(), rejectedLocally.sum());
     }
 }

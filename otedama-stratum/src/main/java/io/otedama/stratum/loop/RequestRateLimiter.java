@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * immediately, up to {@value #SHARE_FACTOR} times the configured rate. After any other request, reading pauses until
  * the rate limit allows another one.
  */
-final class RequestPace {
+final class RequestRateLimiter {
     /**
      * Valid shares may arrive at this multiple of the rate limit, which is more than a CPU miner finds even if every
      * hash is a share.
@@ -24,54 +24,54 @@ final class RequestPace {
 
     private final StratumLimits limits;
     private final TokenBucket requests;
-    private @Nullable TokenBucket sharesAbove; // Created lazily, because few connections need it.
-    private boolean owed; // The last request exceeded the limit and has not been charged yet.
-    private boolean mining;
+    private @Nullable TokenBucket excessShares; // Created lazily, because few connections need it.
+    private boolean tokenOwed; // The last request exceeded the limit and has not been charged yet.
+    private boolean lastWasValidShare;
 
-    RequestPace(StratumLimits limits, long nowNs) {
+    RequestRateLimiter(StratumLimits limits, long nowNs) {
         this.limits = limits;
         this.requests = new TokenBucket(limits.requestBurst(), limits.maxRequestsPerSecond(), nowNs);
     }
 
     /** Returns whether the next request may be read. */
     boolean isReady(long nowNs) {
-        owed = owed && !requests.tryTake(1, nowNs);
-        return !owed && (mining || requests.waitNs(1, nowNs) == 0);
+        tokenOwed = tokenOwed && !requests.tryTake(1, nowNs);
+        return !tokenOwed && (lastWasValidShare || requests.waitNs(1, nowNs) == 0);
     }
 
     /** Charges a request against the limit. Call before handling it. */
     void onRequest(long nowNs) {
-        owed = !requests.tryTake(1, nowNs);
-        mining = false;
+        tokenOwed = !requests.tryTake(1, nowNs);
+        lastWasValidShare = false;
     }
 
     /** Returns whether the current request exceeds the limit. */
     boolean isExceeded() {
-        return owed;
+        return tokenOwed;
     }
 
     /**
      * Records that the current request was a share.
      *
      * @param verdict the engine's immediate verdict
-     * @param solution whether the share is known to solve a block
+     * @param solvesBlock whether the share is known to solve a block
      */
-    void onShare(ShareVerdict verdict, boolean solution, long nowNs) {
-        boolean judged = solution || verdict == ShareVerdict.OVERLOADED || verdict.reason() == RejectReason.STALE;
-        if (owed && judged) {
-            owed = !sharesAbove(nowNs).tryTake(1, nowNs);
+    void onShare(ShareVerdict verdict, boolean solvesBlock, long nowNs) {
+        boolean exempt = solvesBlock || verdict == ShareVerdict.OVERLOADED || verdict.reason() == RejectReason.STALE;
+        if (tokenOwed && exempt) {
+            tokenOwed = !excessShares(nowNs).tryTake(1, nowNs);
         }
-        mining = !owed && (judged || verdict == ShareVerdict.PENDING);
+        lastWasValidShare = !tokenOwed && (exempt || verdict == ShareVerdict.PENDING);
     }
 
-    private TokenBucket sharesAbove(long nowNs) {
-        if (sharesAbove == null) {
-            sharesAbove = new TokenBucket(times(limits.requestBurst()), times(limits.maxRequestsPerSecond()), nowNs);
+    private TokenBucket excessShares(long nowNs) {
+        if (excessShares == null) {
+            excessShares = new TokenBucket(scaled(limits.requestBurst()), scaled(limits.maxRequestsPerSecond()), nowNs);
         }
-        return sharesAbove;
+        return excessShares;
     }
 
-    private static long times(long limit) {
+    private static long scaled(long limit) {
         return Math.min(limit * SHARE_FACTOR, TokenBucket.MAX_TOKENS);
     }
 }

@@ -24,31 +24,31 @@ import org.jspecify.annotations.Nullable;
  *   <li>SetExtranoncePrefix applies to jobs that arrive later.
  * </ul>
  */
-final class JobBook {
+final class JobTracker {
     /** The maximum number of future jobs stored; the oldest is evicted first. */
     static final int MAX_FUTURE_JOBS = 64;
 
-    private record Stored(Sv2Channel channel, JobNotice notice) {}
+    private record FutureJob(Sv2Channel channel, JobNotice notice) {}
 
     private final int versionMask;
-    private final Map<Long, Stored> future = RecentMap.byAge(MAX_FUTURE_JOBS);
+    private final Map<Long, FutureJob> futureJobs = RecentMap.byAge(MAX_FUTURE_JOBS);
     private Sv2Channel channel;
     private @Nullable SetNewPrevHash tip;
 
     /** @param versionMask the version bits that the client rolls if the job allows it */
-    JobBook(Sv2Channel channel, int versionMask) {
+    JobTracker(Sv2Channel channel, int versionMask) {
         boolean fixed = (channel.setupFlags() & SetupFlags.REQUIRES_FIXED_VERSION) != 0;
         this.versionMask = fixed ? 0 : versionMask;
         this.channel = channel;
     }
 
     /** Applies a new target, extranonce or group. Jobs that are already active are not affected. */
-    void change(Sv2Channel changed) {
+    void updateChannel(Sv2Channel changed) {
         channel = changed;
     }
 
-    int futureJobs() {
-        return future.size();
+    int futureJobCount() {
+        return futureJobs.size();
     }
 
     /**
@@ -61,14 +61,14 @@ final class JobBook {
     @Nullable
     Sv2Job add(JobNotice notice, long minTime) {
         if (minTime == FrameWriter.ABSENT) {
-            future.remove(notice.jobId()); // Removed first, so that it is reinserted as the newest.
-            future.put(notice.jobId(), new Stored(channel, notice));
+            futureJobs.remove(notice.jobId()); // Removed first, so that it is reinserted as the newest.
+            futureJobs.put(notice.jobId(), new FutureJob(channel, notice));
             return null;
         }
         if (tip == null) {
             throw new ProtocolException("job " + notice.jobId() + " came before any SetNewPrevHash");
         }
-        return activate(channel, notice, notice.on(tip.prevHash(), minTime, tip.nbits()));
+        return activate(channel, notice, notice.toParts(tip.prevHash(), minTime, tip.nbits()));
     }
 
     /**
@@ -77,27 +77,29 @@ final class JobBook {
      * @throws ProtocolException if that job is not stored
      */
     Sv2Job onPrevHash(SetNewPrevHash message) {
-        Stored named = future.remove(message.jobId());
-        if (named == null) {
+        FutureJob futureJob = futureJobs.remove(message.jobId());
+        if (futureJob == null) {
             throw new ProtocolException("SetNewPrevHash refers to job " + message.jobId() + ", which is not among the "
-                    + future.size() + " future jobs");
+                    + futureJobs.size() + " future jobs");
         }
-        future.clear();
+        futureJobs.clear();
         tip = message;
         return activate(
-                named.channel(), named.notice(), named.notice().on(tip.prevHash(), tip.minNtime(), tip.nbits()));
+                futureJob.channel(),
+                futureJob.notice(),
+                futureJob.notice().toParts(tip.prevHash(), tip.minNtime(), tip.nbits()));
     }
 
     /** Activates a custom job that the server has accepted. */
-    Sv2Job custom(long jobId, CustomWork work) {
+    Sv2Job activateCustom(long jobId, CustomWork work) {
         ExtranonceSpace space = channel.extranonce();
         JobNotice notice = JobNotice.of(jobId, work, space.extranonce1Bytes().length + space.extranonce2Size());
-        return activate(channel, notice, notice.on(work.previousBlock(), work.minTime(), work.bits()));
+        return activate(channel, notice, notice.toParts(work.previousBlock(), work.minTime(), work.bits()));
     }
 
-    private Sv2Job activate(Sv2Channel arrivedOn, JobNotice notice, JobParts parts) {
+    private Sv2Job activate(Sv2Channel channelAtArrival, JobNotice notice, JobParts parts) {
         try {
-            return new Sv2Job(arrivedOn, notice, parts, channel.target(), notice.rollable() ? versionMask : 0);
+            return new Sv2Job(channelAtArrival, notice, parts, channel.target(), notice.rollable() ? versionMask : 0);
         } catch (IllegalArgumentException e) {
             throw new ProtocolException("job " + notice.jobId() + ": " + e.getMessage(), e);
         }
