@@ -19,22 +19,22 @@ final class Arrivals {
      * @param expected what is awaited, for the failure message
      * @throws AssertionError if there is no result within {@link #TIMEOUT}
      */
-    synchronized <T> T await(String expected, Supplier<Optional<T>> look) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        Optional<T> found = look.get();
-        while (found.isEmpty()) {
-            long leftNs = end - System.nanoTime();
-            if (leftNs <= 0) {
+    synchronized <T> T await(String expected, Supplier<Optional<T>> poll) {
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        Optional<T> result = poll.get();
+        while (result.isEmpty()) {
+            long remainingNs = deadlineNs - System.nanoTime();
+            if (remainingNs <= 0) {
                 throw new AssertionError("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + expected);
             }
             try {
-                TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+                TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new AssertionError("Interrupted while waiting for " + expected, e);
             }
-            found = look.get();
+            result = poll.get();
         }
-        return found.get();
+        return result.get();
     }
 }

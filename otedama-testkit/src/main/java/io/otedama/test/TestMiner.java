@@ -33,12 +33,12 @@ public final class TestMiner implements AutoCloseable {
     /** The most hashes that a share or block may take on average: a few seconds of SHA-256. */
     private static final long MAX_HASHES = 1L << 24;
 
-    private final Arrivals jobs = new Arrivals();
+    private final Arrivals jobArrivals = new Arrivals();
     private final RegtestChain chain;
     private final ProofOfWork algorithm;
     private final PowHasher hasher;
     private final StratumClient client;
-    private volatile @Nullable String disconnected;
+    private volatile @Nullable String disconnectDetail;
     private long extranonce2;
 
     /**
@@ -61,17 +61,17 @@ public final class TestMiner implements AutoCloseable {
                 .listener(new ClientListener() {
                     @Override
                     public void onDisconnected(DisconnectReason reason, String detail) {
-                        disconnected = detail;
-                        jobs.signal();
+                        disconnectDetail = detail;
+                        jobArrivals.signal();
                     }
                 })
                 .build();
-        client.addWorkListener(job -> jobs.signal());
+        client.addWorkListener(job -> jobArrivals.signal());
         try {
             client.start().join();
         } catch (CompletionException e) {
             client.close();
-            throw new IllegalStateException(user + " cannot mine at " + pool + ": " + disconnected, e);
+            throw new IllegalStateException(user + " cannot mine at " + pool + ": " + disconnectDetail, e);
         }
     }
 
@@ -96,26 +96,26 @@ public final class TestMiner implements AutoCloseable {
      */
     public Hash256 mineBlock() {
         Hash256 block = mine(awaitJob(), true);
-        jobs.await(
+        jobArrivals.await(
                 "block " + block + " to enter the chain",
                 () -> jobOnTip().filter(job -> chain.confirmations(block) > 0));
         return block;
     }
 
     private StratumJob awaitJob() {
-        return jobs.await("a job on the chain tip", this::jobOnTip);
+        return jobArrivals.await("a job on the chain tip", this::jobOnTip);
     }
 
     private Optional<StratumJob> jobOnTip() {
-        if (disconnected != null) {
-            throw new AssertionError("The miner was disconnected: " + disconnected);
+        if (disconnectDetail != null) {
+            throw new AssertionError("The miner was disconnected: " + disconnectDetail);
         }
         return Optional.ofNullable(client.currentJob())
                 .filter(job -> job.previousBlock().equals(chain.tip().hash()));
     }
 
-    private Hash256 mine(StratumJob job, boolean block) {
-        requireEasy(job, block);
+    private Hash256 mine(StratumJob job, boolean solveBlock) {
+        requireLowDifficulty(job, solveBlock);
         WorkUnit unit = new WorkUnit(job);
         byte[] hash = new byte[Hash256.BYTES];
         unit.extranonce2(extranonce2++);
@@ -123,7 +123,7 @@ public final class TestMiner implements AutoCloseable {
         do {
             unit.nonce(nonce++);
             hasher.hash(unit.header(), 0, hash, 0);
-        } while (!job.target().isMetBy(hash, 0) || job.networkTarget().isMetBy(hash, 0) != block);
+        } while (!job.target().isMetBy(hash, 0) || job.networkTarget().isMetBy(hash, 0) != solveBlock);
         SubmitReply reply = client.submit(job, unit.extranonce2(), unit.time(), unit.nonce(), 0)
                 .join();
         if (!reply.accepted()) {
@@ -133,12 +133,13 @@ public final class TestMiner implements AutoCloseable {
     }
 
     /** Fails fast where a test with the wrong settings would hash for hours. */
-    private static void requireEasy(StratumJob job, boolean block) {
-        BigInteger blocks = job.networkTarget().toBigInteger();
-        BigInteger goodHashes = block ? blocks : job.target().toBigInteger().subtract(blocks);
+    private static void requireLowDifficulty(StratumJob job, boolean solveBlock) {
+        BigInteger networkTarget = job.networkTarget().toBigInteger();
+        BigInteger goodHashes =
+                solveBlock ? networkTarget : job.target().toBigInteger().subtract(networkTarget);
         if (goodHashes.compareTo(Target.MAX.toBigInteger().divide(BigInteger.valueOf(MAX_HASHES))) < 0) {
             throw new IllegalStateException(
-                    block
+                    solveBlock
                             ? "A block takes more than " + MAX_HASHES + " hashes: give the chain easier bits"
                             : "A share that is not a block takes more than " + MAX_HASHES
                                     + " hashes: give the pool a difficulty far below the chain's");

@@ -56,7 +56,7 @@ public final class TestPool implements AutoCloseable {
     private final TestPayments payments;
     private @Nullable PoolAssembly assembly;
     private PoolLauncher.@Nullable Instance running;
-    private @Nullable TestMiner finder;
+    private @Nullable TestMiner defaultMiner;
 
     /** Creates a pool on Bitcoin's regtest chain. */
     public TestPool() {
@@ -210,10 +210,10 @@ public final class TestPool implements AutoCloseable {
 
     /** Like {@link #mineBlock(TestMiner)}, with a miner that logs in as {@code address("miner")}. */
     public Hash256 mineBlock() {
-        if (finder == null) {
-            finder = miner(address("miner"), "x");
+        if (defaultMiner == null) {
+            defaultMiner = miner(address("miner"), "x");
         }
-        return mineBlock(finder);
+        return mineBlock(defaultMiner);
     }
 
     /** Mines one block, and returns its hash once your listeners have been notified that it is in the chain. */
@@ -268,14 +268,14 @@ public final class TestPool implements AutoCloseable {
      *
      * @throws AssertionError if none arrives within a minute
      */
-    public <E extends PoolEvent> E await(Class<E> type, Predicate<? super E> which) {
+    public <E extends PoolEvent> E await(Class<E> type, Predicate<? super E> filter) {
         pool();
         return arrivals.await(
                 "a matching " + type.getSimpleName() + " event",
                 () -> events.stream()
                         .filter(type::isInstance)
                         .map(type::cast)
-                        .filter(which)
+                        .filter(filter)
                         .findFirst());
     }
 
