@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 
 class BenchMainTest {
     @Test
-    void aWrongCommandLineIsTwo() {
+    void invalidCommandLineExitsWithTwo() {
         assertThat(BenchMain.execute()).isEqualTo(2);
         assertThat(BenchMain.execute("nonsense")).isEqualTo(2);
         assertThat(BenchMain.execute("curve", "--server", "192.0.2.1:1")).isEqualTo(2);
@@ -18,7 +18,7 @@ class BenchMainTest {
 
     @Test
     @Timeout(300)
-    void aServerThatServesNobodyIsOne() throws IOException {
+    void unresponsiveServerExitsWithOne() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String server = "127.0.0.1:" + silent.getLocalPort();
             assertThat(BenchMain.execute("load", "--server", server, "--connections", "1", "--connect-seconds", "1"))

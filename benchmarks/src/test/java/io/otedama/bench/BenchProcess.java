@@ -27,7 +27,7 @@ public final class BenchProcess implements AutoCloseable {
             "-Xmx256m");
 
     private static final Path JAR = Path.of("target/otedama-bench.jar");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Process process;
     private final List<String> lines = new ArrayList<>();
@@ -86,14 +86,14 @@ public final class BenchProcess implements AutoCloseable {
 
     /** Waits for a {@code …: listening on HOST:PORT} line and returns its port. */
     int awaitPort() throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         synchronized (lines) {
             while (lines.stream().noneMatch(line -> line.contains(": listening on "))) {
-                long leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-                if (leftMs <= 0 || (!process.isAlive() && reader.isDone())) {
+                long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
+                if (remainingMs <= 0 || (!process.isAlive() && reader.isDone())) {
                     throw new AssertionError("does not listen: " + output());
                 }
-                lines.wait(Math.min(leftMs, 200));
+                lines.wait(Math.min(remainingMs, 200));
             }
             String line = lines.stream()
                     .filter(text -> text.contains(": listening on "))
@@ -117,10 +117,10 @@ public final class BenchProcess implements AutoCloseable {
 
     /** Waits for the process to exit and returns its exit code. */
     int awaitExit() throws Exception {
-        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("still running: " + output());
         }
-        reader.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        reader.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         return process.exitValue();
     }
 

@@ -31,7 +31,7 @@ class BenchSmokeIT {
     private Path directory;
 
     @Test
-    void theFloorIsLoaded() throws Exception {
+    void loadGeneratorRunsAgainstBareServer() throws Exception {
         try (BenchProcess bare = BenchProcess.start("bare", "--listen", "127.0.0.1:0", "--loops", "1")) {
             String server = "127.0.0.1:" + bare.awaitPort();
             load(server, bare.pid());
@@ -52,9 +52,9 @@ class BenchSmokeIT {
     }
 
     @Test
-    void theScriptedNodeHasWork() throws Exception {
+    void mockNodeServesBlockTemplate() throws Exception {
         try (BenchProcess node = BenchProcess.start("mock-node", "--listen", "127.0.0.1:0", "--transactions", "100")) {
-            JsonNode template = ask(node.awaitPort(), "getblocktemplate", "[{\"rules\":[\"segwit\"]}]");
+            JsonNode template = call(node.awaitPort(), "getblocktemplate", "[{\"rules\":[\"segwit\"]}]");
             assertThat(template.path("result").path("transactions")).hasSize(100);
             node.terminate();
             assertThat(node.awaitExit()).isEqualTo(TERMINATED);
@@ -63,7 +63,7 @@ class BenchSmokeIT {
 
     /** A runtime without the JDK's tools has no program that could attach to the process. */
     @Test
-    void aHistogramOfSessionsNeedsNoOtherProgram() throws Exception {
+    void sessionHistogramNeedsNoExternalTool() throws Exception {
         try (BenchProcess sessions = BenchProcess.start(
                 List.of("-XX:+DisableAttachMechanism"), "sessions", "--sessions=2", "--histogram=3")) {
             assertThat(sessions.awaitExit()).as(sessions::output).isZero();
@@ -71,7 +71,7 @@ class BenchSmokeIT {
         }
     }
 
-    private static JsonNode ask(int port, String method, String params) throws Exception {
+    private static JsonNode call(int port, String method, String params) throws Exception {
         String login = Base64.getEncoder().encodeToString("u:p".getBytes(StandardCharsets.US_ASCII));
         String body = "{\"id\":1,\"method\":\"" + method + "\",\"params\":" + params + "}";
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))

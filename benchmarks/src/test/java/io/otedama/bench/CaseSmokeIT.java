@@ -23,8 +23,8 @@ class CaseSmokeIT {
 
     @Test
     @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
-    void itMeasuresASplit() throws Exception {
-        itMeasures("split --miners 1000 --blocks 1 --warm-up 0", "maturingMaxMicros");
+    void splitCaseProducesResult() throws Exception {
+        caseProducesResult("split --miners 1000 --blocks 1 --warm-up 0", "maturingMaxMicros");
     }
 
     @ParameterizedTest
@@ -32,7 +32,7 @@ class CaseSmokeIT {
         "relay --blocks 2 --warm-up 1 --transactions 50, foundToFirstByteP99Micros",
         "allocation --seconds 1, poolBytesPerShare"
     })
-    void itMeasures(String command, String number) throws Exception {
+    void caseProducesResult(String command, String number) throws Exception {
         Path file = directory.resolve("result.json");
         assertThat(BenchMain.execute((command + " --json " + file).split(" ", -1)))
                 .isZero();

@@ -36,7 +36,7 @@ class PerformanceScriptTest {
     private Path tree;
 
     @BeforeEach
-    void makeTree() throws IOException {
+    void createTree() throws IOException {
         write("benchmarks/performance.sh", Files.readString(Path.of("performance.sh")));
         write("bin/java", JAVA);
         write("mvnw", "#!/bin/bash\necho built\n");
@@ -62,21 +62,21 @@ class PerformanceScriptTest {
 
     private String run(String arguments, int exitCode) throws Exception {
         ProcessBuilder command = new ProcessBuilder(("bash benchmarks/performance.sh " + arguments).split(" ", -1));
-        command.environment().merge("PATH", tree.resolve("bin").toString(), (path, own) -> own + ":" + path);
+        command.environment().merge("PATH", tree.resolve("bin").toString(), (path, fakeBin) -> fakeBin + ":" + path);
         Process script =
                 command.directory(tree.toFile()).redirectErrorStream(true).start();
         try {
-            String said = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(script.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(script.exitValue()).as(said).isEqualTo(exitCode);
-            return said;
+            assertThat(script.exitValue()).as(output).isEqualTo(exitCode);
+            return output;
         } finally {
             script.destroy();
         }
     }
 
     @Test
-    void aLoadThatFailsEndsItAndLeavesNoOldResult() throws Exception {
+    void failedLoadAbortsScriptAndLeavesNoOldResult() throws Exception {
         assertThat(failingRun()).contains("the server has gone").doesNotContain("built");
         assertThat(tree.resolve("out/fanout-bare.json")).doesNotExist();
     }
@@ -88,7 +88,8 @@ class PerformanceScriptTest {
         "out load jhm, 2, no step is called",
         "--quik out, 2, there is no option"
     })
-    void aMistakeIsSaidBeforeAnythingRuns(String arguments, int exitCode, String message) throws Exception {
+    void invalidArgumentsAreReportedBeforeAnythingRuns(String arguments, int exitCode, String message)
+            throws Exception {
         assertThat(run(arguments, exitCode))
                 .contains(message, "Steps: load sv2")
                 .doesNotContain("built");
@@ -96,7 +97,7 @@ class PerformanceScriptTest {
     }
 
     @Test
-    void jarsThatAreOlderThanTheirSourcesAreBuiltAnew() throws Exception {
+    void rebuildsJarsOlderThanTheirSources() throws Exception {
         Path source = tree.resolve("benchmarks/src/main/java/Source.java");
         Files.setLastModifiedTime(source, FileTime.from(Instant.EPOCH.plusSeconds(10)));
         assertThat(failingRun()).contains("built");

@@ -34,7 +34,7 @@ class AttackCommandTest {
                 "--pool nowhere.jar               | --pool: nowhere.jar cannot be read",
                 "--server 127.0.0.1:1 --pid 99999999 | there is no process 99999999"
             })
-    void whatIsWrongIsSaidAndNothingRuns(String line, String message) {
+    void reportsInvalidOptionsAndRunsNothing(String line, String message) {
         assertThat(run(line)).isEqualTo(2);
         assertThat(err.toString()).contains(message);
         assertThat(out.toString()).isEmpty();

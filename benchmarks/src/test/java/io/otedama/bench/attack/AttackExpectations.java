@@ -15,7 +15,7 @@ final class AttackExpectations {
      * Attacks that the server limits disconnect: connections per address, handshake timeout, line length, strikes and
      * slow consumers.
      */
-    private static final Set<String> ENDED_TODAY = Set.of(
+    private static final Set<String> DISCONNECTED_BY_LIMITS = Set.of(
             "connection-hoard",
             "slow-handshakes",
             "giant-lines",
@@ -29,7 +29,7 @@ final class AttackExpectations {
      * Attacks that the guard disconnects, or rejects on reconnection: shares that are never valid, and endless
      * connection attempts.
      */
-    private static final Set<String> ENDED_BY_GUARD =
+    private static final Set<String> DISCONNECTED_BY_GUARD =
             Set.of("connect-flood", "share-flood", "bad-neighbour", "duplicate-storm");
 
     /** Attacks for which the guard bans the address, so that reconnections are rejected. */
@@ -38,16 +38,16 @@ final class AttackExpectations {
     private AttackExpectations() {}
 
     /** Returns the attacks for which the pool closes some connections, before or after responding. */
-    static Set<String> ended() {
-        Set<String> names = new TreeSet<>(ENDED_TODAY);
+    static Set<String> disconnected() {
+        Set<String> names = new TreeSet<>(DISCONNECTED_BY_LIMITS);
         if (GUARDED) {
-            names.addAll(ENDED_BY_GUARD);
+            names.addAll(DISCONNECTED_BY_GUARD);
         }
         return names;
     }
 
     /** Returns the attacks for which the pool closes some connections without any response. */
-    static Set<String> refused() {
+    static Set<String> rejected() {
         Set<String> names = new TreeSet<>(Set.of("connection-hoard", "slow-handshakes"));
         if (GUARDED) {
             names.addAll(BANNED_BY_GUARD);

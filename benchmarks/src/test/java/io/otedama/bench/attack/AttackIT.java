@@ -39,10 +39,10 @@ class AttackIT {
     private static final double SECONDS = 0.7;
     private static final double SLOW_SECONDS = 2.2;
     private static final double HANDSHAKE_SECONDS = AttackPool.HANDSHAKE_MILLIS / 1e3 + 0.7;
-    private static final double MOST_SECONDS = 10;
+    private static final double MAX_SECONDS = 10;
     private static final long SEED = SeededRandom.seedFor(AttackIT.class);
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final long MOST_HEAP_GROWTH_BYTES = 64L << 20;
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final long MAX_HEAP_GROWTH_BYTES = 64L << 20;
 
     private final List<AttackRow> rows = new ArrayList<>();
     private AttackPool pool;
@@ -57,14 +57,14 @@ class AttackIT {
     }
 
     @BeforeAll
-    void startAPool() throws Exception {
+    void startPool() throws Exception {
         pool = new AttackPool();
         session = new AttackSession(pool.victim(), HONEST, LIMITS, QUIET_SECONDS, SEED);
         session.warmUp(0.5);
     }
 
     @AfterAll
-    void printTheTable() {
+    void printTable() {
         pool.close();
         System.out.println(AttackTable.HEADER);
         rows.forEach(row -> System.out.println(AttackTable.line(row)));
@@ -78,12 +78,12 @@ class AttackIT {
             case "slow-readers" -> SLOW_SECONDS;
             default -> SECONDS;
         };
-        withstands(name, seconds);
+        assertWithstands(name, seconds);
     }
 
-    private void withstands(String name, double seconds) {
+    private void assertWithstands(String name, double seconds) {
         Attack attack = Attack.named(List.of(name)).get(0);
-        AttackRow row = session.run(attack, rows.size(), seconds, this::onlyTheHonestAreLeft);
+        AttackRow row = session.run(attack, rows.size(), seconds, this::awaitOnlyHonestConnections);
         rows.add(row);
         AttackRow.Outcome outcome = row.outcome();
         assertThat(outcome).isNotNull();
@@ -95,14 +95,14 @@ class AttackIT {
                 .as("attacked: %s", outcome.under().toJson())
                 .isTrue();
         assertThat(outcome.under().tally().accepted()).isPositive();
-        assertThat(outcome.heap().growthBytes()).isLessThan(MOST_HEAP_GROWTH_BYTES);
-        await().atMost(PATIENCE)
+        assertThat(outcome.heap().growthBytes()).isLessThan(MAX_HEAP_GROWTH_BYTES);
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pool.stratum.connections()).isZero());
         try {
-            attackersAreTreatedAsPromised(name, outcome.count());
+            assertAttackersAreTreatedAsPromised(name, outcome.count());
         } catch (AssertionError e) {
-            if (seconds <= MOST_SECONDS) {
-                withstands(name, 4 * seconds); // On a busy host neither side makes much progress in a second.
+            if (seconds <= MAX_SECONDS) {
+                assertWithstands(name, 4 * seconds); // On a busy host neither side makes much progress in a second.
             } else if (!staysBelowRateLimit(name, outcome.count(), seconds)) {
                 throw e;
             }
@@ -116,26 +116,26 @@ class AttackIT {
                 && count.attempts <= LIMITS.connections() * AttackPool.CONNECTS * seconds;
     }
 
-    private void onlyTheHonestAreLeft() {
+    private void awaitOnlyHonestConnections() {
         int honest = HONEST.v1() + HONEST.v2();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pool.stratum.connections()).isEqualTo(honest));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pool.counter("stratum.connections.opened") - pool.counter("stratum.connections.closed"))
                         .isEqualTo(honest));
     }
 
     @Test
-    void theCommandWritesWhatItFoundAndSkipsWhatHasNoPort(@TempDir Path directory) throws Exception {
+    void commandWritesResultsAndSkipsAttacksWithoutPort(@TempDir Path directory) throws Exception {
         double seconds = 0.3;
-        while (endedByTheCommand(directory, seconds) == 0) {
-            assertThat(seconds).as("seconds in which no attacker was ended").isLessThan(MOST_SECONDS);
+        while (runCommandAndCountDisconnects(directory, seconds) == 0) {
+            assertThat(seconds).as("seconds in which no attacker was ended").isLessThan(MAX_SECONDS);
             seconds *= 4;
         }
     }
 
-    private int endedByTheCommand(Path directory, double seconds) throws Exception {
+    private int runCommandAndCountDisconnects(Path directory, double seconds) throws Exception {
         StringWriter out = new StringWriter();
         Path json = directory.resolve("attack.json");
         String line = "--server 127.0.0.1:" + pool.stratum.localAddress().getPort()
@@ -152,22 +152,22 @@ class AttackIT {
                 new ObjectMapper().readTree(json.toFile()).path("numbers").path("attacks");
         assertThat(rows).hasSize(2);
         assertThat(rows.get(0).path("under").path("unheard").asInt(-1)).isZero();
-        int ended = rows.get(0).path("attackers").path("ended").asInt(-1);
-        assertThat(ended).isNotNegative();
-        return ended;
+        int disconnected = rows.get(0).path("attackers").path("ended").asInt(-1);
+        assertThat(disconnected).isNotNegative();
+        return disconnected;
     }
 
-    private static void attackersAreTreatedAsPromised(String name, AttackCount count) {
+    private static void assertAttackersAreTreatedAsPromised(String name, AttackCount count) {
         assertThat(count.attempts).as("attempts").isPositive();
         assertThat(count.attempts)
                 .as("every connection is accounted for")
                 .isGreaterThanOrEqualTo(count.failed + count.refused + count.ended + count.left + count.open);
         boolean silent = name.equals("connect-flood") || name.equals("connection-hoard");
         assertThat(count.messages > 0).as("says something").isNotEqualTo(silent);
-        if (AttackExpectations.ended().contains(name)) {
+        if (AttackExpectations.disconnected().contains(name)) {
             assertThat(count.refused + count.ended).as("ended by the pool").isPositive();
         }
-        if (AttackExpectations.refused().contains(name)) {
+        if (AttackExpectations.rejected().contains(name)) {
             assertThat(count.refused).as("refused by the pool").isPositive();
         }
         if (name.equals("connection-hoard")) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The limits that keep the harness from being used as a weapon. */
 class AttackLimitsTest {
     @Test
-    void whatIsBeyondALimitIsRefused() {
+    void rejectsValuesBeyondLimits() {
         assertThat(new AttackLimits(
                                 AttackLimits.MAX_CONNECTIONS,
                                 AttackLimits.MAX_CONNECTS_PER_SECOND,
@@ -32,19 +32,19 @@ class AttackLimitsTest {
     }
 
     @Test
-    void onlyThisMachineIsAttacked() {
-        InetSocketAddress here = new InetSocketAddress("127.0.0.1", 1);
-        InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 1);
-        assertThat(new Victim(here, here, here, null).stratum()).isEqualTo(here);
-        assertThatThrownBy(() -> new Victim(elsewhere, null, null, null)).hasMessageContaining("not a loopback");
-        assertThatThrownBy(() -> new Victim(here, elsewhere, null, null)).hasMessageContaining("not a loopback");
-        assertThatThrownBy(() -> new Victim(here, null, elsewhere, null)).hasMessageContaining("not a loopback");
+    void onlyLoopbackCanBeAttacked() {
+        InetSocketAddress local = new InetSocketAddress("127.0.0.1", 1);
+        InetSocketAddress remote = new InetSocketAddress("192.0.2.1", 1);
+        assertThat(new Victim(local, local, local, null).stratum()).isEqualTo(local);
+        assertThatThrownBy(() -> new Victim(remote, null, null, null)).hasMessageContaining("not a loopback");
+        assertThatThrownBy(() -> new Victim(local, remote, null, null)).hasMessageContaining("not a loopback");
+        assertThatThrownBy(() -> new Victim(local, null, remote, null)).hasMessageContaining("not a loopback");
         assertThatThrownBy(() -> new Victim(InetSocketAddress.createUnresolved("pool.invalid", 1), null, null, null))
                 .hasMessageContaining("not a loopback");
     }
 
     @Test
-    void aBudgetIsNotOverdrawn() {
+    void budgetCannotBeExceeded() {
         AttackBudget budget = new AttackBudget(new AttackLimits(1, 50, 50, 16_384), System.nanoTime());
         assertThat(budget.tryAcquireMessage(AttackConnection.MAX_MESSAGE_BYTES + 1))
                 .isFalse();
@@ -56,7 +56,7 @@ class AttackLimitsTest {
     }
 
     @Test
-    void everybodyHasAnAddressOfItsOwn() {
+    void everyClientHasDistinctAddress() {
         Set<Object> all = new HashSet<>();
         for (int i = 0; i < 1_000; i++) {
             all.add(AttackAddresses.honest(i));

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AttackTableTest {
-    private static final long MILLI = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private static HonestPhase phase(double seconds, int unanswered, long... latenciesNs) {
         Tally tally = new Tally();
@@ -22,18 +22,19 @@ class AttackTableTest {
     }
 
     @Test
-    void aPoolThatIsTenTimesAsSlowStillHolds() {
+    void outcomeReportsLatencyRatioAndFailsOnMissingResponse() {
         AttackRow.Heap heap = new AttackRow.Heap(1 << 20, 2 << 20, 1 << 20, 0);
-        HonestPhase quiet = phase(1, 0, MILLI);
-        assertThat(new AttackRow.Outcome(quiet, phase(1, 0, 9 * MILLI), new AttackCount(), heap).latencyRatio())
+        HonestPhase quiet = phase(1, 0, NANOS_PER_MILLI);
+        assertThat(new AttackRow.Outcome(quiet, phase(1, 0, 9 * NANOS_PER_MILLI), new AttackCount(), heap)
+                        .latencyRatio())
                 .isBetween(8.9, 9.1);
-        assertThat(new AttackRow.Outcome(quiet, phase(1, 1, MILLI), new AttackCount(), heap).withstood())
+        assertThat(new AttackRow.Outcome(quiet, phase(1, 1, NANOS_PER_MILLI), new AttackCount(), heap).withstood())
                 .as("a share without an answer")
                 .isFalse();
     }
 
     @Test
-    void whatWasNotTriedIsSaid() {
+    void skippedAttackIsReported() {
         AttackRow row = new AttackRow(Attack.HTTP_FLOOD, null);
         assertThat(row.verdict()).isEqualTo("skipped");
         assertThat(AttackTable.line(row).strip())
@@ -42,7 +43,7 @@ class AttackTableTest {
     }
 
     @Test
-    void aHistogramEndsWithItsTotal() {
+    void parsesTotalOfHeapHistogram() {
         String text = " num     #instances         #bytes  class name\n"
                 + "   1:   5   400  [B\n"
                 + "Total            96        123456\n";
@@ -51,7 +52,7 @@ class AttackTableTest {
     }
 
     @Test
-    void aPoolTellsWhereItListens() {
+    void parsesListenAddressesFromPoolOutput() {
         String output = "stratum: listening on 127.0.0.1:3333\nsv2: listening on 127.0.0.1:3336 authority=9bX\n";
         assertThat(PoolProcess.announcedAddress(output, "stratum")).isEqualTo(new InetSocketAddress("127.0.0.1", 3333));
         assertThat(PoolProcess.announcedAddress(output, "sv2")).isEqualTo(new InetSocketAddress("127.0.0.1", 3336));
@@ -59,7 +60,7 @@ class AttackTableTest {
     }
 
     @Test
-    void settingsAreThoseOfAnyOperatorAndWhatIsAdded() {
+    void victimSettingsAreDefaultsPlusExtraLines() {
         assertThat(Victim.yaml(List.of("guard:", "  exempt: []")))
                 .contains("sv2: 127.0.0.1:0\n", "guard:\n  exempt: []\n");
     }

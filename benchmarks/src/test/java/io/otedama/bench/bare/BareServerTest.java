@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class BareServerTest {
     private static final int WAIT_SECONDS = 60;
 
-    private static BareConfig config(String difficulty, Duration jobEvery) {
-        return new BareConfig(new InetSocketAddress("127.0.0.1", 0), 2, 12, 8, Difficulty.of(difficulty), jobEvery);
+    private static BareConfig config(String difficulty, Duration jobInterval) {
+        return new BareConfig(new InetSocketAddress("127.0.0.1", 0), 2, 12, 8, Difficulty.of(difficulty), jobInterval);
     }
 
     /** A miner, and the jobs it was sent. */
@@ -62,7 +62,7 @@ class BareServerTest {
     }
 
     @Test
-    void itsVerdictsAreThoseOfAMinersOwnArithmetic() throws Exception {
+    void verdictsMatchMinersOwnValidation() throws Exception {
         try (BareServer server = new BareServer(config("0.0000000004", Duration.ZERO))) {
             try (Miner miner = Miner.at(server, BareConnection.BIP320_MASK);
                     Miner other = Miner.at(server, 0)) {
@@ -79,7 +79,7 @@ class BareServerTest {
         assertThat(job.versionMask()).isEqualTo(mask);
         assertThat(job.merkleBranch()).hasSize(12);
         byte[] extranonce2 = {1, 2, 3, 4, 5, 6, 7, 8};
-        int good = 0;
+        int validShares = 0;
         List<CompletableFuture<SubmitReply>> replies = new ArrayList<>();
         List<Boolean> expected = new ArrayList<>();
         for (int nonce = 0; nonce < 100; nonce++) {
@@ -88,7 +88,7 @@ class BareServerTest {
                     .target()
                     .isMetBy(job.header(extranonce2, job.time(), nonce, bits).hash());
             expected.add(meets);
-            good += meets ? 1 : 0;
+            validShares += meets ? 1 : 0;
             replies.add(miner.submit(job, nonce, bits));
         }
         for (int i = 0; i < replies.size(); i++) {
@@ -96,7 +96,7 @@ class BareServerTest {
             assertThat(reply.accepted()).isEqualTo(expected.get(i));
             assertThat(reply.code()).isEqualTo(expected.get(i) ? 0 : SubmitReply.LOW_DIFFICULTY);
         }
-        assertThat(good).isBetween(20, 90);
+        assertThat(validShares).isBetween(20, 90);
     }
 
     @Test
@@ -120,7 +120,7 @@ class BareServerTest {
     }
 
     @Test
-    void jobsComeByThemselvesWhenAsked() throws Exception {
+    void sendsNewJobsAtConfiguredInterval() throws Exception {
         try (BareServer server = new BareServer(config(BareConfig.DEFAULT_DIFFICULTY, Duration.ofMillis(30)))) {
             try (Miner miner = Miner.at(server, 0)) {
                 assertThat(miner.job().id()).isNotEqualTo(miner.job().id());
@@ -129,7 +129,7 @@ class BareServerTest {
     }
 
     @Test
-    void linesMayComeInPieces() throws Exception {
+    void acceptsLinesSplitAcrossWrites() throws Exception {
         try (BareServer server = new BareServer(config(BareConfig.DEFAULT_DIFFICULTY, Duration.ZERO))) {
             try (Miner miner = Miner.at(server, 0)) {
                 StratumJob job = miner.job();

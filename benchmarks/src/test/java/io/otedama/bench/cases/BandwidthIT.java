@@ -8,7 +8,7 @@ import picocli.CommandLine;
 
 class BandwidthIT {
     @Test
-    void everyKindOfLineCarriesSharesAndJobs() throws Exception {
+    void everyConnectionTypeCarriesSharesAndJobs() throws Exception {
         Map<String, Object> numbers = CommandLine.populateCommand(
                         new BandwidthCase(), "--transactions=50", "--seconds=3", "--seconds-per-share=1")
                 .run()

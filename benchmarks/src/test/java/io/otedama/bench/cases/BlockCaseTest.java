@@ -34,7 +34,7 @@ class BlockCaseTest {
     }
 
     @Test
-    void percentilesAreOfTheSmallestValueThatIsEnough() {
+    void percentilesUseNearestRank() {
         Latencies latencies = new Latencies();
         for (int i = 100; i > 0; i--) {
             latencies.add(i * 1_000L);

@@ -10,14 +10,14 @@ import picocli.CommandLine;
 
 class CaseCommandTest {
     @Test
-    void aPoolOfItsOwnProcessHasTheFlagsOfThisOne() {
+    void childPoolInheritsJvmFlags() {
         List<String> flags = CommandLine.populateCommand(new RestartCase(), "--heap=1g")
                 .flags(List.of("-XX:+UseParallelGC", "-Xmx4g", "-agentlib:jdwp=server=y"));
         assertThat(flags).containsExactly("-XX:+UseParallelGC", "-Xmx4g", "-Xmx1g");
     }
 
     @Test
-    void secondsThatNoBlockHasRoomForAreRefused() {
+    void rejectsSecondsOutsideAllowedRange() {
         StringWriter err = new StringWriter();
         int exit = new CommandLine(new AllocationCase())
                 .setErr(new PrintWriter(err, true))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReturningMinersTest {
     private static final int MINERS = 30;
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     @TempDir
     Path journal;
@@ -34,23 +34,23 @@ class ReturningMinersTest {
     }
 
     @Test
-    void allComeBackToTheNextPoolAndNoShareOfTheFirstIsLost() throws Exception {
+    void allMinersReconnectToRestartedPoolAndNoShareIsLost() throws Exception {
         StratumServer first = new StratumServer(MeasuredPool.server().build());
         MeasuredPool before = pool(first);
         InetSocketAddress address = first.localAddress();
         Map<String, Long> answered = new HashMap<>();
         try (ReturningMiners miners = new ReturningMiners(address, MINERS)) {
 
-            assertThat(Waits.await(() -> miners.reconnectedCount() == MINERS, PATIENCE_SECONDS))
+            assertThat(Waits.await(() -> miners.reconnectedCount() == MINERS, TIMEOUT_SECONDS))
                     .isTrue();
             before.close();
             miners.resetCount();
             StratumServer next =
                     new StratumServer(StratumConfig.builder().listen(address).build());
             try (MeasuredPool after = pool(next)) {
-                assertThat(Waits.await(() -> miners.reconnectedCount() == MINERS, PATIENCE_SECONDS))
+                assertThat(Waits.await(() -> miners.reconnectedCount() == MINERS, TIMEOUT_SECONDS))
                         .isTrue();
-                answered.putAll(miners.stopAndDrain(PATIENCE_SECONDS).accepted());
+                answered.putAll(miners.stopAndDrain(TIMEOUT_SECONDS).accepted());
                 assertThat(after.node.url()).isNotEmpty();
             }
         }

@@ -35,7 +35,7 @@ class CurveCommandTest {
     }
 
     @Test
-    void stepsRiseOnTheSameConnectionsAndAreDrawn() throws Exception {
+    void increasingStepsReuseConnectionsAndArePlotted() throws Exception {
         Path json = directory.resolve("curve.json");
         Path svg = directory.resolve("made/up/curve.svg");
         int exit;
@@ -67,7 +67,7 @@ class CurveCommandTest {
                         .getTagName())
                 .isEqualTo("svg");
         assertThat(Files.size(svg)).isLessThan(40_000);
-        drawsTheSameFromTheNumbersAlone(json, svg);
+        assertRedrawFromJsonIsIdentical(json, svg);
     }
 
     private static void checkStep(JsonNode step) {
@@ -84,10 +84,10 @@ class CurveCommandTest {
         }
     }
 
-    private void drawsTheSameFromTheNumbersAlone(Path json, Path svg) throws IOException {
-        Path again = directory.resolve("again.svg");
-        assertThat(run("--draw", json.toString(), "--svg", again.toString())).isZero();
-        assertThat(Files.readString(again)).isEqualTo(Files.readString(svg));
+    private void assertRedrawFromJsonIsIdentical(Path json, Path svg) throws IOException {
+        Path redrawn = directory.resolve("again.svg");
+        assertThat(run("--draw", json.toString(), "--svg", redrawn.toString())).isZero();
+        assertThat(Files.readString(redrawn)).isEqualTo(Files.readString(svg));
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class CurveCommandTest {
                 "--draw missing.json --svg x.svg                       | missing.json cannot be read",
                 "--draw missing.json --svg x.svg --server 127.0.0.1:1  | --draw generates no load",
             })
-    void whatIsWrongIsNamedAndNobodyIsLoaded(String line, String message) {
+    void reportsInvalidOptionsWithoutGeneratingLoad(String line, String message) {
         assertThat(run(line.split(" ", -1))).isEqualTo(2);
         assertThat(err.toString()).contains(message);
     }

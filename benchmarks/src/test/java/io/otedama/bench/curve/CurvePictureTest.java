@@ -61,7 +61,7 @@ class CurvePictureTest {
         }
     }
 
-    private static Document parsed(String svg) throws Exception {
+    private static Document parse(String svg) throws Exception {
         DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
         factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
         factory.setNamespaceAware(true);
@@ -80,8 +80,8 @@ class CurvePictureTest {
     }
 
     @Test
-    void aLineForEachSeriesHasACornerForEachStep() throws Exception {
-        Document picture = parsed(CurveChart.of(Curve.read(report("Otedama & <friends>", 96_500, true))));
+    void eachSeriesHasPointForEachStep() throws Exception {
+        Document picture = parse(CurveChart.of(Curve.read(report("Otedama & <friends>", 96_500, true))));
         assertThat(elements(picture, "polyline"))
                 .hasSize(5)
                 .allSatisfy(line ->
@@ -100,16 +100,16 @@ class CurvePictureTest {
     }
 
     @Test
-    void aServerWhoseProcessIsUnknownHasNoLineOfItsOwn() throws Exception {
-        Document picture = parsed(CurveChart.of(Curve.read(report("other", 1_400, false))));
+    void omitsServerSeriesWhenItsProcessIsUnknown() throws Exception {
+        Document picture = parse(CurveChart.of(Curve.read(report("other", 1_400, false))));
         assertThat(elements(picture, "polyline")).hasSize(4);
         assertThat(texts(picture)).doesNotContain("server").contains("load generator", "1,400");
     }
 
     @Test
-    void aNameTooLongForThePictureIsCutThere() throws Exception {
+    void truncatesLongNameInHeading() throws Exception {
         String name = "x".repeat(100);
-        Document picture = parsed(CurveChart.of(Curve.read(report(name, 1_000, true))));
+        Document picture = parse(CurveChart.of(Curve.read(report(name, 1_000, true))));
         assertThat(texts(picture)).contains("Saturation curve: " + "x".repeat(69) + "…");
         assertThat(elements(picture, "title"))
                 .singleElement()
@@ -117,8 +117,8 @@ class CurvePictureTest {
     }
 
     @Test
-    void stepsThatWereNotKeptUpWithAreHollow() throws Exception {
-        Document picture = parsed(CurveChart.of(Curve.read(report("x", 1_000, true))));
+    void overloadedStepsHaveHollowMarkers() throws Exception {
+        Document picture = parse(CurveChart.of(Curve.read(report("x", 1_000, true))));
         String white = "#fff";
         long hollow = elements(picture, "polygon").stream()
                 .filter(triangle -> triangle.getAttribute("fill").equals(white))
@@ -127,7 +127,7 @@ class CurvePictureTest {
     }
 
     @Test
-    void itIsSmallAndStandsAlone() {
+    void svgIsSmallAndSelfContained() {
         String svg = CurveChart.of(Curve.read(report("x", 96_500, true)));
         assertThat(svg.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(MAX_BYTES);
         assertThat(svg.replace("http://www.w3.org/2000/svg", ""))
@@ -135,7 +135,7 @@ class CurvePictureTest {
     }
 
     @Test
-    void whatIsNoCurveIsRefused() {
+    void rejectsReportThatIsNotCurve() {
         ObjectNode load = new ObjectMapper().createObjectNode();
         load.putObject("numbers").putObject("load").put("acceptedPerSecond", 3);
         assertThatThrownBy(() -> Curve.read(load))

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CurveStepsTest {
     @Test
-    void percentagesRise() {
+    void parsesIncreasingPercentages() {
         assertThat(CurveSteps.parse("5, 50,110").percents()).containsExactly(5, 50, 110);
         assertThat(CurveSteps.parse("5, 50,110")).hasToString("5,50,110");
     }
@@ -30,14 +30,14 @@ class CurveStepsTest {
                 "50,40   | 40 comes after 50",
                 "50,50   | 50 comes after 50",
             })
-    void whatIsWrongIsNamed(String text, String message) {
+    void rejectsInvalidStepsWithReason(String text, String message) {
         assertThatThrownBy(() -> CurveSteps.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }
 
     @Test
-    void thereIsALimit() {
+    void numberOfStepsIsLimited() {
         String many = IntStream.rangeClosed(1, CurveSteps.MAX_STEPS + 1)
                 .mapToObj(String::valueOf)
                 .collect(Collectors.joining(","));

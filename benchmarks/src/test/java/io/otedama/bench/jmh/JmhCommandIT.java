@@ -46,7 +46,7 @@ class JmhCommandIT {
         return text;
     }
 
-    private static Set<String> suitesInTheSources() throws IOException {
+    private static Set<String> suitesInSources() throws IOException {
         try (Stream<Path> files = Files.walk(SOURCES)) {
             return files.filter(file -> file.toString().endsWith(".java"))
                     .filter(JmhCommandIT::hasBenchmarks)
@@ -65,8 +65,8 @@ class JmhCommandIT {
     }
 
     @Test
-    void aSuiteIsCalledBenchmark() throws IOException {
-        assertThat(suitesInTheSources()).hasSizeGreaterThan(2).allMatch(name -> name.endsWith("Benchmark"));
+    void everySuiteNameEndsWithBenchmark() throws IOException {
+        assertThat(suitesInSources()).hasSizeGreaterThan(2).allMatch(name -> name.endsWith("Benchmark"));
     }
 
     @Test
@@ -87,11 +87,11 @@ class JmhCommandIT {
                         .filter(line -> line.startsWith("io.otedama."))
                         .map(line -> line.replaceFirst("\\.\\w+$", ""))
                         .collect(Collectors.toSet()))
-                .isEqualTo(suitesInTheSources());
+                .isEqualTo(suitesInSources());
     }
 
     @Test
-    void aRunCountsCostsAndEndsInTheTable() throws IOException, InterruptedException {
+    void runReportsAllocationAndCpuTimeAndPrintsTable() throws IOException, InterruptedException {
         Path json = directory.resolve("result.json");
         String output = jmh(
                 0,
@@ -114,7 +114,7 @@ class JmhCommandIT {
     }
 
     @Test
-    void aWrongCommandLineRunsNothing() throws IOException, InterruptedException {
+    void invalidCommandLineRunsNothing() throws IOException, InterruptedException {
         assertThat(jmh(2, "-i", "many")).contains("many");
     }
 }

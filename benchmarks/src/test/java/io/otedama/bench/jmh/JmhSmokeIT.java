@@ -31,14 +31,14 @@ class JmhSmokeIT {
 
     @Test
     void everyReleasedNameSelectsItsBenchmark() throws IOException {
-        Set<String> today = benchmarks(List.of());
+        Set<String> current = benchmarks(List.of());
         Set<String> released = Files.readAllLines(RELEASED).stream()
                 .filter(line -> !line.startsWith("#"))
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(released).isNotEmpty().map(JmhCommand::withCurrentSuiteName).isSubsetOf(today);
+        assertThat(released).isNotEmpty().map(JmhCommand::withCurrentSuiteName).isSubsetOf(current);
 
         if (Boolean.getBoolean("promise.renew")) {
-            released.addAll(today);
+            released.addAll(current);
             Files.writeString(RELEASED, "# JMH benchmarks of all releases\n" + String.join("\n", released) + "\n");
         }
     }

@@ -15,12 +15,12 @@ class JmhTableTest {
         return new JmhScore(suite, method, Map.of(), false, score, Double.NaN, "us/op", null, null);
     }
 
-    private static String ratios(JmhScore of, JmhScore... others) {
-        return new JmhTable(List.of(others)).ratios(of, JmhScore::speedupOver);
+    private static String ratios(JmhScore score, JmhScore... others) {
+        return new JmhTable(List.of(others)).ratios(score, JmhScore::speedupOver);
     }
 
     @Test
-    void moreOperationsPerTimeAreBetter() {
+    void higherThroughputIsBetter() {
         assertThat(ratios(rate("check", 300, Map.of()), rate("baselineJdk", 200, Map.of())))
                 .isEqualTo("1.50 x jdk");
     }
@@ -38,9 +38,9 @@ class JmhTableTest {
     }
 
     @Test
-    void aBaselineOfOtherParametersSuiteOrKindGivesNone() {
-        JmhScore ours = rate("check", 300, Map.of("size", "1"));
-        assertThat(ratios(ours, rate("baselineJdk", 100, Map.of("size", "2")))).isEmpty();
+    void baselineWithOtherParametersSuiteOrModeGivesNoRatio() {
+        JmhScore score = rate("check", 300, Map.of("size", "1"));
+        assertThat(ratios(score, rate("baselineJdk", 100, Map.of("size", "2")))).isEmpty();
         assertThat(ratios(time("A", "make", 5), time("B", "baselineJdk", 5))).isEmpty();
         assertThat(ratios(time("ShareBenchmark", "check", 5), rate("baselineJdk", 5, Map.of())))
                 .isEmpty();
@@ -48,15 +48,15 @@ class JmhTableTest {
 
     @Test
     void aBaselineMayHaveFewerParameters() {
-        JmhScore ours = rate("check", 300, Map.of("size", "1", "journal", "FILE"));
-        assertThat(ratios(ours, rate("baselineJdk", 100, Map.of("size", "1")))).isEqualTo("3.00 x jdk");
+        JmhScore score = rate("check", 300, Map.of("size", "1", "journal", "FILE"));
+        assertThat(ratios(score, rate("baselineJdk", 100, Map.of("size", "1")))).isEqualTo("3.00 x jdk");
     }
 
     @Test
-    void processorTimeHasItsOwnRatio() {
+    void cpuTimeHasItsOwnRatio() {
         JmhScore cheap = new JmhScore("A", "make", Map.of(), false, 9, 1, "us/op", 50.0, null);
-        JmhScore dear = new JmhScore("A", "baselineJdk", Map.of(), false, 9, 1, "us/op", 100.0, null);
-        assertThat(new JmhTable(List.of(cheap, dear)).ratios(cheap, JmhScore::cpuSpeedupOver))
+        JmhScore expensive = new JmhScore("A", "baselineJdk", Map.of(), false, 9, 1, "us/op", 100.0, null);
+        assertThat(new JmhTable(List.of(cheap, expensive)).ratios(cheap, JmhScore::cpuSpeedupOver))
                 .isEqualTo("2.00 x jdk");
         assertThat(new JmhTable(List.of(cheap, time("A", "baselineJdk", 9))).ratios(cheap, JmhScore::cpuSpeedupOver))
                 .isEmpty();
@@ -69,7 +69,7 @@ class JmhTableTest {
     }
 
     @Test
-    void aLineSaysAllOfIt() {
+    void rowContainsEveryColumn() {
         List<String> lines = new JmhTable(List.of(
                         rate("baselineJdk", 100, Map.of("size", "1")),
                         rate("check", 95, Map.of("size", "1", "journal", "FILE")),

@@ -6,28 +6,28 @@ import io.otedama.bench.load.LoadLoop.SendSchedule;
 import org.junit.jupiter.api.Test;
 
 class DueTimesTest {
-    private static final long MILLI = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final SendSchedule due = new SendSchedule();
     private final Tally tally = new Tally();
 
     @Test
-    void whatWasNeverSentCountsWithItsWaitAndIsThenForgotten() {
-        due.start(0, 10 * MILLI);
+    void unsentSharesAreRecordedOnceWithTheirWaitTime() {
+        due.start(0, 10 * NANOS_PER_MILLI);
         assertThat(due.take()).isZero();
-        due.settle(35 * MILLI, tally);
+        due.settle(35 * NANOS_PER_MILLI, tally);
         assertThat(tally.latency.getTotalCount()).isEqualTo(3); // due at 10, 20 and 30 ms
-        assertThat(tally.latency.getMaxValue()).isBetween(24 * MILLI, 26 * MILLI);
-        assertThat(due.take()).isEqualTo(35 * MILLI);
-        due.settle(35 * MILLI, tally);
+        assertThat(tally.latency.getMaxValue()).isBetween(24 * NANOS_PER_MILLI, 26 * NANOS_PER_MILLI);
+        assertThat(due.take()).isEqualTo(35 * NANOS_PER_MILLI);
+        due.settle(35 * NANOS_PER_MILLI, tally);
         assertThat(tally.latency.getTotalCount()).isEqualTo(3);
     }
 
     @Test
-    void aLongStallAtAHighRateIsCountedWhole() {
+    void longStallAtHighRateIsCountedInFull() {
         due.start(0, 100);
-        due.settle(1_000 * MILLI - 1, tally);
+        due.settle(1_000 * NANOS_PER_MILLI - 1, tally);
         assertThat(tally.latency.getTotalCount()).isEqualTo(10_000_000);
-        assertThat(tally.latency.getMean()).isBetween(499.0 * MILLI, 501.0 * MILLI);
+        assertThat(tally.latency.getMean()).isBetween(499.0 * NANOS_PER_MILLI, 501.0 * NANOS_PER_MILLI);
     }
 }

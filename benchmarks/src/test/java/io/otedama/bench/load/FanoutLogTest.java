@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class FanoutLogTest {
     @Test
-    void aWaveReachesFromTheFirstConnectionOfAnyLoopToTheLast() {
+    void waveSpansFirstToLastConnectionAcrossLoops() {
         FanoutLog one = new FanoutLog();
         FanoutLog two = new FanoutLog();
         one.recordArrival("a", 1_000);
@@ -26,7 +26,7 @@ class FanoutLogTest {
     }
 
     @Test
-    void aWaveThatReachedFewIsNoWave() {
+    void waveWithTooFewConnectionsIsDropped() {
         FanoutLog log = new FanoutLog();
         log.recordArrival("a", 1);
         log.recordArrival("a", 2);
@@ -35,7 +35,7 @@ class FanoutLogTest {
     }
 
     @Test
-    void aConnectionThatIsLateStillCountsForItsBlock() {
+    void lateConnectionStillCountsForItsBlock() {
         FanoutLog log = new FanoutLog();
         log.recordArrival("a", 1);
         log.recordArrival("b", 5);

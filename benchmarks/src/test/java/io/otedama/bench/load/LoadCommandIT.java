@@ -44,7 +44,7 @@ class LoadCommandIT {
     }
 
     @Test
-    void aServerOfSomebodyElseIsNotLoaded() {
+    void rejectsRemoteServerWithoutOwnershipFlag() {
         assertThat(run("--server 192.0.2.1:3333")).isEqualTo(2);
         assertThat(err.toString())
                 .contains("--server: 192.0.2.1 is not this host")
@@ -90,32 +90,32 @@ class LoadCommandIT {
                 "--sv2 --authority abc | --authority: ",
                 "--nonsense            | '--nonsense'",
             })
-    void whatIsWrongIsNamed(String options, String message) {
+    void reportsInvalidOptions(String options, String message) {
         assertThat(run(SERVER + options)).isEqualTo(2);
         assertThat(err.toString()).contains(message);
     }
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1", "127.0.0.1:0", "127.0.0.1:65536", ":3333", "127.0.0.1:port"})
-    void whatIsNoAddressIsNamed(String server) {
+    void reportsMalformedServerAddress(String server) {
         assertThat(run("--server " + server)).isEqualTo(2);
         assertThat(err.toString()).contains("--server: '" + server + "' is not HOST:PORT");
     }
 
     @Test
-    void everyMistakeOfThePlanIsSaidAtOnce() {
+    void reportsAllPlanErrorsTogether() {
         assertThat(run(SERVER + "--connections 0 --depth 0 --threads 0")).isEqualTo(2);
         assertThat(err.toString()).contains("--connections:", "--depth:", "--threads:");
     }
 
     @Test
-    void aServerMustBeNamed() {
+    void serverOptionIsRequired() {
         assertThat(run("--seconds 1")).isEqualTo(2);
         assertThat(err.toString()).contains("Missing required option", "--server");
     }
 
     @Test
-    void aRunIsReportedToPeopleAndToPrograms() throws IOException {
+    void runIsReportedAsTableAndJson() throws IOException {
         Path json = directory.resolve("made/up/run.json");
         assertThat(load("one", json)).isZero();
         assertThat(err.toString()).isEmpty();
@@ -145,7 +145,7 @@ class LoadCommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"standard", "extended"})
-    void aPoolIsLoadedWithStratumV2(String channel) throws IOException {
+    void generatesLoadOverStratumV2(String channel) throws IOException {
         Path json = directory.resolve("sv2.json");
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
             assertThat(run("--server 127.0.0.1:" + pool.address().getPort() + " --sv2 --channel " + channel
@@ -161,7 +161,7 @@ class LoadCommandIT {
     }
 
     @Test
-    void aServerThatEndsEveryConnectionIsNotReportedAsAnIdleOne() throws IOException {
+    void serverThatClosesEveryConnectionIsReportedAsFailure() throws IOException {
         Path json = directory.resolve("ended.json");
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
             assertThat(run("--server 127.0.0.1:" + pool.address().getPort()
@@ -176,17 +176,17 @@ class LoadCommandIT {
     }
 
     @Test
-    void aDifficultyIsAskedFor() throws Exception {
+    void suggestsConfiguredDifficulty() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> suggestion(server));
+            CompletableFuture<String> suggested = CompletableFuture.supplyAsync(() -> awaitSuggestion(server));
             String line = "--server 127.0.0.1:" + server.getLocalPort() + " --connections 1 --difficulty 0.25";
             assertThat(run(line)).isEqualTo(1);
-            assertThat(asked.get(60, TimeUnit.SECONDS)).contains("[0.25]");
+            assertThat(suggested.get(60, TimeUnit.SECONDS)).contains("[0.25]");
         }
     }
 
     /** Returns the first difficulty suggestion that any connection sends, and closes that connection. */
-    private static String suggestion(ServerSocket server) {
+    private static String awaitSuggestion(ServerSocket server) {
         while (true) {
             try (Socket miner = server.accept();
                     BufferedReader in = new BufferedReader(
@@ -249,7 +249,7 @@ class LoadCommandIT {
     }
 
     @Test
-    void aReportThatIsMissingIsNamed() {
+    void reportsMissingReportFile() {
         assertThat(run("--compare a.json b.json")).isEqualTo(2);
         assertThat(err.toString()).contains("--compare: a.json cannot be read");
     }

@@ -13,9 +13,9 @@ class LoadLoopTest {
     private static final LoadPlan PLAN = LoadPlan.parse("--server=127.0.0.1:1");
 
     private final List<Runnable> timers = new ArrayList<>();
-    private final LoadLoop loop = new LoadLoop(PLAN, eventLoopThatKeeps(timers), () -> new Arrivals(0));
+    private final LoadLoop loop = new LoadLoop(PLAN, recordingEventLoop(timers), () -> new Arrivals(0));
 
-    private static EventLoop eventLoopThatKeeps(List<Runnable> timers) {
+    private static EventLoop recordingEventLoop(List<Runnable> timers) {
         return (EventLoop) Proxy.newProxyInstance(
                 EventLoop.class.getClassLoader(), new Class<?>[] {EventLoop.class}, (proxy, method, args) -> {
                     if (method.getName().equals("isShuttingDown")) {
@@ -28,7 +28,7 @@ class LoadLoopTest {
     }
 
     @Test
-    void theTimerOfAnEarlierPaceDoesNotLiveOnBesideThatOfTheNext() {
+    void timerOfPreviousPaceIsNotRescheduled() {
         loop.start(new Pace(10), 1);
         loop.start(Pace.NONE, 1);
         loop.start(new Pace(20), 1);
@@ -39,12 +39,12 @@ class LoadLoopTest {
     }
 
     @Test
-    void sharesThatFoundNoRoomCountInTheirPhase() {
+    void unsentSharesCountInTheirPhase() {
         loop.miners.add(new Miner(PLAN.miners(), 0, loop)); // The miner is not connected, so it can never submit.
         Pace pace = new Pace(LoadPlan.MAX_RATE);
         loop.start(pace, 1);
-        long end = System.nanoTime() + 1_000_000;
-        while (System.nanoTime() < end) {
+        long deadlineNs = System.nanoTime() + 1_000_000;
+        while (System.nanoTime() < deadlineNs) {
             Thread.onSpinWait();
         }
         Tally tally = loop.start(pace, 1);
@@ -53,7 +53,7 @@ class LoadLoopTest {
     }
 
     @Test
-    void aPaceThatGoesOnKeepsItsTimer() {
+    void unchangedPaceKeepsItsTimer() {
         loop.start(new Pace(10), 1);
         loop.start(new Pace(10), 1);
         assertThat(timers).hasSize(1);

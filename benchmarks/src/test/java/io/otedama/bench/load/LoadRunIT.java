@@ -27,7 +27,7 @@ class LoadRunIT {
         try (TestPool pool = new TestPool(Difficulty.MIN);
                 LoadRun run = new LoadRun(pool.plan(20, 4, "good=1", 0))) {
             assertThat(run.connect().connections()).isEqualTo(20);
-            Measurement measured = LongEnough.measure(run, Pace.MAX, m -> m.accepted() > 100);
+            Measurement measured = AdaptiveMeasurement.measure(run, Pace.MAX, m -> m.accepted() > 100);
             assertThat(run.drain()).isZero();
 
             assertThat(measured.accepted()).isGreaterThan(100);
@@ -39,13 +39,14 @@ class LoadRunIT {
     }
 
     @Test
-    void whatAServerCannotKeepUpWithCountsFromWhenItWasDue() {
+    void latencyOfOverloadedServerCountsFromDueTime() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
                 LoadRun run = new LoadRun(pool.plan(20, 2, "good=1", 0))) {
             run.connect();
             // Forty shares are in flight at a time. Their service time is small relative to the phase only if many more
             // are accepted.
-            Measurement measured = LongEnough.measure(run, new Pace(LoadPlan.MAX_RATE), m -> m.accepted() > 2_000);
+            Measurement measured =
+                    AdaptiveMeasurement.measure(run, new Pace(LoadPlan.MAX_RATE), m -> m.accepted() > 2_000);
             assertThat(run.drain()).isZero();
 
             assertThat(measured.accepted()).isGreaterThan(100);
@@ -58,7 +59,7 @@ class LoadRunIT {
     }
 
     @Test
-    void aDifficultyForMinersIsRefused() {
+    void premineRejectsProductionDifficulty() {
         try (TestPool pool = new TestPool(Difficulty.of("1"));
                 LoadRun run = new LoadRun(pool.plan(1, 1, "good=1", 1))) {
             run.connect();
@@ -69,12 +70,13 @@ class LoadRunIT {
     }
 
     @Test
-    void sharesThatMissTheTargetNeedNoEasyOne() {
+    void lowDifficultySharesNeedNoEasyTarget() {
         try (TestPool pool = new TestPool(Difficulty.of("1"));
                 LoadRun run = new LoadRun(pool.plan(2, 1, "low=1", 0))) {
             run.connect();
-            Predicate<Measurement> isAnswered = m -> m.tally().responsesByCode[SubmitReply.LOW_DIFFICULTY] > 0;
-            Tally tally = LongEnough.measure(run, new Pace(200), isAnswered).tally();
+            Predicate<Measurement> hasResponse = m -> m.tally().responsesByCode[SubmitReply.LOW_DIFFICULTY] > 0;
+            Tally tally =
+                    AdaptiveMeasurement.measure(run, new Pace(200), hasResponse).tally();
             assertThat(run.drain()).isZero();
             assertThat(tally.responsesByCode[SubmitReply.LOW_DIFFICULTY]).isPositive();
             assertThat(tally.unexpected).isZero();
@@ -82,7 +84,7 @@ class LoadRunIT {
     }
 
     @Test
-    void everyKindOfShareGetsTheVerdictThatItDeserves() {
+    void everyKindOfShareGetsExpectedVerdict() {
         String mix = "good=6,low=1,duplicate=1,stale=1";
         try (TestPool pool = new TestPool(SOME_HASHES);
                 LoadRun run = new LoadRun(pool.plan(10, 2, mix, 50))) {
@@ -101,7 +103,7 @@ class LoadRunIT {
     }
 
     @Test
-    void aMinerThatSendsGarbageIsCountedWhenTheServerEndsIt() {
+    void disconnectOfMinerSendingGarbageIsCounted() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
                 LoadRun run = new LoadRun(pool.plan(3, 1, "malformed=1", 0))) {
             run.connect();
@@ -132,7 +134,7 @@ class LoadRunIT {
     }
 
     @Test
-    void aStormComesAndGoesWhileTheOthersWork() {
+    void connectionStormRunsWhileEstablishedMinersKeepSubmitting() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
                 LoadRun run = new LoadRun(pool.plan(5, 1, "good=1", 0))) {
             run.connect();
@@ -143,7 +145,7 @@ class LoadRunIT {
                 assertThat(storm.crowd().connectLatency().getTotalCount()).isEqualTo(200);
                 assertThat(storm.established().accepted()).isPositive();
             }
-            Measurement after = LongEnough.measure(run, Pace.MAX, m -> m.accepted() > 0);
+            Measurement after = AdaptiveMeasurement.measure(run, Pace.MAX, m -> m.accepted() > 0);
             assertThat(after.accepted()).isPositive();
         }
     }
@@ -151,7 +153,7 @@ class LoadRunIT {
     /** The connect timeout is an hour, and the server closes every connection that it accepts. */
     @Test
     @SuppressWarnings("try") // The server is closed early to stop the other thread.
-    void nobodyIsWaitedForOnceAConnectionHasEndedWithoutWork() throws Exception {
+    void connectFailsFastWhenConnectionClosesWithoutJob() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> closing = CompletableFuture.runAsync(() -> closeAll(server));
             LoadPlan plan = LoadPlan.parse(
@@ -176,7 +178,7 @@ class LoadRunIT {
     }
 
     @Test
-    void aServerThatIsNotThereIsSaid() {
+    void reportsUnreachableServer() {
         LoadPlan plan;
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
             plan = pool.plan(2, 1, "good=1", 0, "--connect-seconds=1");

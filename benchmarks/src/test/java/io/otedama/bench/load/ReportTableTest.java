@@ -14,13 +14,13 @@ class ReportTableTest {
     }
 
     @Test
-    void everyValueHasItsLine() throws JsonProcessingException {
+    void everyValueHasItsOwnLine() throws JsonProcessingException {
         assertThat(ReportTable.of(json("{'a':{'b':1.5,'c':['x']},'d':true}")).lines())
                 .containsExactly("a.b     1.5", "a.c[0]  x", "d       true");
     }
 
     @Test
-    void twoReportsStandSideBySideWithTheirRatio() throws JsonProcessingException {
+    void comparisonShowsReportsSideBySideWithRatio() throws JsonProcessingException {
         String table =
                 ReportTable.compare(json("{'n':{'us':10,'same':'x'},'gone':1}"), json("{'n':{'us':5,'same':'x'}}"));
         assertThat(table.lines().toList()).hasSize(3);

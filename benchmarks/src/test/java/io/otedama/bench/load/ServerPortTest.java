@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerPortTest {
     @Test
-    void aServerThatStartsAMomentLaterIsWaitedFor() throws Exception {
+    void waitsForServerThatStartsLate() throws Exception {
         InetSocketAddress free = freePort();
         CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> LoadRun.awaitPort(free, 60));
         assertThat(waiting).isNotDone();
@@ -24,7 +24,7 @@ class ServerPortTest {
     }
 
     @Test
-    void aPortThatStaysClosedIsNamed() throws IOException {
+    void reportsPortThatStaysClosed() throws IOException {
         InetSocketAddress free = freePort();
         assertThatThrownBy(() -> LoadRun.awaitPort(free, 0))
                 .isInstanceOf(IllegalStateException.class)

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ShareMixTest {
     @Test
-    void kindsComeAsOftenAsTheirWeightsSay() {
+    void shareKindsAreDrawnInProportionToWeights() {
         ShareMix mix = ShareMix.parse("good=90, stale=7,malformed=3,low=0");
         SplittableRandom random = new SplittableRandom(1);
         Map<ShareKind, Integer> drawn = new EnumMap<>(ShareKind.class);
@@ -30,7 +30,7 @@ class ShareMixTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "good", "good=", "good=-1", "good=1000001", "bad=1", "good=0", "good=1=2"})
-    void whatIsNoMixIsRefused(String text) {
+    void rejectsInvalidMix(String text) {
         assertThatThrownBy(() -> ShareMix.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -17,7 +17,7 @@ class ShareTimesTest {
     }
 
     @Test
-    void tellsOfWhatCameSince() {
+    void p99CoversOnlySharesSincePreviousReading() {
         ShareLatencies before = times(0, 1_000, 1_000);
 
         assertThat(times(99, 1_100, 1_100).p99MillisSince(before)).isEqualTo(10);
@@ -27,7 +27,7 @@ class ShareTimesTest {
     }
 
     @Test
-    void refusesAPageOfSomethingElse() {
+    void rejectsPageWithoutShareLatencyMetric() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> ShareLatencies.read("up 1\n"))
                 .withMessageContaining("--metrics");

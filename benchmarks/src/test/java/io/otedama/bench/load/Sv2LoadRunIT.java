@@ -28,10 +28,10 @@ class Sv2LoadRunIT {
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
     void everyShareOfASaturatingRunIsAcceptedAndCounted(boolean extended, boolean plain) {
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
-            String terms = sv2(extended) + (plain ? " --sv2-plain" : " --authority=" + pool.authority());
-            try (LoadRun run = new LoadRun(pool.plan(20, 4, "good=1", 0, terms))) {
+            String options = sv2(extended) + (plain ? " --sv2-plain" : " --authority=" + pool.authority());
+            try (LoadRun run = new LoadRun(pool.plan(20, 4, "good=1", 0, options))) {
                 assertThat(run.connect().connections()).isEqualTo(20);
-                Measurement measured = LongEnough.measure(run, Pace.MAX, m -> m.accepted() > 100);
+                Measurement measured = AdaptiveMeasurement.measure(run, Pace.MAX, m -> m.accepted() > 100);
                 assertThat(run.drain()).isZero();
 
                 assertThat(measured.accepted()).isGreaterThan(100);
@@ -44,7 +44,7 @@ class Sv2LoadRunIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void everyKindOfShareGetsTheVerdictThatItDeserves(boolean extended) {
+    void everyKindOfShareGetsExpectedVerdict(boolean extended) {
         String mix = "good=6,low=1,duplicate=1,stale=1,malformed=1";
         try (TestPool pool = new TestPool(SOME_HASHES);
                 LoadRun run = new LoadRun(pool.plan(10, 2, mix, 50, sv2(extended)))) {
@@ -81,11 +81,11 @@ class Sv2LoadRunIT {
     }
 
     @Test
-    void aServerOfAnotherAuthorityIsNotLoaded() {
-        String terms = "--sv2 --authority="
+    void rejectsServerWithDifferentAuthorityKey() {
+        String options = "--sv2 --authority="
                 + AuthorityKeyPair.generate(new SecureRandom()).publicKey();
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
-            LoadPlan plan = pool.plan(2, 1, "good=1", 0, terms);
+            LoadPlan plan = pool.plan(2, 1, "good=1", 0, options);
             try (LoadRun run = new LoadRun(plan)) {
                 assertThatThrownBy(run::connect).hasMessageContaining("handshake: ");
             }

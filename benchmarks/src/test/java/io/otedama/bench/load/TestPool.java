@@ -44,7 +44,7 @@ public final class TestPool implements AutoCloseable {
     }
 
     /** Returns the plan of a small run against this pool. */
-    LoadPlan plan(int connections, int depth, String mix, int premine, String... more) {
+    LoadPlan plan(int connections, int depth, String mix, int premine, String... extraOptions) {
         String line = "--server=127.0.0.1:%d --connections=%d --depth=%d --mix=%s --premine=%d --pid=%d"
                 .formatted(
                         address().getPort(),
@@ -53,7 +53,7 @@ public final class TestPool implements AutoCloseable {
                         mix,
                         premine,
                         ProcessHandle.current().pid());
-        return LoadPlan.parse(line + " --source-addresses=7 --ramp=1000 --threads=2 " + String.join(" ", more));
+        return LoadPlan.parse(line + " --source-addresses=7 --ramp=1000 --threads=2 " + String.join(" ", extraOptions));
     }
 
     @Override

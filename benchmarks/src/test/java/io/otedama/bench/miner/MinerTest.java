@@ -23,44 +23,44 @@ class MinerTest implements Miner.Listener {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Miner miner = new Miner(MinerSettings.plain("u", 7), 0, this);
     private final List<Long> accepted = new ArrayList<>();
-    private final List<String> refused = new ArrayList<>();
-    private String closed = "";
-    private int unasked;
+    private final List<String> rejected = new ArrayList<>();
+    private String closeReason = "";
+    private int unsolicited;
     private long submitted;
 
     /** Uses a share's due time as its id. */
     @Override
-    public void onReply(Miner from, Miner.Submit submit, int code, String message) {
+    public void onReply(Miner source, Miner.Submit submit, int code, String message) {
         if (code == 0) {
             accepted.add(submit.dueNs);
         } else {
-            refused.add(code + " " + message);
+            rejected.add(code + " " + message);
         }
     }
 
     @Override
     public void onUnsolicitedReply() {
-        unasked++;
+        unsolicited++;
     }
 
     @Override
-    public void onClosed(Miner from, int unanswered, String why) {
-        closed = why;
+    public void onClosed(Miner source, int unanswered, String reason) {
+        closeReason = reason;
     }
 
-    private void hear(String line) {
+    private void receive(String line) {
         channel.writeInbound(Unpooled.copiedBuffer(line.replace('\'', '"') + "\n", StandardCharsets.UTF_8));
     }
 
     /** Completes the handshake. The job arrives before the handshake responses, as with some servers. */
-    private void begin(String difficulty) {
+    private void handshake(String difficulty) {
         miner.attach(channel);
-        hear("{'method':'mining.set_difficulty','params':[" + difficulty + "]}");
-        hear("{'method':'mining.notify','params':['1','" + "00000001".repeat(8)
+        receive("{'method':'mining.set_difficulty','params':[" + difficulty + "]}");
+        receive("{'method':'mining.notify','params':['1','" + "00000001".repeat(8)
                 + "','01','02',[],'20000000','1d00ffff','60000000',true]}");
-        hear("{'id':2,'result':[[],'abcd',4],'error':null}");
+        receive("{'id':2,'result':[[],'abcd',4],'error':null}");
         assertThat(miner.hasRoom()).isFalse();
-        hear("{'id':'5','result':true}");
+        receive("{'id':'5','result':true}");
         assertThat(miner.previousBlock()).hasToString("00000001".repeat(8));
     }
 
@@ -72,16 +72,16 @@ class MinerTest implements Miner.Listener {
     }
 
     @Test
-    void aShareThatHadToBeSearchedForCountsFromWhenItWasFoundAndLeavesAtOnce() {
-        begin(EVERY_SECOND_HASH);
+    void searchedShareIsTimedFromDiscoveryAndSentImmediately() {
+        handshake(EVERY_SECOND_HASH);
         long before = System.nanoTime() - MINUTE_NS;
         assertThat(miner.submit(ShareKind.GOOD, before, before).dueNs - before).isGreaterThanOrEqualTo(MINUTE_NS);
         assertThat(channel.outboundMessages()).hasSize(1);
     }
 
     @Test
-    void aShareThatNeedsNoSearchWaitsForTheOthersOfItsTurn() {
-        begin(EVERY_HASH);
+    void shareThatNeedsNoSearchIsBatched() {
+        handshake(EVERY_HASH);
         long before = System.nanoTime() - MINUTE_NS;
         assertThat(miner.submit(ShareKind.GOOD, before, before).dueNs).isEqualTo(before);
         assertThat(channel.outboundMessages()).isEmpty();
@@ -100,16 +100,16 @@ class MinerTest implements Miner.Listener {
                 "'result':false,'reject-reason':'Duplicate'               | 22 Duplicate",
                 "'result':false                                           | `20 `"
             })
-    void aNoOfAnyShapeIsNotTakenForTheYesBeforeIt(String no, String told) {
-        begin(EVERY_HASH);
+    void rejectionInAnyFormatIsNotMistakenForPrecedingAcceptance(String rejection, String expected) {
+        handshake(EVERY_HASH);
         submit(3);
-        hear("{'id':16,'result':true,'error':null}");
-        hear("{'id':17," + no + "}");
-        hear("{'id':18,'result':true,'error':null}");
-        hear("{'id':18,'result':true,'error':null}");
+        receive("{'id':16,'result':true,'error':null}");
+        receive("{'id':17," + rejection + "}");
+        receive("{'id':18,'result':true,'error':null}");
+        receive("{'id':18,'result':true,'error':null}");
         assertThat(accepted).containsExactly(1L, 3L);
-        assertThat(refused).containsExactly(told);
-        assertThat(unasked).isOne();
+        assertThat(rejected).containsExactly(expected);
+        assertThat(unsolicited).isOne();
     }
 
     @ParameterizedTest
@@ -123,15 +123,15 @@ class MinerTest implements Miner.Listener {
                 "{'method':'client.reconnect','params':[]}        | the server asked to reconnect",
                 "no JSON                                          | not understood"
             })
-    void whyAConnectionEndsIsTold(String line, String why) {
+    void reportsWhyConnectionClosed(String line, String reason) {
         miner.attach(channel);
-        hear(line);
-        assertThat(closed).startsWith(why);
+        receive(line);
+        assertThat(closeReason).startsWith(reason);
     }
 
     @Test
-    void anAcknowledgementSpeaksForAllBeforeItThatWereNotRefused() {
-        begin(EVERY_HASH);
+    void acknowledgementCoversAllEarlierSharesNotRejected() {
+        handshake(EVERY_HASH);
         submit(6);
         miner.onReply(2, 23, "");
         miner.onReply(6, 23, "");
@@ -142,8 +142,8 @@ class MinerTest implements Miner.Listener {
     }
 
     @Test
-    void anAnswerIsToldOnceAndOnlyOfWhatWasSent() {
-        begin(EVERY_HASH);
+    void responseIsReportedOnceAndOnlyForSubmittedShares() {
+        handshake(EVERY_HASH);
         submit(3);
         List.of(2, 2, 0, 4).forEach(id -> miner.onReply(id, 23, ""));
         miner.onAcceptedThrough(0xffffffffL);
@@ -152,13 +152,13 @@ class MinerTest implements Miner.Listener {
         submit(1);
         miner.onAcceptedThrough(4);
         assertThat(accepted).containsExactly(1L, 3L, 4L);
-        assertThat(refused).hasSize(1);
-        assertThat(unasked).isEqualTo(4);
+        assertThat(rejected).hasSize(1);
+        assertThat(unsolicited).isEqualTo(4);
     }
 
     @Test
-    void refusalsAloneMakeRoom() {
-        begin(EVERY_HASH);
+    void rejectionsAloneFreePipelineSlots() {
+        handshake(EVERY_HASH);
         for (int id = 1; id <= 100; id++) {
             submit(1);
             miner.onReply(id, 23, "");
@@ -168,25 +168,25 @@ class MinerTest implements Miner.Listener {
     }
 
     @Test
-    void everySubmitIsAnsweredOnceInAnyOrderOfRefusals() {
-        begin(EVERY_HASH);
+    void everySubmitGetsOneResponseInAnyOrderOfRejections() {
+        handshake(EVERY_HASH);
         long seed = SeededRandom.seedFor(MinerTest.class);
         SplittableRandom random = new SplittableRandom(seed);
-        TreeSet<Long> open = new TreeSet<>();
+        TreeSet<Long> pending = new TreeSet<>();
         for (int round = 0; round < 10_000; round++) {
             if (random.nextBoolean() && miner.hasRoom()) {
                 submit(1);
-                open.add(submitted);
-            } else if (random.nextInt(3) == 0 && !open.isEmpty()) {
-                long last = random.nextLong(open.first(), open.last() + 1);
+                pending.add(submitted);
+            } else if (random.nextInt(3) == 0 && !pending.isEmpty()) {
+                long last = random.nextLong(pending.first(), pending.last() + 1);
                 accepted.clear();
                 miner.onAcceptedThrough(last);
-                assertThat(accepted).as("seed %d", seed).containsExactlyElementsOf(open.headSet(last, true));
-                open.headSet(last, true).clear();
-            } else if (!open.isEmpty()) {
-                miner.onReply(random.nextBoolean() ? open.pollFirst() : open.pollLast(), 23, "");
+                assertThat(accepted).as("seed %d", seed).containsExactlyElementsOf(pending.headSet(last, true));
+                pending.headSet(last, true).clear();
+            } else if (!pending.isEmpty()) {
+                miner.onReply(random.nextBoolean() ? pending.pollFirst() : pending.pollLast(), 23, "");
             }
         }
-        assertThat(unasked).as("seed %d", seed).isZero();
+        assertThat(unsolicited).as("seed %d", seed).isZero();
     }
 }

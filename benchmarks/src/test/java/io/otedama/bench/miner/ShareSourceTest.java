@@ -17,7 +17,7 @@ class ShareSourceTest {
     private static final int SHARES = 200_000;
 
     /** A very cheap hash that depends only on the nonce. */
-    private record Mixing(String name, CostClass costClass, long shareMultiplier) implements ProofOfWork {
+    private record NonceMixer(String name, CostClass costClass, long shareMultiplier) implements ProofOfWork {
         @Override
         public PowHasher newHasher() {
             return (header, at, hash, hashAt) -> {
@@ -28,17 +28,17 @@ class ShareSourceTest {
     }
 
     @Test
-    void aSearchInTheNonceAloneFindsNoShareTwice() {
-        ProofOfWork algorithm = new Mixing("mixing", ProofOfWork.CostClass.CHEAP, 1);
+    void nonceOnlySearchFindsNoDuplicateShare() {
+        ProofOfWork algorithm = new NonceMixer("mixing", ProofOfWork.CostClass.CHEAP, 1);
         byte[] none = {};
-        AssignedJob ofAStandardChannel = new AssignedJob(
+        AssignedJob standardChannelJob = new AssignedJob(
                 new AssignedJob.SharedFields(0, Hash256.ZERO, none, none, List.of()),
                 new AssignedJob.Tip(Hash256.ZERO, 0, 0x1d00ffff),
                 none,
                 0,
                 Target.of(BigInteger.ONE.shiftLeft(250).subtract(BigInteger.ONE)));
         ShareSource source =
-                new ShareSource(ofAStandardChannel, new MinerSettings("u", "x", algorithm, null, null, 1, false));
+                new ShareSource(standardChannelJob, new MinerSettings("u", "x", algorithm, null, null, 1, false));
         int first = source.nonce;
         int[] nonces = new int[SHARES];
         for (int i = 0; i < SHARES; i++) {

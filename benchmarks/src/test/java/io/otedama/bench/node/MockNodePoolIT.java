@@ -24,7 +24,7 @@ class MockNodePoolIT {
     private static final Difficulty EVERY_HASH = Difficulty.of("0.0000000002");
 
     @Test
-    void aPoolTakesWorkFromItAndEveryHashIsAShare() throws Exception {
+    void poolGetsWorkFromMockNodeAndEveryHashIsShare() throws Exception {
         StratumServer server = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .build());

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class MockNodeTest {
     private static final List<String> RULES = List.of("segwit");
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private record Fixture(MockNode node, JsonRpcClient client, CoinRpc rpc) implements AutoCloseable {
@@ -57,12 +57,12 @@ class MockNodeTest {
     }
 
     @Test
-    void aFullTemplateSurvivesAStrictReader() throws Exception {
-        try (Fixture f = Fixture.of(MockNodeConfig.MAX_TRANSACTIONS)) {
-            BlockTemplate template = f.rpc().template(RULES).template();
+    void fullTemplatePassesStrictParsing() throws Exception {
+        try (Fixture fixture = Fixture.of(MockNodeConfig.MAX_TRANSACTIONS)) {
+            BlockTemplate template = fixture.rpc().template(RULES).template();
             assertThat(template.transactions()).hasSize(MockNodeConfig.MAX_TRANSACTIONS);
-            assertThat(template.previousBlock()).isEqualTo(f.rpc().bestBlock());
-            assertThat(template.height()).isEqualTo(f.node().chain().height() + 1);
+            assertThat(template.previousBlock()).isEqualTo(fixture.rpc().bestBlock());
+            assertThat(template.height()).isEqualTo(fixture.node().chain().height() + 1);
             long weight = template.transactions().stream()
                     .mapToLong(tx -> tx.weight())
                     .sum();
@@ -74,7 +74,7 @@ class MockNodeTest {
     }
 
     @Test
-    void theSameSeedMakesTheSameTransactions() throws Exception {
+    void sameSeedProducesSameTransactions() throws Exception {
         assertThat(ids(7)).isEqualTo(ids(7)).isNotEqualTo(ids(8));
     }
 
@@ -88,57 +88,58 @@ class MockNodeTest {
                 true,
                 seed,
                 0);
-        try (Fixture f = Fixture.of(config)) {
-            return f.rpc().template(RULES).template().transactions().stream()
+        try (Fixture fixture = Fixture.of(config)) {
+            return fixture.rpc().template(RULES).template().transactions().stream()
                     .map(tx -> tx.wtxid())
                     .toList();
         }
     }
 
     @Test
-    void theOldestBlocksAreForgottenAndBlockZeroIsNot() throws Exception {
-        try (Fixture f = Fixture.of(MockNodeConfig.of(Network.BITCOIN_REGTEST, 0))) {
-            Hash256 first = f.rpc().bestBlock();
+    void evictsOldestBlocksButKeepsGenesis() throws Exception {
+        try (Fixture fixture = Fixture.of(MockNodeConfig.of(Network.BITCOIN_REGTEST, 0))) {
+            Hash256 first = fixture.rpc().bestBlock();
             for (int i = 1; i < 10_000; i++) {
-                f.node().chain().newBlock();
+                fixture.node().chain().newBlock();
             }
-            assertThat(f.rpc().header(first).orElseThrow().confirmations()).isEqualTo(10_000);
+            assertThat(fixture.rpc().header(first).orElseThrow().confirmations())
+                    .isEqualTo(10_000);
 
-            f.node().chain().newBlock();
+            fixture.node().chain().newBlock();
 
-            assertThat(f.rpc().header(first)).isEmpty();
-            assertThat(f.client().ask("getblockhash", 0).asText())
+            assertThat(fixture.rpc().header(first)).isEmpty();
+            assertThat(fixture.client().ask("getblockhash", 0).asText())
                     .isEqualTo(Network.BITCOIN_REGTEST.genesis().toString());
         }
     }
 
     @Test
-    void aLongPollIsAnsweredByTheNextBlock() throws Exception {
-        try (Fixture f = Fixture.of(3)) {
-            NodeTemplate first = f.rpc().template(RULES);
-            String known = String.valueOf(first.longPollId());
-            Map<String, Object> request = Map.of("rules", RULES, "longpollid", known);
-            CompletableFuture<JsonNode> waiting =
-                    CompletableFuture.supplyAsync(() -> f.client().await(WAIT, "getblocktemplate", List.of(request)));
-            f.node().chain().newBlock();
-            assertThat(waiting.get(WAIT.toSeconds(), TimeUnit.SECONDS)
+    void longPollReturnsOnNextBlock() throws Exception {
+        try (Fixture fixture = Fixture.of(3)) {
+            NodeTemplate first = fixture.rpc().template(RULES);
+            String longPollId = String.valueOf(first.longPollId());
+            Map<String, Object> request = Map.of("rules", RULES, "longpollid", longPollId);
+            CompletableFuture<JsonNode> waiting = CompletableFuture.supplyAsync(
+                    () -> fixture.client().await(TIMEOUT, "getblocktemplate", List.of(request)));
+            fixture.node().chain().newBlock();
+            assertThat(waiting.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                             .path("longpollid")
                             .asText())
-                    .isNotEqualTo(known);
-            assertThat(f.rpc().template(RULES).template().height())
+                    .isNotEqualTo(longPollId);
+            assertThat(fixture.rpc().template(RULES).template().height())
                     .isEqualTo(first.template().height() + 1);
         }
     }
 
     @Test
-    void aWaitForABlockEndsWithItOrWhenItsTimeIsOver() throws Exception {
-        try (Fixture f = Fixture.of(0)) {
-            assertThat(f.rpc().awaitBlock(Duration.ofMillis(20)))
-                    .contains(f.rpc().bestBlock());
+    void waitForNewBlockReturnsOnBlockOrTimeout() throws Exception {
+        try (Fixture fixture = Fixture.of(0)) {
+            assertThat(fixture.rpc().awaitBlock(Duration.ofMillis(20)))
+                    .contains(fixture.rpc().bestBlock());
             CompletableFuture<Optional<Hash256>> waiting =
-                    CompletableFuture.supplyAsync(() -> f.rpc().awaitBlock(WAIT));
+                    CompletableFuture.supplyAsync(() -> fixture.rpc().awaitBlock(TIMEOUT));
             org.awaitility.Awaitility.await().until(() -> {
-                f.node().chain().newBlock(); // Repeated because the call may not have started waiting yet.
+                fixture.node().chain().newBlock(); // Repeated because the call may not have started waiting yet.
                 return waiting.isDone();
             });
             assertThat(waiting.join()).isPresent();
@@ -146,7 +147,7 @@ class MockNodeTest {
     }
 
     @Test
-    void blocksComeByThemselvesWhenAsked() throws Exception {
+    void minesBlocksAtConfiguredInterval() throws Exception {
         MockNodeConfig config = new MockNodeConfig(
                 new InetSocketAddress("127.0.0.1", 0),
                 Network.BITCOIN_REGTEST,
@@ -172,27 +173,27 @@ class MockNodeTest {
                 CoinRpc rpc = new CoinRpc(client);
                 byte[] block = new byte[100];
                 rpc.bestBlock().writeTo(block, 4);
-                assertThat(rpc.submitBlock(block, WAIT)).isEmpty();
+                assertThat(rpc.submitBlock(block, TIMEOUT)).isEmpty();
                 assertThat(node.chain().height()).isEqualTo(height + 1);
                 assertThat(node.awaitSubmission(before).firstByteNs()).isBetween(before, System.nanoTime());
                 assertThat(rpc.header(rpc.bestBlock()).orElseThrow().confirmations())
                         .isEqualTo(1);
-                assertThat(rpc.submitBlock(block, WAIT)).as("stale").isEmpty();
+                assertThat(rpc.submitBlock(block, TIMEOUT)).as("stale").isEmpty();
                 assertThat(node.chain().height()).isEqualTo(height + 1);
             }
         }
     }
 
     @Test
-    void whatIsNoBlockOrNoMethodIsRefused() throws Exception {
-        try (Fixture f = Fixture.of(0)) {
-            assertThatThrownBy(() -> f.client().ask("submitblock", "xyz")).isInstanceOf(RpcException.class);
-            assertThatThrownBy(() -> f.client().ask("nosuchcall")).isInstanceOf(RpcException.class);
-            assertThat(f.rpc().header(io.otedama.chain.Hash256.ZERO)).isEmpty();
+    void rejectsMalformedBlockAndUnknownMethod() throws Exception {
+        try (Fixture fixture = Fixture.of(0)) {
+            assertThatThrownBy(() -> fixture.client().ask("submitblock", "xyz")).isInstanceOf(RpcException.class);
+            assertThatThrownBy(() -> fixture.client().ask("nosuchcall")).isInstanceOf(RpcException.class);
+            assertThat(fixture.rpc().header(io.otedama.chain.Hash256.ZERO)).isEmpty();
         }
     }
 
-    private static JsonNode ask(MockNode node, String body) throws Exception {
+    private static JsonNode post(MockNode node, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port() + "/"))
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
@@ -203,53 +204,53 @@ class MockNodeTest {
 
     /** This is NOMP's startup batch; its last request only probes whether the method exists. */
     @Test
-    void aBatchIsAnsweredInOrder() throws Exception {
-        try (Fixture f = Fixture.of(3)) {
-            JsonNode answers = ask(f.node(), """
+    void batchResponsesAreInRequestOrder() throws Exception {
+        try (Fixture fixture = Fixture.of(3)) {
+            JsonNode responses = post(fixture.node(), """
                 [{"id":1,"method":"getdifficulty","params":[]},
                  {"id":2,"method":"getblocktemplate","params":[{"rules":["segwit"]}]},
                  {"id":3,"method":"submitblock","params":[]}]\
                 """);
-            assertThat(answers).hasSize(3);
-            assertThat(answers.path(0).path("result").asInt()).isEqualTo(1);
-            assertThat(answers.path(1).path("result").path("transactions")).hasSize(3);
-            assertThat(answers.path(2).path("id").asInt()).isEqualTo(3);
-            assertThat(answers.path(2).path("error").path("code").asInt()).isEqualTo(-1);
-            assertThat(ask(f.node(), "[]")).isEmpty();
+            assertThat(responses).hasSize(3);
+            assertThat(responses.path(0).path("result").asInt()).isEqualTo(1);
+            assertThat(responses.path(1).path("result").path("transactions")).hasSize(3);
+            assertThat(responses.path(2).path("id").asInt()).isEqualTo(3);
+            assertThat(responses.path(2).path("error").path("code").asInt()).isEqualTo(-1);
+            assertThat(post(fixture.node(), "[]")).isEmpty();
         }
     }
 
     @Test
-    void parametersMayHaveNames() throws Exception {
-        try (Fixture f = Fixture.of(0)) {
-            String best = f.rpc().bestBlock().toString();
-            JsonNode block =
-                    ask(f.node(), "{\"id\":1,\"method\":\"getblock\",\"params\":{\"blockhash\":\"" + best + "\"}}");
+    void acceptsNamedParameters() throws Exception {
+        try (Fixture fixture = Fixture.of(0)) {
+            String best = fixture.rpc().bestBlock().toString();
+            JsonNode block = post(
+                    fixture.node(), "{\"id\":1,\"method\":\"getblock\",\"params\":{\"blockhash\":\"" + best + "\"}}");
             assertThat(block.path("result").path("hash").asText()).isEqualTo(best);
             assertThat(block.path("result").path("tx")).hasSize(1);
             String proposal =
                     "{\"method\":\"getblocktemplate\",\"params\":{\"template_request\":{\"mode\":\"proposal\"}}}";
-            JsonNode answer = ask(f.node(), proposal);
-            assertThat(answer.path("result").isNull()).isTrue();
+            JsonNode response = post(fixture.node(), proposal);
+            assertThat(response.path("result").isNull()).isTrue();
         }
     }
 
     @Test
-    void addressesAreJudged() throws Exception {
-        try (Fixture f = Fixture.of(0)) {
-            JsonNode good = f.client().ask("validateaddress", "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4");
+    void validatesAddresses() throws Exception {
+        try (Fixture fixture = Fixture.of(0)) {
+            JsonNode good = fixture.client().ask("validateaddress", "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4");
             assertThat(good.path("isvalid").asBoolean()).isTrue();
             assertThat(good.path("iswitness").asBoolean()).isTrue();
             assertThat(good.path("isscript").asBoolean()).isFalse();
-            JsonNode bad = f.client().ask("validateaddress", "bc1nonsense");
+            JsonNode bad = fixture.client().ask("validateaddress", "bc1nonsense");
             assertThat(bad.path("isvalid").asBoolean()).isFalse();
         }
     }
 
     @Test
-    void aClientThatEndsLinesWithABareLineFeedIsUnderstood() throws Exception {
-        try (Fixture f = Fixture.of(0);
-                Socket socket = new Socket("127.0.0.1", f.node().port())) {
+    void acceptsRequestWithBareLineFeeds() throws Exception {
+        try (Fixture fixture = Fixture.of(0);
+                Socket socket = new Socket("127.0.0.1", fixture.node().port())) {
             String body = "{\"method\":\"getblocktemplate\",\"params\":[{\"rules\":[\"segwit\"]}]}";
             String request = "POST / HTTP/1.1\nAuthorization: Basic dTpw\nHost: 127.0.0.1/\n"
                     + "Content-type: application/json\nContent-Length:" + body.length() + "\n\n" + body;

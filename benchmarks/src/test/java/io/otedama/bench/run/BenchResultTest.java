@@ -28,7 +28,7 @@ class BenchResultTest {
     }
 
     @Test
-    void theCommitIsThatOfTheRepositoryIfThereIsOne() throws Exception {
+    void recordsCommitOfRepositoryIfPresent() throws Exception {
         int repository = git("init");
         assertThat(BenchResult.commitOf(directory)).isEmpty();
         if (repository != 0) {
@@ -40,7 +40,7 @@ class BenchResultTest {
     }
 
     @Test
-    void aFailureIsSaidBesideWhatWasMeasured() {
+    void failureIsReportedAlongsideMeasurements() {
         BenchResult result = new BenchResult("x").number("a", 1);
         assertThat(result.toJson().has("failed")).isFalse();
         result.markFailed(new IllegalStateException("the server has gone"));

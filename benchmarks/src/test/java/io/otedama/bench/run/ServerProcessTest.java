@@ -19,7 +19,7 @@ class ServerProcessTest {
             new ServerProcess(List.of(ProcessHandle.current().pid()));
 
     @Test
-    void timeAndMemoryOfAProcessAreRead() {
+    void readsCpuTimeAndMemoryOfProcess() {
         long spent =
                 ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
         assertThat(self.cpuNs()).isGreaterThanOrEqualTo(spent / 2);
@@ -27,7 +27,7 @@ class ServerProcessTest {
     }
 
     @Test
-    void whatItHasStartedCountsAndAPortOfAnotherIsNamed() throws Exception {
+    void includesChildProcessesAndRejectsPortOfAnotherProcess() throws Exception {
         Process child = new ProcessBuilder("sleep", "600").start();
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             InetSocketAddress server = (InetSocketAddress) port.getLocalSocketAddress();
@@ -42,22 +42,23 @@ class ServerProcessTest {
     }
 
     @Test
-    void aServerOnAnotherMachineIsNoProcessOfThisOne() {
+    void rejectsPidForRemoteServer() {
         assertThatThrownBy(() -> self.requirePort(new InetSocketAddress("192.0.2.1", 3333)))
                 .hasMessageStartingWith("--pid: 192.0.2.1 is not this host, where process");
     }
 
     @Test
-    void whatHasStartedTheGeneratorIsNoServer() {
+    void rejectsAncestorOfGeneratorAsServer() {
         long parent = ProcessHandle.current().parent().orElseThrow().pid();
         assertThatThrownBy(() -> new ServerProcess(List.of(parent)).requirePort(new InetSocketAddress("127.0.0.1", 1)))
                 .hasMessageStartingWith("--pid: " + parent + " is an ancestor of this load generator");
     }
 
     @Test
-    void aProcessThatIsGoneIsSaid() {
-        long none = 4_194_305; // Higher than any process ID that Linux assigns.
-        assertThat(Files.exists(Path.of("/proc/" + none))).isFalse();
-        assertThatThrownBy(() -> new ServerProcess(List.of(none)).cpuNs()).hasMessageContaining("process " + none);
+    void reportsMissingProcess() {
+        long unusedPid = 4_194_305; // Higher than any process ID that Linux assigns.
+        assertThat(Files.exists(Path.of("/proc/" + unusedPid))).isFalse();
+        assertThatThrownBy(() -> new ServerProcess(List.of(unusedPid)).cpuNs())
+                .hasMessageContaining("process " + unusedPid);
     }
 }

@@ -22,7 +22,7 @@ class PublishedResultsTest {
     }
 
     @Test
-    void theTablesAreMadeOfThem() throws IOException {
+    void publishedTablesMatchResultFiles() throws IOException {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
         String table = new Summary(results).markdown();
         // The page groups the summary's rows by topic, and omits those that repeat a measurement.
@@ -40,7 +40,7 @@ class PublishedResultsTest {
     }
 
     @Test
-    void thePictureAndTheMachineAreThere() throws IOException {
+    void curvePictureAndHostDetailsArePublished() throws IOException {
         assertThat(Files.readString(PAGE)).contains("benchmarks/results/curve.svg");
         assertThat(ROOT.resolve("benchmarks/results/curve.svg")).exists();
         Results results = new Results(ROOT.resolve("benchmarks/results"));

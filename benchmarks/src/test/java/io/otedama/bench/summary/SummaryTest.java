@@ -24,18 +24,18 @@ class SummaryTest {
     private void copy(String name, String key, String value) throws IOException {
         Path copy = directory.resolve(name);
         String text = Files.readString(Files.exists(copy) ? copy : PUBLISHED.resolve(name));
-        Pattern member = Pattern.compile("(\"" + key + "\" : )(\"[^\"]*\"|\\d+)");
-        assertThat(text).containsPattern(member);
-        Files.writeString(copy, member.matcher(text).replaceFirst("$1" + value));
+        Pattern field = Pattern.compile("(\"" + key + "\" : )(\"[^\"]*\"|\\d+)");
+        assertThat(text).containsPattern(field);
+        Files.writeString(copy, field.matcher(text).replaceFirst("$1" + value));
     }
 
-    private void copyOf(String machine, String name) throws IOException {
-        copy(name, "cpuModel", '"' + machine + '"');
+    private void copyFromHost(String cpuModel, String name) throws IOException {
+        copy(name, "cpuModel", '"' + cpuModel + '"');
         copy(name, "date", "\"2026-11-26T12:00:00Z\"");
     }
 
     @Test
-    void aRowSaysTheSizeThatWasMeasured() throws IOException {
+    void rowShowsMeasuredSize() throws IOException {
         copy("sessions.json", "sessions", "500");
         copy("block.json", "transactions", "200");
         assertThat(new Summary(results()).markdown().lines())
@@ -45,11 +45,11 @@ class SummaryTest {
     }
 
     @Test
-    void resultsOfSeveralMachinesAreToldApart() throws IOException {
-        copyOf("First", "sessions.json");
-        copyOf("First", "allocation.json");
+    void resultsFromDifferentHostsAreDistinguished() throws IOException {
+        copyFromHost("First", "sessions.json");
+        copyFromHost("First", "allocation.json");
         assertThat(results().origins()).isEmpty();
-        copyOf("Other", "block.json");
+        copyFromHost("Other", "block.json");
         assertThat(results().origins())
                 .contains("- 2026-11-26, 2 cores of First: allocation, sessions\n")
                 .contains("- 2026-11-26, 2 cores of Other: block\n");
@@ -88,7 +88,7 @@ class SummaryTest {
     }
 
     @Test
-    void aDirectoryThatIsMissingIsNamed() {
+    void reportsMissingDirectory() {
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> new Results(missing).names())
                 .isInstanceOf(IllegalStateException.class)

@@ -20,7 +20,7 @@ class WithholdingTableTest {
     }
 
     @Test
-    void thePublishedTablesAreMadeOfIt() throws IOException {
+    void publishedTablesMatchResultFile() throws IOException {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
 
         assertThat(Files.readString(ROOT.resolve("benchmarks/README.md")))
@@ -33,7 +33,7 @@ class WithholdingTableTest {
     }
 
     @Test
-    void whatIsPromisedIsKept() {
+    void measuredRatesMeetPromisedBounds() {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
         double promised = results.get("withholding").number("promisedBetweenFalseAlarms");
         assertThat(results.get("withholding").number("honest/expectedBlocksBetween"))
