@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class EmbeddedPoolIT {
     @Test
-    void twentyLinesFindABlock() throws Exception {
+    void embeddedPoolExampleFindsBlock() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         try (RegtestServer node = RegtestServer.start(chain);
                 PoolProcess pool = PoolProcess.start(

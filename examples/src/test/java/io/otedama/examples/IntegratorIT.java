@@ -40,7 +40,7 @@ class IntegratorIT {
     Path directory;
 
     @Test
-    void customersOfADatabaseMineAndArePaidByTheIntegratorsScheme() throws Exception {
+    void customersFromDatabaseMineAndArePaidByIntegratorScheme() throws Exception {
         Path jar = install();
         sql("CREATE TABLE customers (name TEXT, password_sha256 TEXT, address TEXT)");
         addCustomer("alice", ALICE);
@@ -74,11 +74,11 @@ class IntegratorIT {
                     .doesNotContain("ERROR", "shop.db");
         }
         assertThat(directory.resolve("pool.metrics")).content().contains("shares.accepted=4");
-        requireThreeQuartersForAlice(jar);
+        assertAliceEarnedThreeQuarters(jar);
     }
 
     /** Verifies that another command finds the scheme too. */
-    private void requireThreeQuartersForAlice(Path jar) throws Exception {
+    private void assertAliceEarnedThreeQuarters(Path jar) throws Exception {
         try (PoolProcess show = PoolProcess.startJar(
                 jar, "ledger", "show", "--data", directory.resolve("data").toString())) {
             assertThat(show.awaitExit()).as(show.err()).isZero();

@@ -14,13 +14,13 @@ class JarLogIT {
     private static final String STARTING = "pool is STARTING";
 
     @Test
-    void linesBeginWithTheirTimeAndGoToStandardError() throws Exception {
-        assertThat(logOfADemo()).containsPattern("(?m)^\\d{4}-\\S+ INFO  Pool - " + STARTING + "$");
+    void logLinesStartWithTimestampAndGoToStandardError() throws Exception {
+        assertThat(demoLog()).containsPattern("(?m)^\\d{4}-\\S+ INFO  Pool - " + STARTING + "$");
     }
 
     @Test
-    void anOperatorsOwnFileGoesBeforeIt(@TempDir Path directory) throws Exception {
-        Path own = Files.writeString(directory.resolve("own.xml"), """
+    void customLogbackFileOverridesBuiltInConfiguration(@TempDir Path directory) throws Exception {
+        Path customConfig = Files.writeString(directory.resolve("own.xml"), """
                 <configuration>
                   <appender name="OWN" class="ch.qos.logback.core.ConsoleAppender">
                     <target>System.err</target>
@@ -29,12 +29,12 @@ class JarLogIT {
                   <root level="INFO"><appender-ref ref="OWN" /></root>
                 </configuration>
                 """);
-        assertThat(logOfADemo("-Dlogback.configurationFile=" + own))
+        assertThat(demoLog("-Dlogback.configurationFile=" + customConfig))
                 .contains("own: " + STARTING)
                 .doesNotContain("Pool - ");
     }
 
-    private static String logOfADemo(String... javaOptions) throws Exception {
+    private static String demoLog(String... javaOptions) throws Exception {
         String[] demo = {"demo", "--miners", "0", "--http", "off", "--listen", "127.0.0.1:0"};
         try (PoolProcess run =
                 PoolProcess.startJar(List.of(javaOptions), Path.of("target", "otedama-pool.jar"), demo)) {

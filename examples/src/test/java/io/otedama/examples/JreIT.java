@@ -14,7 +14,7 @@ class JreIT {
     private static final Path JAR = Path.of("target", "otedama-pool.jar");
 
     @Test
-    void everyCommandIsThere() throws Exception {
+    void everyCommandIsAvailable() throws Exception {
         try (PoolProcess help = PoolProcess.startJar(JRE, JAR, "--help")) {
             assertThat(help.awaitExit()).as(help.err()).isZero();
             assertThat(String.join("\n", help.out())).contains("backup", "profile");
@@ -22,7 +22,7 @@ class JreIT {
     }
 
     @Test
-    void profileSaysWhatItLacks() throws Exception {
+    void profileReportsMissingJdkModule() throws Exception {
         try (PoolProcess profile = PoolProcess.startJar(JRE, JAR, "profile")) {
             assertThat(profile.awaitExit()).isEqualTo(ExitCode.FAILURE);
             assertThat(profile.err()).contains("jdk.attach", "JDK").doesNotContain("\tat ");

@@ -68,11 +68,11 @@ class PackagesCheck {
                 .as("a new volume gets the rights of this directory")
                 .contains(PosixFilePermission.OTHERS_WRITE);
         PluginJar.write(inRoot(DATA + "/plugins/scheme.jar"));
-        List<String> command = words(image.get("Entrypoint"));
+        List<String> command = strings(image.get("Entrypoint"));
         assertThat(command)
                 .as("the class path ends with plug-ins: their jars replace nothing of the pool")
                 .anyMatch(word -> word.endsWith(":" + DATA + "/plugins/*"));
-        command.addAll(words(image.get("Cmd")));
+        command.addAll(strings(image.get("Cmd")));
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 PoolProcess pool = start(command, settings(node))) {
             assertThat(pool.awaitPort()).isPositive();
@@ -80,7 +80,7 @@ class PackagesCheck {
             try (PoolProcess check = start(healthCheck(http.replaceFirst(".*:", "")), Map.of())) {
                 assertThat(check.awaitExit()).as(check.err()).isZero();
             }
-            end(pool);
+            stop(pool);
         }
     }
 
@@ -96,12 +96,12 @@ class PackagesCheck {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 PoolProcess pool = start(command, settings(node))) {
             assertThat(pool.awaitPort()).isPositive();
-            end(pool);
+            stop(pool);
         }
     }
 
     @Test
-    void theServiceGoesOnWithTheNextPoolWhenItReloads() throws Exception {
+    void serviceContinuesWithNewPoolAfterReload() throws Exception {
         run("dpkg-deb", "-x", TARGET.resolve("otedama-pool.deb").toString(), root.toString());
         String unit = Files.readString(inRoot("/usr/lib/systemd/system/otedama.service"));
         String command = unit.replaceFirst("(?s).*\nExecStart=(.*?)\n.*", "$1");
@@ -116,7 +116,7 @@ class PackagesCheck {
                         .descendants()
                         .filter(process -> process.info()
                                 .arguments()
-                                .filter(words -> words[0].equals("/opt/otedama/serve"))
+                                .filter(strings -> strings[0].equals("/opt/otedama/serve"))
                                 .isPresent())
                         .findFirst()
                         .orElseThrow();
@@ -142,7 +142,7 @@ class PackagesCheck {
     }
 
     /** Stops the pool as a container engine does: the signal goes to the first process inside. */
-    private static void end(PoolProcess pool) throws Exception {
+    private static void stop(PoolProcess pool) throws Exception {
         ProcessHandle.of(pool.pid()).orElseThrow().descendants().forEach(ProcessHandle::destroy);
         assertThat(pool.awaitExit()).as(pool.err()).isZero();
     }
@@ -169,7 +169,7 @@ class PackagesCheck {
         all.addAll(List.of("--die-with-parent", "--uid", user[0], "--gid", user[1], "--clearenv"));
         all.addAll(List.of("--ro-bind", root.toString(), "/", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp"));
         all.addAll(List.of("--bind", inRoot(DATA).toString(), DATA, "--chdir", DATA));
-        for (String variable : words(image.get("Env"))) {
+        for (String variable : strings(image.get("Env"))) {
             all.add("--setenv");
             all.addAll(Arrays.asList(variable.split("=", 2)));
         }
@@ -182,9 +182,9 @@ class PackagesCheck {
         return root.resolve(path.substring(1));
     }
 
-    private static List<String> words(JsonNode list) {
-        List<String> words = new ArrayList<>();
-        list.forEach(word -> words.add(word.asText()));
-        return words;
+    private static List<String> strings(JsonNode list) {
+        List<String> strings = new ArrayList<>();
+        list.forEach(word -> strings.add(word.asText()));
+        return strings;
     }
 }

@@ -23,7 +23,7 @@ class PluginFolderIT {
     Path directory;
 
     @Test
-    void aFileInsteadOfTheFolderIsNamedAndDoesNoHarm() throws Exception {
+    void fileInPlaceOfPluginsFolderIsReportedAndHarmless() throws Exception {
         Path jar = Files.copy(Path.of("target", "otedama-pool.jar"), directory.resolve("otedama-pool.jar"));
         Files.createFile(directory.resolve("plugins"));
         try (PoolProcess run = PoolProcess.startJar(jar, "--version")) {
@@ -34,7 +34,7 @@ class PluginFolderIT {
 
     /** Otherwise a pool that was given a new version would silently keep using the old one. */
     @Test
-    void anOldVersionBesideTheNewOneIsNamed() throws Exception {
+    void reportsTwoVersionsOfSamePlugin() throws Exception {
         Path jar = Files.copy(Path.of("target", "otedama-pool.jar"), directory.resolve("otedama-pool.jar"));
         Path plugins = Files.createDirectory(directory.resolve("plugins"));
         PluginJar.write(plugins.resolve("scheme-1.jar"));
@@ -55,10 +55,10 @@ class PluginFolderIT {
         PluginJar.write(plugins.resolve("scheme.jar"));
         Files.writeString(plugins.resolve("broken.jar"), "no jar");
         Path data = directory.resolve("data");
-        try (PoolProcess run =
-                PoolProcess.startJar(jar, with(demo, "--payout", FirstAccountScheme.NAME, "--data", data.toString()))) {
+        try (PoolProcess run = PoolProcess.startJar(
+                jar, concat(demo, "--payout", FirstAccountScheme.NAME, "--data", data.toString()))) {
             assertThat(run.awaitPort()).as(run.err()).isPositive();
-            await().atMost(Duration.ofMinutes(5)).until(() -> isFollowed(data));
+            await().atMost(Duration.ofMinutes(5)).until(() -> hasStoreRecords(data));
             run.terminate();
             assertThat(run.awaitExit()).as(run.err()).isZero();
             assertThat(run.err())
@@ -67,7 +67,7 @@ class PluginFolderIT {
         }
     }
 
-    private static boolean isFollowed(Path data) {
+    private static boolean hasStoreRecords(Path data) {
         try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
             return store.position().sequence() > 0;
         } catch (StoreException e) {
@@ -75,7 +75,7 @@ class PluginFolderIT {
         }
     }
 
-    private static String[] with(String[] words, String... more) {
-        return Stream.of(words, more).flatMap(Arrays::stream).toArray(String[]::new);
+    private static String[] concat(String[] arguments, String... more) {
+        return Stream.of(arguments, more).flatMap(Arrays::stream).toArray(String[]::new);
     }
 }

@@ -32,7 +32,7 @@ class StartScriptIT {
     Path directory;
 
     @Test
-    void theScriptBecomesThePoolAndPassesItsArgumentsUnchanged() throws Exception {
+    void scriptExecsPoolAndPassesArgumentsUnchanged() throws Exception {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 PoolProcess pool = script(
                         DISTRIBUTION.resolve("bin/otedama"),
@@ -54,7 +54,7 @@ class StartScriptIT {
     }
 
     @Test
-    void javaOptsOverrideTheFileAlsoThroughALinkAndAfterEditingOnWindows() throws Exception {
+    void javaOptsOverrideOptionsFileEvenViaSymlinkAndAfterWindowsEdit() throws Exception {
         Path copy = copyOfDistribution();
         Path options = copy.resolve("jvm.options");
         Files.writeString(options, '\uFEFF' + (Files.readString(options) + "-Xmx300m\n").replace("\n", "\r\n"));
@@ -70,7 +70,7 @@ class StartScriptIT {
 
     /** The options file makes Java ignore unknown options, which would hide a misspelt option in the file itself. */
     @Test
-    void javaKnowsEveryLongEstablishedOptionOfTheFile() throws Exception {
+    void jvmRecognizesEveryLongEstablishedOptionInFile() throws Exception {
         List<String> command = new ArrayList<>(List.of(PoolProcess.JAVA));
         Files.readAllLines(DISTRIBUTION.resolve("jvm.options")).stream()
                 .filter(line -> line.startsWith("-") && !line.matches(".*(IgnoreUnrecognized|TrimNativeHeap).*"))
@@ -84,7 +84,7 @@ class StartScriptIT {
 
     /** Scripts read a command's standard output, as JSON for example. */
     @Test
-    void warningsOfJavaStayOffStandardOutput() throws Exception {
+    void jvmWarningsDoNotGoToStandardOutput() throws Exception {
         try (PoolProcess java = script(DISTRIBUTION.resolve("bin/otedama"), "-XX:+UseLargePages -version")) {
             assertThat(java.awaitExit()).as(java.err()).isZero();
             assertThat(java.out()).isEmpty();
@@ -92,7 +92,7 @@ class StartScriptIT {
     }
 
     @Test
-    void aMissingJavaOrOptionsFileIsNamed() throws Exception {
+    void reportsMissingJavaOrOptionsFile() throws Exception {
         Path copy = copyOfDistribution();
         List<String> command = List.of(copy.resolve("bin/otedama").toString(), "--help");
         try (PoolProcess run = PoolProcess.startProgram(command, Map.of("JAVA_HOME", directory.toString()))) {

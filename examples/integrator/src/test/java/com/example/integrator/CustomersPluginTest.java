@@ -25,17 +25,17 @@ class CustomersPluginTest extends LoginPluginContract {
     @BeforeEach
     void fillTheDatabase(@TempDir Path directory) throws SQLException {
         url = "jdbc:sqlite:" + directory.resolve("shop.db");
-        change("CREATE TABLE customers (name TEXT PRIMARY KEY, password_sha256 TEXT, address TEXT)");
-        add("alice", "BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080");
-        add("bob", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn");
+        executeUpdate("CREATE TABLE customers (name TEXT PRIMARY KEY, password_sha256 TEXT, address TEXT)");
+        addCustomer("alice", "BCRT1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KYGT080");
+        addCustomer("bob", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn");
     }
 
-    private void add(String name, String address) throws SQLException {
-        change("INSERT INTO customers VALUES ('%s', '%s', '%s')"
+    private void addCustomer(String name, String address) throws SQLException {
+        executeUpdate("INSERT INTO customers VALUES ('%s', '%s', '%s')"
                 .formatted(name, Customers.sha256(password(name)), address));
     }
 
-    private void change(String sql) throws SQLException {
+    private void executeUpdate(String sql) throws SQLException {
         try (Connection database = DriverManager.getConnection(url);
                 Statement statement = database.createStatement()) {
             statement.executeUpdate(sql);
@@ -68,17 +68,17 @@ class CustomersPluginTest extends LoginPluginContract {
     }
 
     @Test
-    void aNewCustomerGetsInWithTheNextCopyAndKnownOnesWhileTheDatabaseIsAway() throws SQLException {
+    void newCustomerIsAdmittedAfterReloadAndCachedOnesWhileDatabaseIsDown() throws SQLException {
         Customers customers = (Customers) part();
-        add("carol", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn");
+        addCustomer("carol", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn");
         customers.reload();
-        change("DROP TABLE customers");
+        executeUpdate("DROP TABLE customers");
         customers.reload();
         assertThat(customers.admit("carol", password("carol"))).isInstanceOf(Admission.Admitted.class);
         assertThat(customers.admit("dave", "x"))
                 .isInstanceOfSatisfying(
                         Admission.Refused.class,
-                        no -> assertThat(no.loginFailed()).isFalse());
+                        rejection -> assertThat(rejection.loginFailed()).isFalse());
         assertThat(customers.health().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
     }
 }

@@ -25,7 +25,7 @@ class DecaySchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void workCountsLessWithAgeAndHalfWhenItsWorkerHasStopped() {
+    void workDecaysWithAgeAndIsHalvedWhenItsWorkerStops() {
         SchemeBench bench = bench();
         bench.share(ALICE, "stops", BigInteger.valueOf(100));
         bench.share(BOB, "returns", BigInteger.valueOf(100));

@@ -26,13 +26,13 @@ class MetricsFilePluginTest extends MetricsPluginContract {
     }
 
     /** Returns the sink whose file is read back. */
-    MetricsFile written() {
+    MetricsFile metricsFile() {
         return (MetricsFile) part();
     }
 
-    private String line(String name) {
+    private String readValue(String name) {
         try {
-            written().write();
+            metricsFile().write();
             Properties lines = new Properties();
             lines.load(new StringReader(Files.readString(directory.resolve("pool.metrics"))));
             return lines.getProperty(name, "NaN");
@@ -43,7 +43,7 @@ class MetricsFilePluginTest extends MetricsPluginContract {
 
     @Override
     protected long countOf(String name) {
-        return Long.parseLong(line(name));
+        return Long.parseLong(readValue(name));
     }
 
     @Override
@@ -58,6 +58,6 @@ class MetricsFilePluginTest extends MetricsPluginContract {
 
     @Override
     protected double valueOf(String name) {
-        return Double.parseDouble(line(name));
+        return Double.parseDouble(readValue(name));
     }
 }

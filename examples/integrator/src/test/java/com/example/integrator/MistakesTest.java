@@ -43,7 +43,7 @@ class MistakesTest {
     }
 
     @Test
-    void aLoginThatWaitsTakesAnEmptyPasswordAndForgetsTheScript() {
+    void detectsLoginThatBlocksAcceptsEmptyPasswordAndOmitsScript() {
         assertThat(failures(CarelessLogin.class))
                 .contains(
                         "aLoginWaitsForNothing",
@@ -53,14 +53,14 @@ class MistakesTest {
     }
 
     @Test
-    void aListenerThatNeverWritesItsLastEventAndTakesNamesForFormats() {
+    void detectsListenerThatDropsLastEventAndUsesNamesAsFormatStrings() {
         assertThat(failures(CarelessListener.class))
                 .containsExactlyInAnyOrder(
                         "theLastBlockBeforeThePoolEndsIsNotLost", "itTakesEveryKindOfEventWithAnyText");
     }
 
     @Test
-    void metricsThatCountIn32BitsAndThrowForAMissingParameter() {
+    void detectsMetricsWith32BitCountersThatThrowOnMissingParameter() {
         assertThat(failures(CarelessMetrics.class))
                 .containsExactlyInAnyOrder(
                         "rule29_countersHave64Bits", "parametersThatAreMissingOrWrongAreNotedAndNotThrown");
@@ -72,19 +72,19 @@ class MistakesTest {
             return new CustomersPlugin() {
                 @Override
                 public Opener configure(PluginParameters parameters) {
-                    Opener right = super.configure(parameters);
-                    return chain -> careless(right.open(chain));
+                    Opener delegate = super.configure(parameters);
+                    return chain -> careless(delegate.open(chain));
                 }
             };
         }
 
-        private MinerAuthenticator careless(MinerAuthenticator right) {
+        private MinerAuthenticator careless(MinerAuthenticator delegate) {
             return (user, password) -> {
                 LockSupport.parkNanos(1); // Simulates a database query.
-                Admission answer = right.admit(user, password.isEmpty() ? password(user) : password);
-                return answer instanceof Admission.Admitted admitted
+                Admission admission = delegate.admit(user, password.isEmpty() ? password(user) : password);
+                return admission instanceof Admission.Admitted admitted
                         ? Admission.admitted(Owner.of(admitted.owner().account()))
-                        : answer;
+                        : admission;
             };
         }
     }
@@ -95,23 +95,23 @@ class MistakesTest {
             return new BlockTablePlugin() {
                 @Override
                 public Callable<PoolListener> configure(PluginParameters parameters) {
-                    Callable<PoolListener> right = super.configure(parameters);
-                    return () -> careless(right.call());
+                    Callable<PoolListener> delegate = super.configure(parameters);
+                    return () -> careless(delegate.call());
                 }
             };
         }
 
-        private static PoolListener careless(PoolListener right) {
-            AtomicReference<PoolEvent> waiting = new AtomicReference<>();
+        private static PoolListener careless(PoolListener delegate) {
+            AtomicReference<PoolEvent> held = new AtomicReference<>();
             return event -> {
-                Optional.ofNullable(waiting.getAndSet(event)).ifPresent(right::onEvent);
+                Optional.ofNullable(held.getAndSet(event)).ifPresent(delegate::onEvent);
                 var unused = String.format(event.toString());
             };
         }
     }
 
     static class CarelessMetrics extends MetricsFilePluginTest {
-        private MetricsFile right;
+        private MetricsFile delegate;
 
         @Override
         protected MetricsPlugin plugin() {
@@ -120,39 +120,39 @@ class MistakesTest {
                 public Callable<MetricsSink> configure(PluginParameters parameters) {
                     Path file = Path.of(parameters.text("file", null));
                     return () -> {
-                        right = new MetricsFile(file, 10);
-                        return new Narrow(right);
+                        delegate = new MetricsFile(file, 10);
+                        return new TruncatingSink(delegate);
                     };
                 }
             };
         }
 
         @Override
-        MetricsFile written() {
-            return right;
+        MetricsFile metricsFile() {
+            return delegate;
         }
     }
 
-    private record Narrow(MetricsFile right) implements MetricsSink, AutoCloseable {
+    private record TruncatingSink(MetricsFile delegate) implements MetricsSink, AutoCloseable {
         @Override
         public Counter counter(String name, String description) {
-            Counter counter = right.counter(name, description);
+            Counter counter = delegate.counter(name, description);
             return amount -> counter.add((int) amount);
         }
 
         @Override
         public LatencyRecorder latency(String name, String description) {
-            return right.latency(name, description);
+            return delegate.latency(name, description);
         }
 
         @Override
         public Gauge gauge(String name, String description, DoubleSupplier value) {
-            return right.gauge(name, description, value);
+            return delegate.gauge(name, description, value);
         }
 
         @Override
         public void close() throws IOException {
-            right.close();
+            delegate.close();
         }
     }
 }

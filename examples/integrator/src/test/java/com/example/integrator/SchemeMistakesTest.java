@@ -29,7 +29,7 @@ class SchemeMistakesTest {
     private static final String STEP_BACK = "aClockThatStepsBackBreaksNothing";
     private static final String JUMP = "aClockThatJumpsAYearAndIsPutRightBreaksNothing";
 
-    private static List<String> found(Class<? extends Proof> test) {
+    private static List<String> relevantFailures(Class<? extends SchemeUnderTest> test) {
         List<String> failed = new ArrayList<>(failures(test));
         failed.remove("itIsFoundByItsName"); // These schemes are not listed in a services file.
         failed.remove("onShareAllocatesNothingInSteadyState"); // They use BigInteger for brevity.
@@ -37,35 +37,35 @@ class SchemeMistakesTest {
     }
 
     @Test
-    void withoutAMistakeNothingIsFound() {
-        assertThat(found(Right.class)).isEmpty();
+    void correctSchemePassesContract() {
+        assertThat(relevantFailures(CorrectScheme.class)).isEmpty();
     }
 
     @Test
-    void itReadsAClock() {
-        assertThat(found(ReadsAClock.class)).contains(CLOCK);
+    void detectsSchemeThatReadsClock() {
+        assertThat(relevantFailures(ReadsAClock.class)).contains(CLOCK);
     }
 
     @Test
-    void itLetsAnotherClassReadAClock() {
-        assertThat(found(HidesAClock.class)).containsExactly(CLOCK);
+    void detectsSchemeThatReadsClockThroughAnotherClass() {
+        assertThat(relevantFailures(HidesAClock.class)).containsExactly(CLOCK);
     }
 
     @Test
-    void itLosesTheTimeInItsState() {
-        assertThat(found(LosesTheTime.class))
+    void detectsSchemeThatOmitsTimeFromItsState() {
+        assertThat(relevantFailures(LosesTheTime.class))
                 .contains("aBookThatWasWrittenAndReadGoesOnAsIfNothingHadHappened")
                 .doesNotContain(CLOCK);
     }
 
     @Test
-    void itBreaksWhenTheClockStepsBack() {
-        assertThat(found(TrustsTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
+    void detectsSchemeThatBreaksWhenClockStepsBack() {
+        assertThat(relevantFailures(TrustsTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
     }
 
     @Test
-    void itStandsStillUntilTheClockHasCaughtUp() {
-        assertThat(found(WaitsForTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
+    void detectsSchemeThatStallsUntilClockCatchesUp() {
+        assertThat(relevantFailures(WaitsForTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
     }
 
     /** A round-based scheme that weights each share by the time since the previous share. */
@@ -110,7 +110,7 @@ class SchemeMistakesTest {
         }
     }
 
-    abstract static class Proof extends PayoutSchemeContract {
+    abstract static class SchemeUnderTest extends PayoutSchemeContract {
         abstract PayoutBook book();
 
         @Override
@@ -130,7 +130,7 @@ class SchemeMistakesTest {
         }
     }
 
-    static class Right extends Proof {
+    static class CorrectScheme extends SchemeUnderTest {
         @Override
         PayoutBook book() {
             return new Book();
@@ -138,7 +138,7 @@ class SchemeMistakesTest {
     }
 
     /** The results would differ only after years. */
-    static class ReadsAClock extends Proof {
+    static class ReadsAClock extends SchemeUnderTest {
         @Override
         PayoutBook book() {
             return new Book() {
@@ -150,8 +150,8 @@ class SchemeMistakesTest {
         }
     }
 
-    static class HidesAClock extends Proof {
-        static boolean isOver(long millis) {
+    static class HidesAClock extends SchemeUnderTest {
+        static boolean isPast(long millis) {
             return millis < System.currentTimeMillis();
         }
 
@@ -160,13 +160,13 @@ class SchemeMistakesTest {
             return new Book() {
                 @Override
                 long waitedMillis(long millis) {
-                    return isOver(millis) ? super.waitedMillis(millis) : 0;
+                    return isPast(millis) ? super.waitedMillis(millis) : 0;
                 }
             };
         }
     }
 
-    static class LosesTheTime extends Proof {
+    static class LosesTheTime extends SchemeUnderTest {
         @Override
         PayoutBook book() {
             return new Book() {
@@ -183,7 +183,7 @@ class SchemeMistakesTest {
         }
     }
 
-    static class TrustsTheClock extends Proof {
+    static class TrustsTheClock extends SchemeUnderTest {
         @Override
         PayoutBook book() {
             return new Book() {
@@ -195,7 +195,7 @@ class SchemeMistakesTest {
         }
     }
 
-    static class WaitsForTheClock extends Proof {
+    static class WaitsForTheClock extends SchemeUnderTest {
         @Override
         PayoutBook book() {
             return new Book() {

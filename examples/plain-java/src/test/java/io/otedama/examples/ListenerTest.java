@@ -15,13 +15,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PoolExtension.class)
 class ListenerTest {
     @Test
-    void hearsABlock(TestPool pool) {
-        List<PoolEvent> heard = new CopyOnWriteArrayList<>();
-        pool.use(Otedama.builder()).listener(heard::add);
+    void listenerReceivesBlockFoundEvent(TestPool pool) {
+        List<PoolEvent> received = new CopyOnWriteArrayList<>();
+        pool.use(Otedama.builder()).listener(received::add);
 
         Hash256 block = pool.mineBlock();
 
-        assertThat(heard)
+        assertThat(received)
                 .anyMatch(event -> event instanceof PoolEvent.BlockFound found
                         && found.hash().equals(block));
     }

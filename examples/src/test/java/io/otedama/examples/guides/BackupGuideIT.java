@@ -17,7 +17,7 @@ class BackupGuideIT extends GuideRunner {
     }
 
     @Test
-    void aRestoredLedgerIsEqualAndPaysNobodyTwice() throws Exception {
+    void restoredLedgerMatchesOriginalAndPaysNobodyTwice() throws Exception {
         Host laptop = host("laptop");
         String digest = laptop.run(demos.text()).awaitOutput("^ledger: equal .* digest=(\\w+)");
         assertThat(laptop.run(backUpAndRestore.text()).output()).contains("digest=" + digest);

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 record Command(String script, Process shell, Path log) {
     /** Generous, because one script can be a whole guide. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Hashes, addresses and numbers, which differ from run to run. */
     private static final Pattern VARIABLE = Pattern.compile("\\w{26,}|\\d+");
@@ -34,7 +34,7 @@ record Command(String script, Process shell, Path log) {
     }
 
     int awaitExit() {
-        await(script).pollInterval(Duration.ofMillis(20)).atMost(PATIENCE).until(() -> !shell.isAlive());
+        await(script).pollInterval(Duration.ofMillis(20)).atMost(TIMEOUT).until(() -> !shell.isAlive());
         return shell.exitValue();
     }
 
@@ -88,11 +88,11 @@ record Command(String script, Process shell, Path log) {
 
     static void kill(ProcessHandle process) {
         process.destroyForcibly();
-        awaitEnd(process);
+        awaitTermination(process);
     }
 
     /** An orphan that nobody reaps counts as alive, but no longer has a command. */
-    static void awaitEnd(ProcessHandle process) {
+    static void awaitTermination(ProcessHandle process) {
         await().pollDelay(Duration.ZERO)
                 .until(() -> !process.isAlive() || process.info().command().isEmpty());
     }

@@ -64,7 +64,7 @@ record Daemon(Host host, String coin) {
     void stop() throws IOException {
         List<ProcessHandle> processes = host.daemons();
         cli("stop");
-        processes.forEach(Command::awaitEnd);
+        processes.forEach(Command::awaitTermination);
     }
 
     String cli(String arguments) {

@@ -19,7 +19,7 @@ class EmbeddingGuideIT extends GuideRunner {
 
     @Test
     void theCompletePoolPaysAMiner() throws Exception {
-        assertDependenciesAreThoseOfThisBuild();
+        assertDependenciesMatchThisBuild();
         Host host = host("server");
         Daemon node = Daemon.bitcoind(host, Daemon.LOGIN);
         String address = node.createWallet("pool");
@@ -42,7 +42,7 @@ class EmbeddingGuideIT extends GuideRunner {
      * Checks only the text, because resolving the dependencies would require installing them in the user's repository.
      * {@code QuickstartCheck} builds with both.
      */
-    private void assertDependenciesAreThoseOfThisBuild() {
+    private void assertDependenciesMatchThisBuild() {
         String version = Page.pomValue("version");
         assertThat(mavenDependency.text())
                 .contains(

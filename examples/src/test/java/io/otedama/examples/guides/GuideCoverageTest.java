@@ -46,7 +46,7 @@ class GuideCoverageTest {
     }
 
     @Test
-    void aNewBlockAndANewCommandAreNoticed() {
+    void detectsUncoveredBlockAndCommand() {
         Page page = new Page("guide.md", """
                 ```
                 tested
@@ -63,7 +63,8 @@ class GuideCoverageTest {
 
     @ParameterizedTest
     @MethodSource("exemptions")
-    void anExemptCommandIsInAGuideAndRefersToWhatExists(Exemption exemption) throws IOException, InterruptedException {
+    void exemptCommandAppearsInGuideAndItsReferenceExists(Exemption exemption)
+            throws IOException, InterruptedException {
         assertThat(guides().flatMap(guide -> Page.read(guide).text().lines())).contains(exemption.command());
         assertThat(Page.REPOSITORY.resolve(exemption.file())).content().contains(exemption.reference());
         Process syntaxCheck = new ProcessBuilder("bash", "-n", "-c", exemption.command()).start();

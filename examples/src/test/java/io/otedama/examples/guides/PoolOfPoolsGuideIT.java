@@ -19,7 +19,7 @@ class PoolOfPoolsGuideIT extends GuideRunner {
     }
 
     @Test
-    void aBlockOfTheHubReachesTheMinerOfAMemberPool() throws Exception {
+    void hubBlockRewardReachesMinerOfMemberPool() throws Exception {
         Host hubHost = host("hub.example");
         Daemon node = Daemon.bitcoind(hubHost, Daemon.LOGIN);
         assertThat(hubSettings.text()).as("member pools are on other hosts").contains("listen: 0.0.0.0:3333");

@@ -22,7 +22,7 @@ record RunningPool(Host host, Command command) {
 
     /** Requests a path without a credential. */
     HttpResponse<String> request(String path) throws IOException, InterruptedException {
-        return HTTP.send(to(path).build(), HttpResponse.BodyHandlers.ofString());
+        return HTTP.send(requestTo(path).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     JsonNode get(String route) throws IOException, InterruptedException {
@@ -54,7 +54,7 @@ record RunningPool(Host host, Command command) {
     /** Makes the hourly payment run due now. */
     void payNow(String adminKey, String query) throws IOException, InterruptedException {
         HTTP.send(
-                to("/api/v1/admin/payout/run" + query)
+                requestTo("/api/v1/admin/payout/run" + query)
                         .header("Authorization", "Bearer " + adminKey)
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString("{}"))
@@ -77,7 +77,7 @@ record RunningPool(Host host, Command command) {
                         coins -> coins.signum() > 0);
     }
 
-    private HttpRequest.Builder to(String path) {
+    private HttpRequest.Builder requestTo(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + host.port(8080) + path))
                 .timeout(Duration.ofMinutes(2));
     }
@@ -103,17 +103,17 @@ record RunningPool(Host host, Command command) {
                     .until(() -> {
                         StratumJob job = miner.currentJob();
                         if (job == null || !job.previousBlock().toString().equals(tip)) {
-                            return hasLeft(node, tip);
+                            return hasTipChanged(node, tip);
                         }
                         return SolvedShare.find(job, true, 1, job.time(), 0)
                                 .submit(miner)
                                 .accepted();
                     });
         }
-        await("a block after " + tip).until(() -> hasLeft(node, tip));
+        await("a block after " + tip).until(() -> hasTipChanged(node, tip));
     }
 
-    private static boolean hasLeft(Daemon node, String tip) {
+    private static boolean hasTipChanged(Daemon node, String tip) {
         return !node.cli("getbestblockhash").equals(tip);
     }
 }

@@ -20,7 +20,7 @@ class UpstreamsGuideIT extends GuideRunner {
     }
 
     @Test
-    void minersWorkAtOnePoolFailOverAndAreSplit() throws Exception {
+    void minersUseOneUpstreamThenFailOverThenSplitHashrate() throws Exception {
         Host farm = host("farm");
         Host bigHost = host("pool.example");
         Daemon network = Daemon.bitcoind(bigHost, Daemon.LOGIN);

@@ -20,7 +20,7 @@ class FinderBonusSchemeTest extends PayoutSchemeContract {
     }
 
     @Test
-    void isFoundByTheNameThatOperatorsWrite() {
+    void schemeIsFoundByItsConfiguredName() {
         assertThat(PayoutTerms.parse("finder-bonus:bonus=10,fee=100").problems())
                 .isEmpty();
     }

@@ -35,7 +35,7 @@ class LateBonusTest {
     private final ByteBuffer bytes = LittleEndian.bytes(1_024);
     private InMemoryJournal journal;
 
-    private enum Told {
+    private enum Reported {
         AT_ONCE,
         IN_THE_NEXT_ROUND,
         BEHIND_THE_NEXT_BLOCK
@@ -43,13 +43,13 @@ class LateBonusTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"finder-bonus", "prop", "pplns", "solo"})
-    void toldLateIsAsToldAtOnce(String nextScheme) {
-        List<Long> atOnce = balances(nextScheme, Told.AT_ONCE);
-        assertThat(balances(nextScheme, Told.IN_THE_NEXT_ROUND)).isEqualTo(atOnce);
-        assertThat(balances(nextScheme, Told.BEHIND_THE_NEXT_BLOCK)).isEqualTo(atOnce);
+    void lateReportedBlockYieldsSameBalancesAsImmediateReport(String nextScheme) {
+        List<Long> immediate = balances(nextScheme, Reported.AT_ONCE);
+        assertThat(balances(nextScheme, Reported.IN_THE_NEXT_ROUND)).isEqualTo(immediate);
+        assertThat(balances(nextScheme, Reported.BEHIND_THE_NEXT_BLOCK)).isEqualTo(immediate);
     }
 
-    private List<Long> balances(String nextScheme, Told told) {
+    private List<Long> balances(String nextScheme, Reported reported) {
         journal = new InMemoryJournal();
         journal.retain(1);
         journal.append(
@@ -57,26 +57,27 @@ class LateBonusTest {
         journal.append(new ConfigRecord().encodeKeeping(bytes, 1, "finder-bonus", "", 0, 0, ""));
         MINERS.forEach(name -> journal.append(new WorkerRecord().encode(bytes, 1, MINERS.indexOf(name), name, name)));
         shares(0, 0, 0, 1);
-        List<RecordView> weighing;
-        try (Accounting then = books()) {
-            weighing = then.weighLate(LATE, then.accounts().find("alice")).records(1);
+        List<RecordView> weightRecords;
+        try (Accounting earlier = replay()) {
+            weightRecords =
+                    earlier.weighLate(LATE, earlier.accounts().find("alice")).records(1);
         }
-        tell(told == Told.AT_ONCE, List.of());
+        reportLateBlock(reported == Reported.AT_ONCE, List.of());
         journal.append(new ConfigRecord().encodeKeeping(bytes, 1, nextScheme, "", 0, 0, ""));
         shares(2, 1);
-        tell(told == Told.IN_THE_NEXT_ROUND, weighing);
+        reportLateBlock(reported == Reported.IN_THE_NEXT_ROUND, weightRecords);
         block(NEXT, 2, Status.IN_CHAIN);
-        tell(told == Told.BEHIND_THE_NEXT_BLOCK, weighing);
-        try (Accounting books = books()) {
-            return IntStream.range(0, books.accounts().size())
-                    .mapToObj(account -> books.ledger().balance(account, Bucket.IMMATURE))
+        reportLateBlock(reported == Reported.BEHIND_THE_NEXT_BLOCK, weightRecords);
+        try (Accounting accounting = replay()) {
+            return IntStream.range(0, accounting.accounts().size())
+                    .mapToObj(account -> accounting.ledger().balance(account, Bucket.IMMATURE))
                     .toList();
         }
     }
 
-    private void tell(boolean isNow, List<RecordView> weighing) {
-        if (isNow) {
-            weighing.forEach(journal::append);
+    private void reportLateBlock(boolean due, List<RecordView> weightRecords) {
+        if (due) {
+            weightRecords.forEach(journal::append);
             block(LATE, 0, Status.IN_CHAIN);
         }
     }
@@ -93,13 +94,13 @@ class LateBonusTest {
         journal.append(new BlockRecord().encode(bytes, 1, status, 7, hash, 1, finder, 1, 5_000_000_000L, 0));
     }
 
-    private Accounting books() {
-        Accounting books = new Accounting(journal);
+    private Accounting replay() {
+        Accounting accounting = new Accounting(journal);
         try (JournalCursor records = journal.readFrom(1)) {
             while (records.next()) {
-                books.apply(records.record());
+                accounting.apply(records.record());
             }
         }
-        return books;
+        return accounting;
     }
 }

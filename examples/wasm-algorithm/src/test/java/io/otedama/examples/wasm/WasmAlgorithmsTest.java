@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the example module, and modules that a pool must reject, which are written out byte by byte. */
 class WasmAlgorithmsTest {
     /** A module with one function of two integer parameters that does nothing. */
-    private static final String IDLE = module("", "00", "02000b");
+    private static final String NO_OP = module("", "00", "02000b");
 
     private static final String ENDLESS = module("", "00", "0700" + "03400c000b" + "0b");
     private static final String TRAP = module("", "00", "0300000b");
@@ -45,7 +45,7 @@ class WasmAlgorithmsTest {
     }
 
     @Test
-    void theExampleHashesAsTheSameAlgorithmInJava() {
+    void exampleHashesMatchJavaImplementation() {
         ProofOfWork example = new WasmAlgorithms(Path.of("odo")).algorithms().get(0);
         assertThat(example.name()).isEqualTo("odo-wasm");
         assertThat(example.costClass()).isEqualTo(ProofOfWork.CostClass.EXPENSIVE);
@@ -65,7 +65,7 @@ class WasmAlgorithmsTest {
     }
 
     @Test
-    void anInterruptedThreadHashesAsWell() {
+    void hashingWorksOnInterruptedThread() {
         PowHasher wasm = new WasmAlgorithms(Path.of("odo")).algorithms().get(0).newHasher();
         byte[] header = new byte[80];
         byte[] expected = new byte[32];
@@ -86,12 +86,12 @@ class WasmAlgorithmsTest {
         "0061736d01000000, is not a usable WebAssembly module",
         "00, is not a usable WebAssembly module"
     })
-    void aModuleThatIsNotRightServesNobody(String module, String problem) throws IOException {
+    void rejectsFaultyModule(String module, String problem) throws IOException {
         String bytes = switch (module) {
             case "ENDLESS" -> ENDLESS;
             case "TRAP" -> TRAP;
             case "IMPORTS" -> IMPORTS;
-            case "IDLE" -> IDLE;
+            case "IDLE" -> NO_OP;
             default -> module;
         };
         ProofOfWork algorithm = algorithm(bytes, "00".repeat(80) + " " + "ab".repeat(32));
@@ -102,8 +102,8 @@ class WasmAlgorithmsTest {
     }
 
     @Test
-    void withoutVectorsNobodyIsServed() throws IOException {
-        ProofOfWork algorithm = algorithm(IDLE, "# none yet\n");
+    void rejectsModuleWithoutTestVectors() throws IOException {
+        ProofOfWork algorithm = algorithm(NO_OP, "# none yet\n");
         assertThatThrownBy(algorithm::newHasher).hasMessageContaining("own.wasm has no test vectors");
         Files.delete(folder.resolve("own.txt"));
         assertThatThrownBy(algorithm::newHasher).hasMessageContaining("Write a header and its hash on each line");
@@ -111,8 +111,8 @@ class WasmAlgorithmsTest {
 
     /** The module does nothing, so the hash is the initial content of its memory: zeros. */
     @Test
-    void theTextMaySayHowDifficultyCounts() throws IOException {
-        ProofOfWork algorithm = algorithm(IDLE, "multiplier: 256\n" + "00".repeat(80) + " " + "00".repeat(32) + "\n");
+    void textFileMaySetShareMultiplier() throws IOException {
+        ProofOfWork algorithm = algorithm(NO_OP, "multiplier: 256\n" + "00".repeat(80) + " " + "00".repeat(32) + "\n");
         assertThat(algorithm.shareMultiplier()).isEqualTo(256);
         assertThat(algorithm.costClass()).isEqualTo(ProofOfWork.CostClass.CHEAP);
     }
